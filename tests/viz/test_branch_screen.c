@@ -38,7 +38,7 @@ static void fork_by_keys(Bench *bench, const char *keys)
     bench->app.ui.selected = 1;
     press(bench, 'f');
     CU_ASSERT_TRUE(shell_top(bench->app.shell).kind == &what_if_screen_kind);
-    CU_ASSERT_TRUE(draw_occurs(&bench->app.list, "n2 is killed") == 1);
+    CU_ASSERT_TRUE(draw_occurs(&bench->app.list, "n2 crashes") == 1);
     type(bench, keys);
     CU_ASSERT_PTR_NOT_NULL_FATAL(bench->app.branches);
     finish(bench);
@@ -150,7 +150,7 @@ static void a_fault_comes_later(void)
     Bench bench;
     fork_by_keys(&bench, "3");
     const BranchScreen *picture = &bench.app.branches->picture;
-    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n1 is killed 1 s later");
+    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n1 crashes 1 s later");
     CU_ASSERT_EQUAL(picture->fork, 4 * SIM_SEC);
     branch_screen_seek(&bench.app.branches->picture, 4500 * SIM_MS);
     CU_ASSERT_EQUAL(picture->sides[0].model.state.hosts.items[0].status, PROCESS_DEAD);
@@ -182,14 +182,14 @@ static void keys_lead_through_both(void)
     CU_ASSERT_STRING_EQUAL(picture->others[1], "n2 restarts after 10 s");
     type(&bench, "2");
     finish(&bench);
-    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 is killed and restarts after 10 s");
-    CU_ASSERT_STRING_EQUAL(picture->others[0], "n2 is killed");
+    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 crashes and restarts after 10 s");
+    CU_ASSERT_STRING_EQUAL(picture->others[0], "n2 crashes");
     press(&bench, KEY_END);
     CU_ASSERT_EQUAL(picture->sides[1].model.state.hosts.items[1].status, PROCESS_RUNNING);
 
     type(&bench, "1");
     finish(&bench);
-    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 is killed");
+    CU_ASSERT_STRING_EQUAL(picture->sides[1].title, "n2 crashes");
 
     press(&bench, KEY_HOME); /* another fork: its own others */
     press_with(&bench, KEY_RIGHT, MODIFIER_SHIFT);
@@ -201,16 +201,12 @@ static void keys_lead_through_both(void)
     bench_close(&bench);
 }
 
-/* The future under the mouse becomes the run, and can be taken back. */
+/* The branch whose button is pressed becomes the run, and can be taken back. */
 static void one_future_is_kept(void)
 {
     Bench bench;
     fork_by_keys(&bench, "1");
-    BranchScreenLayout layout = branch_screen_layout(&bench.app.branches->picture);
-    Input move = {.kind = INPUT_MOUSE_MOVE};
-    move.at = (Point){layout.panels[1].x + 20, layout.panels[1].y + 20};
-    app_input(&bench.app, &move);
-    press(&bench, KEY_RETURN);
+    click_on(&bench, BRANCH_SCREEN_KEEP, 1);
     CU_ASSERT_PTR_NULL(bench.app.branches);
     CU_ASSERT_EQUAL(bench.app.time, 5 * SIM_SEC);
     CU_ASSERT_EQUAL(status(&bench, 1), PROCESS_DEAD);
@@ -225,7 +221,7 @@ static void two_futures_can_come_first(void)
 {
     Bench bench;
     Error err = {{0}};
-    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 is killed"};
+    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 crashes"};
     bench_open(&bench, one_dies);
     CU_ASSERT_TRUE_FATAL(branch_open(&bench.app, &change, SIM_TIME_MAX, &err));
     finish(&bench);
@@ -268,7 +264,7 @@ static void a_trace_has_other_futures_too(void)
     bench_close(&bench);
     CU_ASSERT_TRUE_FATAL(app_open(&app, path, &options, &err));
     play_jump(&app, 5 * SIM_SEC);
-    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 is killed"};
+    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n2:kill()", .words = "n2 crashes"};
     CU_ASSERT_TRUE_FATAL(branch_open(&app, &change, 20 * SIM_SEC, &err));
     while (branch_works(&app)) branch_work(&app);
     const Branch *sides = app.branches->picture.sides;
@@ -293,13 +289,8 @@ static void look_at(App *app, const char *row)
         app_resize(app, width, height, app_natural_scale(width, height));
         app_frame(app, &metrics);
         snprintf(name, sizeof(name), "%s, %dx%d", row, width, height);
-        BranchScreenLayout layout = branch_screen_layout(&app->branches->picture);
         Legible frame = {
-            .row = name,
-            .list = &app->list,
-            .metrics = &metrics,
-            .size_least = type_least(app->branches->picture.ui.projector && app->ui.scale >= 1.25f),
-            .may_cut = layout.timeline};
+            .row = name, .list = &app->list, .metrics = &metrics, .size_least = type_least(true)};
         CU_ASSERT_EQUAL(legible_small(&frame), 0);
         CU_ASSERT_EQUAL(legible_cut(&frame), 0);
         CU_ASSERT_EQUAL(legible_covered(&frame), 0);
@@ -312,7 +303,7 @@ static void expect_all_nodes(const BranchScreen *picture)
         const Branch *branch = &picture->sides[side];
         for (uint32_t i = 0; i < branch->model.hosts.count; i++)
             CU_ASSERT(!state_in_cluster(&branch->model.state.hosts.items[i]) ||
-                      hit_find(&branch->hosts, RUN_SELECT, i));
+                      hit_find(&picture->surface.hits, RUN_SELECT, i));
     }
 }
 
@@ -387,8 +378,8 @@ static void lines_of_lua_have_words(void)
 {
     static const struct {
         const char *lua, *words;
-    } rows[] = {{"c.n3:kill()", "n3 is killed"},
-                {"find(\"n4\"):kill()", "n4 is killed"},
+    } rows[] = {{"c.n3:kill()", "n3 crashes"},
+                {"find(\"n4\"):kill()", "n4 crashes"},
                 {"n3:freeze()", "n3 freezes"},
                 {"isolate(c.n1)", "n1 is isolated"},
                 {"reseed(7)", "the seed changes"},

@@ -132,6 +132,7 @@ static void two_crashes_are_explained_and_repaired(void)
     Bench bench;
     open_beat(&bench, 0);
     SimTime paused = bench.app.time;
+    bench.app.ui.speed_permille = 1000;
 
     choose(&bench, N1, RUN_CRASH, HOST_NONE);
     choose(&bench, N2, RUN_CRASH, HOST_NONE);
@@ -357,6 +358,7 @@ static void a_trace_with_beats_is_replayed(void)
     app_resize(&stored.app, 1280, 720, 1);
     CU_ASSERT_TRUE_FATAL(lesson_show(&stored.app, 0));
     lesson_finish_beat(&stored.app);
+    stored.app.ui.speed_permille = 1000;
 
     choose(&stored, N1, RUN_CRASH, HOST_NONE);
     pass(&stored, 4000);

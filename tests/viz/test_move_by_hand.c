@@ -146,6 +146,16 @@ static void the_menu_gives_slots(void)
 
     check_moved(&bench, 5461, 5460 + MENU_MOVE_SLOTS, 0);
     bench_close(&bench);
+
+    bench_open_at(&bench, script, 3 * SIM_SEC);
+    click_on(&bench, RUN_SELECT, 1);
+    click_on(&bench, RUN_MOVE_MENU, 0);
+    click_on(&bench, RUN_MOVE_AMOUNT, 100);
+    click_on(&bench, RUN_GIVE_SLOTS, 0);
+    finish_command(&bench);
+
+    check_moved(&bench, 5461, 5560, 0);
+    bench_close(&bench);
 }
 
 static void the_menu_takes_the_selected_slots(void)

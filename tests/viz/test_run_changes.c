@@ -494,6 +494,58 @@ static void rebalance_waits_for_a_new_node(void)
     }
 }
 
+/* --- the picture stays long enough, and in its place --- */
+
+static void each_caption_of_a_failover_stands_for_seconds(void)
+{
+    uint32_t step = 0, stood = 0, captions = 0;
+    open_free_play();
+    bench_play(&bench, 500);
+    bench_command(&bench, RUN_CRASH, N1);
+    for (uint32_t ms = 0; ms < 30000; ms += 50, stood += 50) {
+        bench_play(&bench, 50);
+        if (screen->step == step) continue;
+        CU_ASSERT(captions == 0 || stood >= 3400);
+        step = screen->step;
+        stood = 0;
+        captions++;
+    }
+    CU_ASSERT(captions >= 4);
+    CU_ASSERT(run_is_at_present(app) && app->model.hosts.items[N4].is_primary);
+    bench_close(&bench);
+}
+
+static void a_crash_of_the_target_leaves_the_nodes_of_a_migration_in_place(void)
+{
+    open_free_play();
+    bench_command(&bench, RUN_ADD_NODE, HOST_NONE);
+    bench_command(&bench, RUN_REBALANCE, HOST_NONE);
+    bench_play(&bench, 2000);
+    frame(&bench);
+    Point source = place(&bench, N2);
+    bench_command(&bench, RUN_CRASH, SHOP + 1);
+    bench_play(&bench, 2000);
+    frame(&bench);
+
+    CU_ASSERT(bench_says(&bench, "n7 crashes."));
+    CU_ASSERT(place(&bench, N2).x == source.x && place(&bench, N2).y == source.y);
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(&screen->figure.still, OBJECT_SHAPE, SHOP + 1, "unserved"));
+    bench_close(&bench);
+}
+
+static void the_terminal_changes_the_figure_only_with_its_first_command(void)
+{
+    open_free_play();
+    press(&bench, 't');
+    CU_ASSERT_FALSE(live_bench_draws(&bench, OPERATOR_NAME));
+    live_bench_enter(&bench, "redis-cli -h 10.0.0.2 ping");
+    CU_ASSERT(live_bench_draws(&bench, OPERATOR_NAME));
+    click_on(&bench, RUN_TOGGLE_COMMANDS, 0);
+    bench_play(&bench, 3000);
+    CU_ASSERT_FALSE(live_bench_draws(&bench, OPERATOR_NAME));
+    bench_close(&bench);
+}
+
 void test_run_changes_suite(void)
 {
     CU_pSuite suite = CU_add_suite("changing a run", NULL, NULL);
@@ -511,4 +563,7 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, escape_goes_back_one_level_each_time);
     CU_ADD_TEST(suite, free_play_after_a_lab_keeps_its_past);
     CU_ADD_TEST(suite, rebalance_waits_for_a_new_node);
+    CU_ADD_TEST(suite, each_caption_of_a_failover_stands_for_seconds);
+    CU_ADD_TEST(suite, a_crash_of_the_target_leaves_the_nodes_of_a_migration_in_place);
+    CU_ADD_TEST(suite, the_terminal_changes_the_figure_only_with_its_first_command);
 }

@@ -6,13 +6,16 @@
 #include "viz/app/learner.h"
 #include "viz/app/live_run.h"
 #include "viz/screens/run/control/terminal.h"
+#include "viz/terminal/terminal.h"
 
 #include <math.h>
 #include <stdarg.h>
 
-#define STEP_MS_MIN     4000U
-#define STEP_MS_MAX     8000U
-#define SLOT_STEP_MS    2500U
+#define STEP_MS_MIN  4000U
+#define STEP_MS_MAX  8000U
+#define SLOT_STEP_MS 2500U
+#define READ_MS                                                                                    \
+    3500U /* the least time for which a caption of free play stands, at the speed Auto */
 #define EVENT_MS        6000U
 #define PATIENCE_MS     300U   /* the progress of a replay is shown if it takes longer */
 #define INSTANT         SIM_MS /* a step shorter than this is one still picture */
@@ -364,6 +367,18 @@ static void write_status(App *app)
     else if (!run->pending.action && !app->ui.paused && !app->ui.is_served &&
              (menu_is_open(app) || is_held(app)) && run->gesture != GESTURE_SCRUB)
         snprintf(status, size, "The clock waits");
+    else if (run->is_holding) snprintf(status, size, "The clock waits for the caption");
+}
+
+/* Opening the terminal leaves the figure as it is, unless the user must type addresses, or a command has run. */
+static bool needs_addresses(App *app)
+{
+    bool has_owner = false;
+    for (uint32_t i = 0; i < app->model.hosts.count; i++)
+        has_owner |= app->model.hosts.items[i].slot_count > 0;
+    return !has_owner || app->run.screen.is_paused_lesson ||
+           terminal_history(app_terminal_model(app), 1) ||
+           terminal_status(app_terminal_model(app)).context != TERMINAL_IN_SHELL;
 }
 
 static void bind_screen(App *app)
@@ -380,6 +395,9 @@ static void bind_screen(App *app)
     screen->is_still = app->shell->is_still || run->has_jumped;
     if (run->has_jumped) screen->figure.change_ms = 0;
     run->has_jumped &= screen->is_frozen;
+    if (has_terminal && !screen->has_seen_command && needs_addresses(app))
+        screen->shows_commands = screen->has_seen_command = true;
+    has_terminal &= screen->shows_commands || screen->lab;
     screen->figure.terminal = has_terminal ? app_terminal_model(app) : NULL;
     screen->figure.pointed = has_terminal ? app_terminal_pointed_host(app) : HOST_NONE;
     write_status(app);
@@ -445,16 +463,32 @@ static double fixed_speed(const App *app)
     return record.u.PACE.factor;
 }
 
+/* Whether the clock must stop before this step of free play, so that the caption before it can be read. What the user
+ * does is never delayed, only its consequences. */
+static bool must_hold(const App *app, uint32_t step)
+{
+    const RunScreen *screen = &app->run.screen;
+    uint32_t count, episode = screen->steps.items[step].episode;
+    EpisodeKind kind = episodes_list(screen->episodes, &count)[episode].kind;
+    bool is_consequence = (kind >= EPISODE_DETECTION && kind <= EPISODE_FAILOVER) ||
+                          kind == EPISODE_RECOVERY || kind == EPISODE_LOSS;
+    return is_consequence && screen->is_endless && app->ui.speed_permille == 0 &&
+           app->run.caption_ms < READ_MS;
+}
+
 /* Simulates the present of an endless run. The speed that it reaches is averaged over some frames. */
 static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
 {
     RunScreen *screen = &app->run.screen;
     SimTime before = app->time;
+    Moment shown = now_of(app);
+    uint32_t step = screen->step;
     screen->is_lagging = live_run_for(app, wall_ms, 0, wall) == PACE_REAL;
     double speed = (double)(app->time - before) / SIM_MS / wall_ms;
     screen->speed = screen->speed > 0 ? 0.9 * screen->speed + 0.1 * speed : speed;
     screen->is_slide = false;
     settle(app);
+    if (screen->step > step && must_hold(app, step + 1)) move_to(app, shown);
 }
 
 static void play(App *app, uint32_t wall_ms)
@@ -480,7 +514,9 @@ static void play(App *app, uint32_t wall_ms)
                                       : ms / fmin(fmax(ms, STEP_MS_MIN), STEP_MS_MAX);
         if (moment_is_after(step->end, now_of(app)))
             advance(app, (SimSpan)(run->screen.speed * wall_ms * SIM_MS), step->end);
-        if (!moment_is_after(step->end, now_of(app))) play_next(app);
+        if (moment_is_after(step->end, now_of(app))) return;
+        run->is_holding = !is_last && must_hold(app, run->screen.step + 1);
+        if (!run->is_holding) play_next(app);
     }
 }
 
@@ -533,6 +569,14 @@ static void continue_seek(App *app)
     }
 }
 
+static void time_caption(App *app, uint32_t wall_ms)
+{
+    RunPlayer *run = &app->run;
+    uint64_t begin = episodes_begin_at(run->screen.episodes, now_of(app)).seq;
+    run->caption_ms = begin != run->caption_begin ? 0 : run->caption_ms + wall_ms;
+    run->caption_begin = begin;
+}
+
 void run_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
 {
     RunPlayer *run = &app->run;
@@ -551,9 +595,11 @@ void run_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
     settle(app);
     /* Play and seek first, so that simulating ahead gets only the wall time that is left in this frame. */
     bool plays = wall_ms > 0 && is_playing(app) && !learner_is_replaying(app);
+    run->is_holding = false;
     if (plays && screen->is_endless && screen->followed.count == 0 && run_is_at_present(app))
         play_present(app, wall_ms, wall);
     else if (plays) play(app, wall_ms);
+    time_caption(app, wall_ms);
     run->is_held_up =
         is_playing(app) && !app->ui.is_served && app->time >= run->read.time && run_has_work(app);
     continue_seek(app);

@@ -49,9 +49,12 @@ typedef struct RunPlayer {
     bool is_seeking;  /* the requested step is simulated, and the model is seeking to it */
     bool wants_time;  /* show wanted_time once it is simulated */
     SimTime wanted_time;
-    uint32_t held_ms;  /* how long the current moment has been shown during playback */
-    uint32_t event_ms; /* how long the message about the user's action has been shown */
-    bool has_jumped;   /* the view has jumped, so the next frame is not animated */
+    uint32_t held_ms;       /* how long the current moment has been shown during playback */
+    uint64_t caption_begin; /* the first record of the episode whose caption is shown */
+    uint32_t caption_ms;    /* how long that caption has stood */
+    bool is_holding;        /* the clock has stopped until it can be read */
+    uint32_t event_ms;      /* how long the message about the user's action has been shown */
+    bool has_jumped;        /* the view has jumped, so the next frame is not animated */
     SeekTarget target;
     Gesture gesture;
     DockTab details_tab; /* the tab that Details showed last */

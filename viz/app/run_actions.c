@@ -198,13 +198,13 @@ static void rebalance(App *app, HostId entry, Text *line)
     run_line(app, line);
 }
 
-/* Selects up to MENU_MOVE_SLOTS slots from the start of the first range of `owner`, but not all that it has. */
+/* Selects the chosen amount of slots from the start of the first range of `owner`, but at most half of its slots. */
 static void choose_slots_of(App *app, HostId owner)
 {
     const HostId *owners = app->model.holder_host;
     uint32_t most = (app->model.hosts.items[owner].slot_count + 1U) / 2, first = 0, count = 1;
     while (first + 1 < SLOT_COUNT && owners[first] != owner) first++;
-    while (count < most && count < MENU_MOVE_SLOTS && first + count < SLOT_COUNT &&
+    while (count < most && count < menu_move_amount(&app->ui) && first + count < SLOT_COUNT &&
            owners[first + count] == owner)
         count++;
     app->ui.has_choice = true;

@@ -37,6 +37,7 @@ typedef enum ViewAction {
     RUN_CUT,           /* partitions the hosts in RunScreen.cut from the others */
     RUN_GIVE_SLOTS,    /* the node that gets some slots of the selected one */
     RUN_TAKE_SLOTS,    /* the node that gives some slots to the selected one */
+    RUN_MOVE_AMOUNT,   /* how many slots those two move at most */
     RUN_MESSAGE_FAULT, /* the delay of the selected message as a SimSpan; 0 drops it */
     RUN_REPAIR,        /* the index of a repair of the diagnosis */
     RUN_TERMINAL,      /* enters the lines that are queued in the terminal */
@@ -55,6 +56,7 @@ typedef enum ViewAction {
     RUN_ZOOM,
     RUN_TRUTH, /* ends one node's view */
     RUN_TOGGLE_DATA,
+    RUN_TOGGLE_COMMANDS,
     RUN_TOGGLE_SCRIPT,
     RUN_TOGGLE_TERMINAL,
     RUN_TOGGLE_DETAILS,

@@ -74,6 +74,7 @@ typedef struct UiState {
     /* The user has selected the slots between choice_from and choice_to, in order to move them. */
     bool has_choice;
     uint16_t choice_from, choice_to; /* in any order */
+    uint16_t move_amount; /* the most slots that a menu moves; 0 until the user chooses */
 } UiState;
 
 #endif

@@ -36,7 +36,7 @@ void change_words(const char *lua, char *out, size_t size)
 {
     static const struct {
         const char *call, *words;
-    } rows[] = {{":kill()", "is killed"},   {":power_off()", "loses power"},
+    } rows[] = {{":kill()", "crashes"},     {":power_off()", "loses power"},
                 {":restart()", "restarts"}, {":freeze()", "freezes"},
                 {":thaw()", "resumes"},     {":fill_disk()", "has a full disk"}};
     char name[40], rule[40];

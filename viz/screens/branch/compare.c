@@ -1,9 +1,7 @@
-/* compare.c -- what each future came to: who served which slots, what clients got, and the moments at which the two
- * differ. */
+/* compare.c -- what each future came to: who served which slots, and the moments at which the two differ. */
 #include "viz/screens/branch/screen.h"
 
 #include "sim/analysis/facts/unserved.h"
-#include "sim/analysis/metrics/metrics.h"
 #include "sim/base/bitset.h"
 #include "sim/base/hash/hash.h"
 #include "sim/trace/fault.h"
@@ -62,35 +60,6 @@ static void tell_states(const BranchScreen *futures, Branch *side, const Unserve
     }
     if (at < futures->end) add_stretch(&side->states, at, futures->end, brief, served, false);
     text_deinit(&words);
-}
-
-/* --- errors of clients --- */
-
-static void tell_errors(const BranchScreen *futures, Branch *side)
-{
-    const Metrics *measure = side->index.measure;
-    MetricsRows rows = {0};
-    SimTime first, last;
-    array_clear(&side->errors);
-    if (!measure || !metrics_active(measure, &first, &last)) return;
-    metrics_series(measure, METRIC_ALL, 0, futures->fork, futures->end, SIM_SEC, &rows);
-    for (uint32_t i = 0, end; i < rows.count; i = end) {
-        uint64_t failed = 0, fine = 0;
-        bool is_bad = rows.items[i].failed > 0;
-        char words[64] = "no errors";
-        for (end = i; end < rows.count && (rows.items[end].failed > 0) == is_bad; end++) {
-            failed += rows.items[end].failed;
-            fine += rows.items[end].operations;
-        }
-        uint64_t each = (failed + (end - i) / 2) / (end - i);
-        if (is_bad)
-            snprintf(words, sizeof(words), "%llu errors/s%s", (unsigned long long)(each ? each : 1),
-                     fine == 0 ? " (all requests)" : "");
-        SimTime from = rows.items[i].from;
-        SimTime to = end < rows.count ? rows.items[end].from : futures->end;
-        add_stretch(&side->errors, from, to, 0, words, is_bad);
-    }
-    array_deinit(NULL, &rows);
 }
 
 /* --- the table --- */
@@ -407,7 +376,6 @@ void branch_screen_compare(BranchScreen *futures, const BranchDiff *parting)
         Branch *side = &futures->sides[i];
         unserved_read(&outages[i], side->trace);
         tell_states(futures, side, &outages[i]);
-        tell_errors(futures, side);
     }
     add_service(futures, parting, outages);
     add_served(futures, outages);

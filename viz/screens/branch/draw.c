@@ -1,213 +1,178 @@
-/* draw.c -- the header, the two stages, and below each who serves the slots now. */
+/* draw.c -- draws two branches in the layout of the run screen: header, two stages, caption and transport. */
 #include "viz/screens/branch/screen.h"
 
-#include "sim/trace/record.h"
+#include "viz/figures/input/areas.h"
 #include "viz/figures/motion/figures.h"
-#include "viz/screens/run/live_figure.h"
+#include "viz/scene/markup.h"
 #include "viz/scene/panel.h"
-#include "viz/ui/control.h"
-#include "viz/ui/icon.h"
-#include "viz/ui/label.h"
-#include "viz/ui/rect.h"
+#include "viz/screens/run/menu.h"
+#include "viz/screens/run/parts.h"
 
-#include <inttypes.h>
-#include <math.h>
-#include <stdio.h>
-#include <string.h>
+#define STAGES      ((Rect){MARGIN - FIGURE_BLEED, 52, CONTENT_WIDTH + 2 * FIGURE_BLEED, 452})
+#define ROW         32.0F
+#define STAGE_GAP   16.0F
+#define CAPTION_TOP 548.0F
+#define STEPS_WIDTH 136.0F
 
-#define SIDE 34.0f /* of the number of a future */
-
-/* --- header --- */
-
-static float draw_pair(const Ui *ui, Point at, float width, const char *label, const char *value)
+static void draw_buttons(BranchScreen *screen, Content *content, Rect *row, TextAlign align)
 {
-    label_cut(ui, at, width - 16, TYPE_LABEL, ui->theme->text3, label);
-    label_cut(ui, (Point){at.x, at.y + (ui->projector ? 19 : LABEL_GAP_HEADER)}, width - 16,
-              TYPE_VALUE, ui->theme->text, value);
-    return at.x + width;
+    content_draw_row(&screen->surface, content, row, align);
+    content_deinit(content);
 }
 
-static float draw_clock(const BranchScreen *futures, const Ui *ui, Point at)
+static void draw_header(BranchScreen *screen)
 {
-    char digits[40];
-    panel_time(futures->time, 3, digits, sizeof(digits));
-    label_draw(ui, at, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, "Virtual time");
-    label_clock(ui, (Point){at.x, at.y + (ui->projector ? 20 : 22)}, digits, "");
-    return at.x + label_width(ui, TYPE_CLOCK, "9999.999") + 40;
+    Diagram *page = &screen->surface.page;
+    Rect row = {MARGIN, 10, CONTENT_WIDTH + 8, ROW + 2};
+    Content content = {0};
+    if (screen->ui.lens == LENS_NODE)
+        content_add_button(&content, "Back to the truth", RUN_VIEW, 0);
+    else if (screen->ui.selected != HOST_NONE)
+        content_add_button(&content, "Its view", RUN_VIEW, 0);
+    content_add_switch(&content, "Details", RUN_TOGGLE_DETAILS, 0, screen->ui.has_panel);
+    draw_buttons(screen, &content, &row, ALIGN_RIGHT);
+    diagram_label(page, (Point){row.x, rect_center(row).y},
+                  (TextStyle){TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD, .width = row.w - 16},
+                  "%s", screen->question);
 }
 
-static float draw_speed(const BranchScreen *futures, const Ui *ui, Point at, float header)
+/* --- the stages --- */
+
+static Rect stage_of(uint32_t side)
 {
-    char speed[24];
-    float side = header < 56 ? 28 : 32;
-    bool stands = futures->ui.paused;
-    Rect button = {at.x, (header - side) / 2, side, side};
-    control_icon_button(ui, button, stands ? ICON_PLAY : ICON_PAUSE, CONTROL_NORMAL,
-                        (Action){BRANCH_SCREEN_PAUSE, 0});
-    panel_speed(futures->ui.speed_permille, speed, sizeof(speed));
-    label_draw(ui, (Point){at.x + side + 12, at.y}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3,
-               stands ? "Paused" : "Speed");
-    label_draw(ui, (Point){at.x + side + 12, at.y + (ui->projector ? 19 : LABEL_GAP_HEADER)},
-               ALIGN_LEFT, TYPE_HEADER_MONO, ui->theme->text, speed);
-    return at.x + side + 12 + label_width(ui, TYPE_HEADER_MONO, "×1/1000") + 24;
+    return rect_column(STAGES, side, 2, STAGE_GAP);
 }
 
-/* "n3 dies (killed), in future 2"; where that has no room, only when and where. */
-static void draw_difference(const BranchScreen *futures, const Ui *ui, Point at, float width)
+static void draw_figure(BranchScreen *screen, uint32_t index, DrawList *list, HitList *hits)
 {
-    uint32_t count = futures->differences.count, index = futures->difference;
-    char label[40] = "Simulating branch 2";
-    Text words = {0};
-    if (!futures->is_whole) {
-        draw_pair(ui, at, width, label, futures->progress);
-        return;
-    }
-    if (index == 0) snprintf(label, sizeof(label), "First difference");
-    else snprintf(label, sizeof(label), "Difference %u of %u", index + 1, count);
-    if (count == 0) {
-        draw_pair(ui, at, width, label, "none");
-        return;
-    }
-    const BranchDifference *difference = &futures->differences.items[index];
-    branch_screen_difference_words(futures, index, &words);
-    text_append(&words, ", in branch %u", difference->side + 1);
-    if (label_width(ui, TYPE_VALUE, text_chars(&words)) > width - 16) {
-        text_clear(&words);
-        text_append(&words, "at %.3f s, in branch %u", (double)difference->time / 1e9,
-                    difference->side + 1);
-    }
-    draw_pair(ui, at, width, label, text_chars(&words));
-    text_deinit(&words);
-}
-
-static void draw_lens(const BranchScreen *futures, const Ui *ui, float right, float header)
-{
-    const UiState *state = &futures->ui;
-    const Model *model = &futures->sides[0].model;
-    const char *titles[] = {"Truth",
-                            state->lens == LENS_NODE ? panel_host(model, state->selected) : "Node"};
-    float width = control_segments_width(ui, titles, 2);
-    float y = (header - CONTROL_SEGMENTS_HEIGHT) / 2;
-    control_segments(ui, (Point){right - width, y}, titles, 2, state->lens == LENS_NODE,
-                     BRANCH_SCREEN_LENS);
-}
-
-/* The title that its script has said, else the name of the file. */
-static void write_name(const BranchScreen *futures, char *out, size_t size)
-{
-    const Model *model = &futures->sides[0].model;
-    TraceRecord record;
-    snprintf(out, size, "Two branches of %s", futures->name);
-    if (model->state.title_seq == 0) return;
-    trace_get(model->trace, model->state.title_seq, &record);
-    TraceText title = record.u.TITLE.text;
-    snprintf(out, size, "Two branches of %.*s", (int)title.size, title.chars);
-}
-
-/* The whole change stands over its stage: what has no room here is no question with a cut end. */
-static const char *question_in(const BranchScreen *futures, const Ui *ui, float width)
-{
-    bool fits = label_width(ui, TYPE_VALUE, futures->question) <= width - 16;
-    return fits ? futures->question : "What if?";
-}
-
-void branch_screen_draw_header(BranchScreen *futures, const Ui *ui,
-                               const BranchScreenLayout *layout)
-{
-    char past[32], seed[40], name[160];
-    float w = layout->header.w, h = layout->header.h;
-    Point at = {layout->panels[0].x, layout->is_full ? 22 : 18};
-    draw_rect(ui->list, layout->header, 0, ui->theme->panel, STROKE_NONE);
-    ui_divider_h(ui, 0, h - 1, w);
-    if (!layout->is_full) {
-        at.x = draw_pair(ui, at, w * 0.34f, "Two branches", question_in(futures, ui, w * 0.34f));
-        at.x = draw_clock(futures, ui, at);
-        at.x = draw_speed(futures, ui, at, h);
-        draw_difference(futures, ui, at, w - at.x);
-        return;
-    }
-    float seed_width = 150;
-    write_name(futures, name, sizeof(name));
-    at.x = draw_pair(ui, at, w * 0.19f, name, question_in(futures, ui, w * 0.19f));
-    at.x = draw_clock(futures, ui, at);
-    at.x = draw_speed(futures, ui, at, h);
-    draw_lens(futures, ui, layout->panels[0].x + layout->panels[0].w, h);
-    at.x = layout->panels[1].x;
-    panel_time(futures->fork, 3, past, sizeof(past));
-    strncat(past, " s", sizeof(past) - strlen(past) - 1);
-    at.x = draw_pair(ui, at, 150, "Forked at", past);
-    draw_difference(futures, ui, at, w - 24 - seed_width - at.x);
-    snprintf(seed, sizeof(seed), "%" PRIu64 ", the same for both",
-             trace_header(futures->sides[0].trace)->seed);
-    label_draw(ui, (Point){w - 24, 22}, ALIGN_RIGHT, TYPE_LABEL, ui->theme->text3, "Seed");
-    label_draw(ui, (Point){w - 24, 43}, ALIGN_RIGHT, TYPE_LABEL, ui->theme->text3, seed);
-}
-
-/* --- the name of a future, and an election in it --- */
-
-static void draw_number(const Ui *ui, Rect square, uint32_t side)
-{
-    char digit[4];
-    const Theme *theme = ui->theme;
-    snprintf(digit, sizeof(digit), "%u", side + 1);
-    draw_rect(ui->list, square, 5, side == 0 ? theme->invert : COLOR_NONE,
-              side == 0 ? STROKE_NONE : stroke_solid(theme->text, 1.5f));
-    label_in(ui, square, ALIGN_CENTER, 0, TYPE_TITLE, side == 0 ? theme->ink : theme->text, digit);
-}
-
-static void draw_head(const BranchScreen *futures, const Ui *ui, const BranchScreenLayout *layout,
-                      uint32_t i)
-{
-    const Branch *side = &futures->sides[i];
-    Rect panel = layout->panels[i];
-    float margin = layout->is_full ? 18 : 10, size = layout->is_full ? SIDE : 26;
-    draw_number(
-        ui, (Rect){panel.x + margin, panel.y + margin - (layout->is_full ? 0 : 2), size, size}, i);
-    float x = panel.x + margin + size + 12;
-    float right = rect_right(panel) - margin;
-    label_cut(ui, (Point){x, panel.y + (layout->is_full ? 32 : 20)}, right - x - 8, TYPE_TITLE,
-              ui->theme->text, side->title);
-    label_cut(ui, (Point){x, panel.y + (layout->is_full ? 51 : 36)}, right - x - 8, TYPE_BODY,
-              ui->theme->text2, side->under);
-}
-
-/* --- both sides --- */
-
-static void draw_figure(Branch *side, const Ui *ui, const UiState *state, Rect stage)
-{
-    FigureFit fit = figure_fit_dense(stage, ui->projector);
-    HostId observer = live_figure_observer(&side->model, state);
+    Branch *side = &screen->sides[index];
+    UiState ui = screen->ui;
+    if (ui.selected >= side->model.state.hosts.count) ui.selected = HOST_NONE;
+    ui.index = &side->index;
+    model_look_at(&side->model, ui.selected);
+    HostId observer = live_figure_observer(&side->model, &ui);
     FigureInput input = {.model = &side->model,
                          .index = &side->index,
                          .kind = FIGURE_CLUSTER,
                          .rows = trace_text("show\tservice\nhide\toperator\n"),
-                         .area = fit.area};
+                         .area = rect_inset(stage_of(index), FIGURE_BLEED, ROW + FIGURE_BLEED - 2)};
     figure_input_follow(&input, side->model.state.seq);
     figure_input_prepare(&input);
-    ShardPalette palette = shard_palette(&side->model, state);
+    ShardPalette palette = figure_palette(&input, ui.theme);
     Model *seen = observer == HOST_NONE ? NULL : live_figure_observe(&input, observer);
-    figure_draw_with(&side->still, &input, ui->metrics, &palette);
+    figure_draw_with(&side->still, &input, screen->surface.source.metrics, &palette);
     model_seen_destroy(seen);
-    figure_fit_draw(ui->list, &side->still, fit);
-    hit_clear(&side->hosts);
-    live_figure_mark(ui->list, &side->hosts, &side->still, state, fit.transform);
+    draw_copy(list, &side->still.list, 0, side->still.list.items.count, screen->to_window, 1);
+    live_figure_mark(list, hits, &side->still, &ui, screen->to_window);
 }
 
-void branch_screen_draw_sides(BranchScreen *futures, const Ui *ui, const BranchScreenLayout *layout)
+static void draw_title(BranchScreen *screen, uint32_t index)
 {
-    for (uint32_t i = 0; i < 2; i++) {
-        Branch *side = &futures->sides[i];
-        Rect panel = layout->panels[i];
-        UiState state = futures->ui;
-        state.index = &side->index;
-        state.mouse_gone = true;
-        if (state.hovered != HOST_NONE) state.selected = state.hovered; /* marked on both sides */
-        if (state.selected >= side->model.state.hosts.count) state.selected = HOST_NONE;
-        model_look_at(&side->model, state.selected);
-        draw_figure(side, ui, &state, layout->stages[i]);
-        draw_head(futures, ui, layout, i);
-        Color edge = futures->chosen == i ? ui->theme->ghost : ui->theme->line;
-        draw_rect(ui->list, panel, 10, COLOR_NONE, stroke_solid(edge, 1));
-        ui_hit(ui, panel, (Action){BRANCH_SCREEN_SIDE, i});
+    const Branch *side = &screen->sides[index];
+    Diagram *page = &screen->surface.page;
+    Rect stage = rect_inset(stage_of(index), FIGURE_BLEED, 0), row = rect_take_top(&stage, ROW);
+    Content content = {0};
+    content_add_button(&content, "Keep", screen->is_whole ? BRANCH_SCREEN_KEEP : 0, index);
+    draw_buttons(screen, &content, &row, ALIGN_RIGHT);
+    TextStyle style = {18, WEIGHT_BOLD, .width = row.w - 32};
+    diagram_label(page, (Point){row.x, rect_center(row).y}, style, "%u", index + 1);
+    rect_take_left(&row, 24);
+    diagram_label(page, (Point){row.x, rect_center(row).y}, style, "%s", side->title);
+    rect_take_left(&row, diagram_text_width(page, style, side->title) + 12);
+    style = (TextStyle){TEXT_SIZE_DENSE, .color = page->colors.text2};
+    if (diagram_text_width(page, style, side->under) + 8 <= row.w)
+        diagram_label(page, (Point){row.x, rect_center(row).y}, style, "%s", side->under);
+    if (!screen->ui.has_panel)
+        branch_screen_draw_impact(screen, index, rect_take_bottom(&stage, ROW));
+}
+
+static void draw_other_branches(BranchScreen *screen)
+{
+    Rect row = {MARGIN - 8, rect_bottom(STAGES) + 6, CONTENT_WIDTH + 16, ROW};
+    Content content = {0};
+    for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS && screen->others[i][0]; i++)
+        text_append(&content_add_button(&content, "", BRANCH_SCREEN_OTHER, i)->text, "Try: %s",
+                    screen->others[i]);
+    content_add_button(&content, "Another change", RUN_BRANCH, 0);
+    draw_buttons(screen, &content, &row, ALIGN_RIGHT);
+}
+
+/* --- the caption and the transport --- */
+
+static void append_difference(const BranchScreen *screen, Text *out)
+{
+    Text words = {0};
+    if (screen->differences.count == 0) return;
+    const BranchDifference *difference = &screen->differences.items[screen->difference];
+    branch_screen_difference_words(screen, screen->difference, &words);
+    text_append(out, "Difference %u of %u, at %.3f s, only in branch %u: ", screen->difference + 1,
+                screen->differences.count, (double)difference->time / 1e9, difference->side + 1);
+    markup_escape(text_chars(&words), out);
+    text_deinit(&words);
+}
+
+/* The sentence that compares the outcomes comes first. It shrinks until a line below it is left for the difference. */
+static void draw_caption(BranchScreen *screen)
+{
+    LessonScreen *surface = &screen->surface;
+    TraceText outcome = trace_text(screen->is_whole ? screen->reason : screen->progress);
+    Prose prose = {23, 29, CONTENT_WIDTH - STEPS_WIDTH, FONT_SANS_MEDIUM,
+                   surface->page.colors.text};
+    Prose small = {18, 23, prose.width, prose.face, surface->page.colors.text2};
+    Text note = {0};
+    if (prose_lines(surface, prose, outcome) > 1)
+        prose = (Prose){18, 23, prose.width, prose.face, prose.color};
+    prose_draw(surface, prose, (Point){MARGIN, CAPTION_TOP}, outcome);
+    if (screen->ui.message[0]) markup_escape(screen->ui.message, &note);
+    else append_difference(screen, &note);
+    prose_draw(
+        surface, small,
+        (Point){MARGIN, CAPTION_TOP + prose.line * (float)prose_lines(surface, prose, outcome)},
+        live_text(&note));
+    text_deinit(&note);
+    Rect button = {MARGIN + CONTENT_WIDTH - BUTTON_HEIGHT, CAPTION_TOP + 4, BUTTON_HEIGHT,
+                   BUTTON_HEIGHT};
+    button_draw(surface, button, BUTTON_OUTLINED, "", LESSON_NEXT);
+    button.x -= BUTTON_HEIGHT + 12;
+    button_draw(surface, button, BUTTON_OUTLINED, "", LESSON_BACK);
+}
+
+static void draw_transport(BranchScreen *screen)
+{
+    FigureText clock;
+    snprintf(clock.chars, sizeof(clock.chars), "%.3f s", (double)screen->time / 1e9);
+    run_transport_draw(&screen->surface, &screen->ui, clock.chars);
+    branch_screen_draw_time(screen);
+}
+
+void branch_screen_frame(BranchScreen *futures, DrawList *list, const TextMetrics *metrics,
+                         Rect window)
+{
+    LessonScreen *surface = &futures->surface;
+    Branch *changed = &futures->sides[1];
+    ShardPalette palette = {.theme = theme_get(futures->ui.theme)};
+    HitList *hits = &surface->hits;
+    surface->source = (MotionSource){&changed->model, &changed->index, .metrics = metrics};
+    futures->to_window = transform_fit(LESSON_GRID, window);
+    hit_clear(hits);
+    draw_rect(list, window, 0, palette.theme->stage, STROKE_NONE);
+    for (uint32_t i = 0; i < 2 && !futures->ui.has_panel; i++) {
+        draw_figure(futures, i, list, hits);
+        palette = futures->sides[i].still.palette;
     }
+    uint32_t first_hit = hits->items.count;
+    diagram_begin(&surface->page, metrics, &palette);
+    surface->page.is_dense = true;
+    draw_header(futures);
+    for (uint32_t i = 0; i < 2; i++) draw_title(futures, i);
+    Rect table = STAGES;
+    rect_take_top(&table, ROW + 6);
+    if (futures->ui.has_panel) branch_screen_draw_table(futures, table);
+    draw_other_branches(futures);
+    draw_caption(futures);
+    draw_transport(futures);
+    diagram_finish(&surface->page);
+    draw_copy(list, &surface->page.list, 0, surface->page.list.items.count, futures->to_window, 1);
+    for (uint32_t i = first_hit; i < hits->items.count; i++)
+        hits->items.items[i].rect = transform_rect(futures->to_window, hits->items.items[i].rect);
 }

@@ -7,20 +7,15 @@
 #define SCREENS_BRANCH_SCREEN_H
 
 #include "sim/analysis/branch/diff.h"
-#include "viz/figures/motion/fit.h"
-#include "viz/scene/scene.h"
-#include "viz/scene/shard.h"
-#include "viz/ui/ui.h"
+#include "viz/screens/lesson/screen.h"
 
 #define BRANCH_SCREEN_OTHERS 3u /* most "what if" alternatives that the screen offers */
 
-/* The action codes of the screen's clickable areas. */
+/* The screen's own actions, beside those that it shares with the run screen. */
 enum {
-    BRANCH_SCREEN_OTHER = 1, /* simulates an alternative "what if" change; argument: its index */
-    BRANCH_SCREEN_PAUSE,
-    BRANCH_SCREEN_LENS, /* sets the point of view (true state, node or client); argument: a Lens */
-    BRANCH_SCREEN_SIDE, /* a click on the picture of a branch; argument: the branch, 0 or 1 */
-
+    BRANCH_SCREEN_OTHER =
+        VIEW_ACTION_COUNT, /* simulates an alternative change; argument: its index */
+    BRANCH_SCREEN_KEEP     /* makes a branch the run; argument: the branch, 0 or 1 */
 };
 
 /* An interval of a branch's timeline, with its label. */
@@ -38,11 +33,9 @@ typedef struct Branch {
     Model model; /* at the moment shown */
     RunIndex index;
     Diagram still; /* its figure in the last frame */
-    HitList hosts; /* where that figure has each host */
     /* The following fields are valid once both branches have been simulated to their end. */
     Model last;             /* the cluster's state at the end of the branch */
     BranchStretches states; /* the intervals in which slots are not served */
-    BranchStretches errors; /* the intervals in which clients get errors */
 } Branch;
 
 typedef struct BranchRow { /* a row of the comparison table: one metric in both branches */
@@ -59,15 +52,9 @@ typedef struct BranchDifference { /* an event that occurs in only one branch */
     uint64_t seq;
 } BranchDifference;
 
-typedef struct BranchScreenLayout {
-    bool is_full; /* false in a small window, which has no table */
-    Rect header, panels[2], stages[2], below, table, reason, timeline;
-} BranchScreenLayout;
-
 typedef struct BranchScreen {
     Branch sides[2];
     char question[140]; /* the heading, such as "What if n3 dies?" */
-    char name[100];     /* the name of the scenario's file */
     SimTime fork, time;
     SimTime end;       /* the end of the longer branch */
     SimTime from;      /* the start of the timeline */
@@ -78,11 +65,12 @@ typedef struct BranchScreen {
     char reason[400];   /* the sentence that compares the outcomes, with *names* in markup */
     bool is_reason;     /* the summary sentence says why the branches differ, not only how */
     ARRAY_OF(BranchDifference) differences;
-    uint32_t difference; /* index of the difference between the branches that the header shows */
+    uint32_t difference; /* index of the difference between the branches that the caption names */
     char others[BRANCH_SCREEN_OTHERS][64];
-    uint32_t chosen; /* the branch (0 or 1) under the mouse */
-    UiState ui;      /* shared by both branches: colours, size, speed and highlighted node */
-    HitList hits;
+    UiState
+        ui; /* shared by both branches: colours, speed, the selected node, and whether the table is open */
+    LessonScreen surface; /* only its page and its clickable areas are used */
+    Transform to_window;
 } BranchScreen;
 
 /* Opens the screen for two runs that are identical up to `fork`. */
@@ -91,7 +79,6 @@ void branch_screen_open(BranchScreen *futures, const Trace *first, const Trace *
 void branch_screen_close(BranchScreen *futures);
 /* Replaces the second branch by another run. */
 void branch_screen_replace(BranchScreen *futures, const Trace *second);
-void branch_screen_resize(BranchScreen *futures, float width, float height, float scale);
 /* Reads what has been added to both traces. A moment can be shown once both branches have reached it. */
 void branch_screen_grow(BranchScreen *futures);
 SimTime branch_screen_known_to(const BranchScreen *futures);
@@ -107,28 +94,23 @@ bool branch_screen_step(BranchScreen *futures, int direction);
 /* Shows a message to the user until the next key is pressed. */
 void branch_screen_say(BranchScreen *futures, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
-void branch_screen_frame(BranchScreen *futures, DrawList *list, const TextMetrics *metrics);
-/* Handles a move of the mouse: the node under it is marked on both sides. */
-void branch_screen_point(BranchScreen *futures, Point at);
-/* Sets *time to the moment of the timeline under a point. Returns false if the point is not on the timeline. */
-bool branch_screen_moment_at(const BranchScreen *futures, Point at, SimTime *time);
+/* Appends the frame, which is laid out as the run screen is and scaled to the window. */
+void branch_screen_frame(BranchScreen *futures, DrawList *list, const TextMetrics *metrics,
+                         Rect window);
+/* Returns the moment of the time bar at this x of the window. */
+SimTime branch_screen_time_at(const BranchScreen *futures, float x);
 
-/* Describes a line of Lua in words: "c.n3:kill()" becomes "n3 is killed". A line that is not recognized is copied. */
+/* Describes a line of Lua in words: "c.n3:kill()" becomes "n3 crashes". A line that is not recognized is copied. */
 void change_words(const char *lua, char *out, size_t size);
 
 /* --- for the files of this folder --- */
 
-BranchScreenLayout branch_screen_layout(const BranchScreen *futures);
-Ui branch_screen_ui(BranchScreen *futures, DrawList *list, const TextMetrics *metrics);
 /* Appends the description of a difference, without its time: "n3 dies (killed)". */
 void branch_screen_difference_words(const BranchScreen *futures, uint32_t index, Text *out);
 void branch_screen_find_reason(BranchScreen *futures);
-void branch_screen_draw_header(BranchScreen *futures, const Ui *ui,
-                               const BranchScreenLayout *layout);
-void branch_screen_draw_sides(BranchScreen *futures, const Ui *ui,
-                              const BranchScreenLayout *layout);
-void branch_screen_draw_table(BranchScreen *futures, const Ui *ui,
-                              const BranchScreenLayout *layout);
-void branch_screen_draw_time(BranchScreen *futures, const Ui *ui, const BranchScreenLayout *layout);
+/* Draws the impact of one branch on its clients in a row, and the whole comparison as a table. */
+void branch_screen_draw_impact(BranchScreen *futures, uint32_t side, Rect row);
+void branch_screen_draw_table(BranchScreen *futures, Rect rect);
+void branch_screen_draw_time(BranchScreen *futures);
 
 #endif

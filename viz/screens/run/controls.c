@@ -64,6 +64,9 @@ void controls_add_views(const RunScreen *screen, Content *content)
         content_add_button(content, "Zoom in", RUN_ZOOM, 0);
     else if (screen->is_endless && !screen->ui->has_panel)
         content_add_switch(content, "Stored keys", RUN_TOGGLE_DATA, 0, screen->shows_data);
+    else if (run_screen_has_terminal(screen))
+        content_add_switch(content, "Addresses", RUN_TOGGLE_COMMANDS, 0,
+                           screen->figure.terminal != NULL);
     const Model *model = model_of(screen);
     bool is_left_open = model->open_slots.count > 0 && model->operation.ended > 0;
     if ((screen->caption.is_harmful || is_left_open) && !screen->ui->has_panel &&
@@ -120,10 +123,10 @@ FigureText run_speed_name(int64_t permille)
     return name;
 }
 
-void controls_add_speed(const RunScreen *screen, Content *content)
+void controls_add_speed(const UiState *ui, Content *content)
 {
-    int64_t speed = screen->ui->speed_permille;
-    if (!screen->ui->is_served)
+    int64_t speed = ui->speed_permille;
+    if (!ui->is_served)
         add_menu(content, speed == 0 ? "Auto speed" : run_speed_name(speed).chars, MENU_SPEED);
 }
 

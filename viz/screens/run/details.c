@@ -67,8 +67,7 @@ static bool is_content(const RunScreen *screen)
 float details_width(const RunScreen *screen)
 {
     DockTab tab = screen->ui->dock;
-    bool is_narrow = tab == DOCK_SEQUENCE || tab == DOCK_SLOTS || tab == DOCK_LOG;
-    return is_narrow || is_content(screen) ? NARROW : WIDE;
+    return details_is_tab(tab) && tab != DOCK_TABLE ? NARROW : WIDE;
 }
 
 bool details_content(const RunScreen *screen, Content *content)

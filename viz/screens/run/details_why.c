@@ -27,7 +27,8 @@ static void add_quorum(const Model *model, const Quorum *quorum, Content *conten
 
 static void add_causes(const Model *model, const Diagnosis *diagnosis, Content *content)
 {
-    content_format(content, CONTENT_HEADING, "Why");
+    ContentItem *heading = content_format(content, CONTENT_HEADING, "Why");
+    if (diagnosis->causes.count > 0) text_append(&heading->value, "section of docs/protocol.md");
     if (diagnosis->causes.count == 0)
         content_format(content, CONTENT_NOTE, "%s",
                        diagnosis->outlook == OUTLOOK_HEALTHY ? "There is no fault."

@@ -95,8 +95,28 @@ static void add_actions(Menu *menu, const Model *model, const UiState *ui, Actio
 
 /* --- other rows --- */
 
+uint32_t menu_move_amount(const UiState *ui)
+{
+    return ui->move_amount > 0 ? ui->move_amount : MENU_MOVE_SLOTS;
+}
+
+static void add_amount_rows(Menu *menu, const UiState *ui)
+{
+    static const struct {
+        const char *label;
+        uint32_t count;
+    } amounts[] = {{"1 slot", 1},
+                   {"100 slots", 100},
+                   {"1,000 slots", MENU_MOVE_SLOTS},
+                   {"Half of the owner's slots", SLOT_COUNT}};
+    content_add(&menu->content, CONTENT_NOTE, trace_text("How many, at most:"));
+    for (size_t i = 0; i < ARRAY_LENGTH(amounts); i++)
+        content_add_switch(&menu->content, amounts[i].label, RUN_MOVE_AMOUNT, amounts[i].count,
+                           menu_move_amount(ui) == amounts[i].count);
+}
+
 /* A primary with slots gives some to another, and those without any come first. A primary without slots takes some. */
-static void add_move_rows(Menu *menu, const Model *model, HostId selected)
+static void add_move_rows(Menu *menu, const Model *model, const UiState *ui, HostId selected)
 {
     bool gives = figure_is_voter(model, selected);
     uint32_t count = 0;
@@ -107,12 +127,12 @@ static void add_move_rows(Menu *menu, const Model *model, HostId selected)
                 continue;
             ContentItem *item = content_add_button(&menu->content, "",
                                                    gives ? RUN_GIVE_SLOTS : RUN_TAKE_SLOTS, host);
-            text_append(&item->text, "%s up to %s slots %s %s", gives ? "Give" : "Take",
-                        count_text(MENU_MOVE_SLOTS).chars, gives ? "to" : "from",
+            text_append(&item->text, "%s %s", gives ? "Give slots to" : "Take slots from",
                         panel_host(model, (HostId)host));
             count++;
         }
     }
+    add_amount_rows(menu, ui);
     content_add(&menu->content, CONTENT_NOTE, trace_text("Or drag from the slot bar onto a node."));
 }
 
@@ -161,7 +181,7 @@ void menu_fill(Menu *menu, const Model *model, const UiState *ui, bool can_undo)
     switch (menu->kind) {
     case MENU_NODE: add_actions(menu, model, ui, IN_MENU, host); break;
     case MENU_NODE_MORE: add_actions(menu, model, ui, IN_MORE, host); break;
-    case MENU_MOVE: add_move_rows(menu, model, host); break;
+    case MENU_MOVE: add_move_rows(menu, model, ui, host); break;
     case MENU_CLUSTER: /* It repeats the buttons, because a narrow stage has no room for all of them. */
         add_actions(menu, model, ui, IN_MENU, HOST_NONE);
         if (can_undo) content_add_button(&menu->content, "Undo", RUN_UNDO, 0);

@@ -17,7 +17,7 @@ typedef enum MenuKind {
     MENU_SETUP
 } MenuKind;
 
-/* The most slots that a row of the menu moves at once. */
+/* The most slots that a row of the menu moves at once, until the user chooses another amount. */
 #define MENU_MOVE_SLOTS 1000U
 
 typedef struct Menu {
@@ -31,6 +31,7 @@ typedef struct Menu {
 
 /* Replaces the rows by those that are possible now. The setup's rows are added by the caller. */
 void menu_fill(Menu *menu, const Model *model, const UiState *ui, bool can_undo);
+uint32_t menu_move_amount(const UiState *ui);
 /* Returns the speed after or before this one, in permille. */
 int64_t menu_next_speed(int64_t permille, int direction);
 /* Highlights the next or previous row that has an action. */

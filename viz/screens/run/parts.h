@@ -17,12 +17,15 @@ bool run_screen_is_end(const RunScreen *screen); /* the end card is shown */
  * `room`. */
 Rect run_figure_draw(RunScreen *screen, Rect room);
 
+/* Draws the play button, the clock and the speed at their places in a wide window. */
+void run_transport_draw(LessonScreen *surface, const UiState *ui, const char *clock);
+
 /* These functions of controls.c list the buttons of one part of the screen. */
 void controls_add_setup(const RunScreen *screen, Content *content);
 void controls_add_panels(const RunScreen *screen, Content *content);
 void controls_add_views(const RunScreen *screen, Content *content);   /* what the stage shows */
 void controls_add_actions(const RunScreen *screen, Content *content); /* on the whole cluster */
-void controls_add_speed(const RunScreen *screen, Content *content);
+void controls_add_speed(const UiState *ui, Content *content);
 /* Adds the buttons for the previous and the next step, or that back to a paused lesson. */
 void controls_add_steps(const RunScreen *screen, Content *content);
 FigureText controls_clock(const RunScreen *screen);
@@ -48,6 +51,8 @@ void run_caption_content(const RunScreen *screen, Content *content);
 
 /* Draws the time bar: a section for each episode, and the requests below. A narrow bar has no labels and no totals. */
 void time_bar_draw(RunScreen *screen, Rect rect);
+/* Draws the cursor at `x` over a chart of requests, dims what comes after it, and lets the user drag it. */
+void time_bar_draw_cursor(LessonScreen *surface, Rect rect, float x);
 void time_bar_content(const RunScreen *screen, Content *content);
 
 /* The most rows in the chart of the clients' requests over time, which a walkthrough shows in its time bar. */

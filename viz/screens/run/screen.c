@@ -15,8 +15,9 @@ typedef void ControlList(const RunScreen *screen, Content *content);
 
 typedef struct RunLayout {
     bool is_phone;
-    Rect header, panels, figure, actions, caption, steps, bar, speed;
-    Point play, clock;
+    Rect header, panels, figure, actions, caption, steps, bar;
+    Rect speed; /* this and the play button only in an upright window */
+    Point play;
 } RunLayout;
 
 const Episode *run_screen_episode(const RunScreen *screen)
@@ -82,10 +83,7 @@ static RunLayout wide_layout(RunScreen *screen)
                        .actions = rect_inset(actions, -8, 0),
                        .caption = {MARGIN, 525, CONTENT_WIDTH - steps_width(screen), 91},
                        .steps = {MARGIN, 542, CONTENT_WIDTH, BUTTON_HEIGHT},
-                       .bar = {left, 622, MARGIN + CONTENT_WIDTH + 8 - left, 90},
-                       .speed = {88, 664, 156, ROW},
-                       .play = {54, 664},
-                       .clock = {92, 640}};
+                       .bar = {left, 622, MARGIN + CONTENT_WIDTH + 8 - left, 90}};
 }
 
 /* In an upright window, the side panel is a sheet below the stage. */
@@ -161,16 +159,26 @@ static void draw_header(RunScreen *screen, RunLayout *layout)
     take_label(page, row, style, controls_step_title(screen).chars);
 }
 
-static void draw_play_button(RunScreen *screen, Point at)
+static void draw_play_and_speed(LessonScreen *surface, const UiState *ui, Point at, Rect speed)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &surface->page;
+    Content content = {0};
     Point triangle[] = {{at.x - 6, at.y - 10}, {at.x + 11, at.y}, {at.x - 6, at.y + 10}};
-    button_draw(screen->lesson, (Rect){at.x - 22, at.y - 22, 44, 44}, BUTTON_OUTLINED, "",
+    button_draw(surface, (Rect){at.x - 22, at.y - 22, 44, 44}, BUTTON_OUTLINED, "",
                 RUN_TOGGLE_PAUSE);
-    if (screen->ui->paused) draw_polygon(&page->list, triangle, 3, page->colors.text, STROKE_NONE);
-    for (int i = 0; i < 2 && !screen->ui->paused; i++)
+    if (ui->paused) draw_polygon(&page->list, triangle, 3, page->colors.text, STROKE_NONE);
+    for (int i = 0; i < 2 && !ui->paused; i++)
         draw_rect(&page->list, (Rect){at.x - 7 + 9 * (float)i, at.y - 8, 5, 16}, 1,
                   page->colors.text, STROKE_NONE);
+    controls_add_speed(ui, &content);
+    content_draw_row(surface, &content, &speed, ALIGN_LEFT);
+    content_deinit(&content);
+}
+
+void run_transport_draw(LessonScreen *surface, const UiState *ui, const char *clock)
+{
+    draw_play_and_speed(surface, ui, (Point){54, 664}, (Rect){88, 664, 156, ROW});
+    diagram_label(&surface->page, (Point){92, 640}, (TextStyle){.is_mono = true}, "%s", clock);
 }
 
 /* Draws the buttons for the steps from the right. Where they reach the speed, that is left out. */
@@ -203,11 +211,9 @@ static void draw_transport(RunScreen *screen, RunLayout *layout)
     }
     time_bar_draw(screen, layout->bar);
     if (screen->lesson->is_export) return;
-    draw_play_button(screen, layout->play);
-    draw_row(screen, controls_add_speed, &layout->speed, ALIGN_LEFT);
-    if (!layout->is_phone)
-        diagram_label(&screen->lesson->page, layout->clock, (TextStyle){.is_mono = true}, "%s",
-                      controls_clock(screen).chars);
+    if (layout->is_phone)
+        draw_play_and_speed(screen->lesson, screen->ui, layout->play, layout->speed);
+    else run_transport_draw(screen->lesson, screen->ui, controls_clock(screen).chars);
 }
 
 /* --- the screen --- */
@@ -329,10 +335,12 @@ void run_screen_content(RunScreen *screen, Content *content)
     run_caption_content(screen, content);
     if (run_screen_is_end(screen)) run_end_content(screen, content);
     else time_bar_content(screen, content);
-    static ControlList *const lists[] = {controls_add_views,  controls_add_actions,
-                                         controls_add_speed,  controls_add_setup,
-                                         controls_add_panels, controls_add_steps};
-    for (size_t i = 0; i < ARRAY_LENGTH(lists); i++) lists[i](screen, content);
+    controls_add_views(screen, content);
+    controls_add_actions(screen, content);
+    controls_add_speed(screen->ui, content);
+    controls_add_setup(screen, content);
+    controls_add_panels(screen, content);
+    controls_add_steps(screen, content);
 }
 
 void run_screen_deinit(RunScreen *screen)

@@ -44,6 +44,8 @@ typedef struct RunScreen {
     LiveFigure figure;
     Text rows;       /* the options of the figure of the whole cluster */
     bool shows_data; /* the figure is that of the script, with its keys and requests */
+    /* Beside the terminal, the figure shows addresses and commands. That begins with the first command. */
+    bool shows_commands, has_seen_command;
     bool is_zoomed;
     uint32_t zoom;
     Cut cut;

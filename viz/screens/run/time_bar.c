@@ -181,7 +181,7 @@ static void draw_tab(RunScreen *screen, const Episode *episode, Rect rect, bool 
     CountText number =
         count_text((uint64_t)(episode - episodes_list(screen->episodes, &count)) + 1);
     const char *forms[] = {episode->label, short_labels[episode->kind],
-                           screen->is_endless ? "" : number.chars};
+                           screen->lesson->is_export ? number.chars : "…"};
     TextStyle style = label_style;
     style.on = is_present ? colors->text : is_wide ? colors->raised : colors->line2;
     style.color = is_present ? colors->ink : colors->text2;
@@ -259,13 +259,11 @@ static void draw_times(RunScreen *screen, Rect row)
 
 /* --- requests --- */
 
-static float cursor_of(const RunScreen *screen)
+static float x_in(const Chapter *chapter, SimTime time)
 {
-    const Chapter *chapter = present_chapter(screen);
-    SimTime now = screen->lesson->source.model->time;
-    if (now <= chapter->span.from) return chapter->x;
-    if (now >= chapter->span.to) return chapter->x + chapter->width;
-    return chapter->x + chapter->width * (float)(now - chapter->span.from) /
+    if (time <= chapter->span.from) return chapter->x;
+    if (time >= chapter->span.to) return chapter->x + chapter->width;
+    return chapter->x + chapter->width * (float)(time - chapter->span.from) /
                             (float)(chapter->span.to - chapter->span.from);
 }
 
@@ -281,6 +279,41 @@ static void draw_row_names(RunScreen *screen, Rect rect)
                       "%s", names[k].chars);
 }
 
+void time_bar_draw_cursor(LessonScreen *surface, Rect rect, float x)
+{
+    Diagram *page = &surface->page;
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "cursor");
+    draw_rect(&page->list, (Rect){x, rect.y, rect_right(rect) - x, rect.h}, 0,
+              color_alpha(page->colors.stage, 0.5F), STROKE_NONE);
+    draw_rect(&page->list, (Rect){x - 2, rect.y - 3, 4, rect.h + 5}, 2, page->colors.text,
+              stroke_solid(page->colors.stage, 1));
+    draw_disc(&page->list, (Point){x, rect_center(rect).y}, 6, page->colors.text, STROKE_NONE);
+    hit_add(&surface->hits, rect_inset(rect, -6, -3), RUN_SCRUB, 0);
+}
+
+/* Marks where a migration has ended within its chapter. */
+static void draw_migration_ends(RunScreen *screen, Rect rect)
+{
+    Diagram *page = &screen->lesson->page;
+    const Migrations *migrations = &screen->lesson->source.index->facts->migrations;
+    uint32_t count;
+    const Episode *episodes = episodes_list(screen->episodes, &count);
+    for (uint32_t i = 0; i < screen->chapters.count; i++) {
+        const Chapter *chapter = &screen->chapters.items[i];
+        const SlotMigration *last = migrations_last(migrations, episodes[i].end.seq);
+        if (episodes[i].kind != EPISODE_MIGRATION || !last ||
+            last->end.time <= chapter->span.from || last->end.time >= chapter->span.to ||
+            migration_status(last, episodes[i].end) != MIGRATION_FINISHED)
+            continue;
+        float x = x_in(chapter, last->end.time), room = chapter->x + chapter->width - x;
+        diagram_object(page, OBJECT_SHAPE, HOST_NONE, "migration end")->id += i;
+        draw_line(&page->list, (Point){x, rect.y}, (Point){x, rect_bottom(rect)},
+                  stroke_solid(page->colors.text, 2));
+        if (room > 24)
+            symbol_tick(page, (Point){x + 13, rect_center(rect).y}, 6, page->colors.text, 2);
+    }
+}
+
 static void draw_requests(RunScreen *screen, Rect rect)
 {
     Diagram *page = &screen->lesson->page;
@@ -289,7 +322,6 @@ static void draw_requests(RunScreen *screen, Rect rect)
     uint32_t clients = strip_rows(source->index->measure, rows);
     uint32_t count = clients > 0 ? clients : 1;
     float height = (rect.h + 2) / (float)count;
-    float x = cursor_of(screen);
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "requests");
     for (uint32_t i = 0; i < screen->chapters.count; i++) {
         const Chapter *chapter = &screen->chapters.items[i];
@@ -297,12 +329,9 @@ static void draw_requests(RunScreen *screen, Rect rect)
             strip_draw(page, source, &rows[k], chapter->span,
                        (Rect){chapter->x, rect.y + (float)k * height, chapter->width, height - 2});
     }
-    draw_rect(&page->list, (Rect){x, rect.y, rect_right(rect) - x, rect.h}, 0,
-              color_alpha(page->colors.stage, 0.5F), STROKE_NONE);
-    draw_rect(&page->list, (Rect){x - 2, rect.y - 3, 4, rect.h + 5}, 2, page->colors.text,
-              stroke_solid(page->colors.stage, 1));
-    draw_disc(&page->list, (Point){x, rect_center(rect).y}, 6, page->colors.text, STROKE_NONE);
-    hit_add(&screen->lesson->hits, rect_inset(rect, -6, -3), RUN_SCRUB, 0);
+    draw_migration_ends(screen, rect);
+    time_bar_draw_cursor(screen->lesson, rect,
+                         x_in(present_chapter(screen), screen->lesson->source.model->time));
 }
 
 /* Returns the totals of requests. `hanging` is the recorded count that the caption also gives as waiting, or that of
@@ -313,6 +342,11 @@ static RequestTotals totals_of(const RunScreen *screen)
     RequestTotals totals =
         requests_totals(source->index->measure, ALL_CLIENTS, source->model->time);
     uint64_t real = 0;
+    if (screen->is_endless && screen->chapters.count > 0 && screen->chapters.items[0].span.from > 0)
+        totals.served -= /* the time bar leaves out the setup of free play */
+            requests_totals(source->index->measure, ALL_CLIENTS,
+                            screen->chapters.items[0].span.from)
+                .served;
     for (uint32_t i = 0; i < real_pairs(screen->ui); i++) {
         RealNow now;
         if (real_now(source->model, screen->ui, i, &now) && now.waits >= WAITING_MIN)

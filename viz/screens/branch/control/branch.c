@@ -50,8 +50,6 @@ static void name_sides(App *app)
     panel_time(change->at, 3, time, sizeof(time));
     snprintf(sides[1].under, sizeof(sides[1].under), "changed at %s s", time);
     snprintf(picture->question, sizeof(picture->question), "What if %s?", change->words);
-    const char *file = text_file_name(app->source.name);
-    snprintf(picture->name, sizeof(picture->name), "%.*s", (int)strcspn(file, "."), file);
     for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS; i++) {
         uint32_t variant = i < branches->variant ? i : i + 1;
         snprintf(picture->others[i], sizeof(picture->others[i]), "%s",
@@ -78,7 +76,6 @@ bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err
     branch_screen_open(&branches->picture, branches->runs[0].source.trace,
                        branches->runs[1].source.trace, change->at);
     branches->picture.ui.selected = app->ui.selected;
-    branches->picture.ui.speed_permille = 1000;
     shell_push(app->shell, &branch_screen_kind, app, &app->dirty);
     name_sides(app);
     app->dirty = true;
@@ -320,8 +317,8 @@ static void pass_time(Branches *branches, uint64_t wall_ms)
     BranchScreen *picture = &branches->picture;
     SimTime known = branch_screen_known_to(picture);
     if (picture->ui.paused || wall_ms == 0 || known < picture->time) return;
-    branch_screen_seek(picture,
-                       picture->time + (SimSpan)picture->ui.speed_permille * 1000 * wall_ms);
+    int64_t permille = picture->ui.speed_permille > 0 ? picture->ui.speed_permille : 1000;
+    branch_screen_seek(picture, picture->time + (SimSpan)permille * 1000 * wall_ms);
     if (picture->time >= known && picture->is_whole) picture->ui.paused = true;
 }
 

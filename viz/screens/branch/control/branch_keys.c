@@ -1,10 +1,7 @@
 /* branch_keys.c -- keys and mouse while two futures are shown. */
 #include "viz/app/app.h"
 
-#include <math.h>
 #include <stdlib.h>
-
-#define STRIDE ((SimSpan)100 * SIM_MS)
 
 static void go_to(BranchScreen *picture, SimTime time)
 {
@@ -53,73 +50,57 @@ static void scroll(BranchScreen *picture, int rows)
     else if (picture->first_row + 1 < count) picture->first_row++;
 }
 
-static void set_speed(BranchScreen *picture, int direction)
-{
-    int64_t *speed = &picture->ui.speed_permille;
-    if (direction > 0 && *speed < 1000000) *speed *= 10;
-    if (direction < 0 && *speed > 1) *speed /= 10;
-}
-
-enum {
-    DIFFERENCE = BRANCH_SCREEN_SIDE + 1,
-    NUDGE,
-    GO_TO,
-    FASTER,
-    FORK,
-    VIEW,
-    SELECT,
-    SCROLL,
-    KEEP,
-    NUMBER
-};
-
-static const Binding keys[] = {{{' '}, BRANCH_SCREEN_PAUSE, 0, "Pause or play"},
-                               {{KEY_RIGHT, KEY_PAGE_DOWN}, DIFFERENCE, 1, "Next difference"},
-                               {{KEY_LEFT, KEY_PAGE_UP}, DIFFERENCE, -1, "Previous difference"},
-                               {{KEY_SHIFT | KEY_RIGHT}, NUDGE, 1, "Forward by 100 ms"},
-                               {{KEY_SHIFT | KEY_LEFT}, NUDGE, -1, "Back by 100 ms"},
-                               {{KEY_HOME}, GO_TO, 0, "Go to the fork"},
-                               {{KEY_END}, GO_TO, 1, "Go to the end"},
-                               {{'+', '='}, FASTER, 1, "Faster"},
-                               {{'-'}, FASTER, -1, "Slower"},
-                               {{KEY_DIGITS}, NUMBER, 0, "Try a suggested branch"},
-                               {{'f'}, FORK, 0, "What if? Compare a branch"},
-                               {{KEY_TAB}, SELECT, 1, "Select the next node"},
-                               {{KEY_SHIFT | KEY_TAB}, SELECT, -1, "Select the previous node"},
-                               {{'i'}, VIEW, 0, "Its view"},
-                               {{KEY_DOWN}, SCROLL, 1, "Scroll the table down"},
-                               {{KEY_UP}, SCROLL, -1, "Scroll the table up"},
-                               {{KEY_RETURN}, KEEP, 0, "Keep only the highlighted branch"},
-                               {{0}, 0, 0, NULL}};
+/* The keys are those of the run screen. */
+static const Binding keys[] = {
+    {{' '}, RUN_TOGGLE_PAUSE, 0, "Pause or play"},
+    {{KEY_RIGHT, KEY_DOWN, KEY_PAGE_DOWN}, LESSON_NEXT, 0, "Next difference"},
+    {{KEY_LEFT, KEY_UP, KEY_PAGE_UP}, LESSON_BACK, 0, "Previous difference"},
+    {{KEY_SHIFT | KEY_RIGHT}, RUN_NUDGE, 100, "Forward by 100 ms"},
+    {{KEY_SHIFT | KEY_LEFT}, RUN_NUDGE, -100, "Back by 100 ms"},
+    {{KEY_HOME}, LESSON_GO_TO, 0, "Go to the change"},
+    {{KEY_END}, LESSON_GO_TO, -1, "Go to the end"},
+    {{'+', '='}, RUN_FASTER, 1, "Faster"},
+    {{'-'}, RUN_FASTER, -1, "Slower"},
+    {{KEY_DIGITS}, LESSON_CHOOSE, 0, "Try a suggested branch"},
+    {{'f'}, RUN_BRANCH, 0, "What if? Compare a branch"},
+    {{'i'}, RUN_VIEW, 0, "Its view"},
+    {{'d', 'v'}, RUN_TOGGLE_DETAILS, 0, "Open or close Details"},
+    {{KEY_SHIFT | KEY_DOWN}, DOCK_ACTION_SCROLL, 1, "Scroll Details down"},
+    {{KEY_SHIFT | KEY_UP}, DOCK_ACTION_SCROLL, -1, "Scroll Details up"},
+    {{KEY_RETURN}, BRANCH_SCREEN_KEEP, 1, "Keep the changed branch"},
+    {{0}, 0, 0, NULL}};
 
 static void act(void *self, Shell *shell, Hit hit)
 {
     App *app = self;
     BranchScreen *picture = &app->branches->picture;
-    SimTime back = picture->time > STRIDE ? picture->time - STRIDE : 0;
+    UiState *ui = &picture->ui;
     int by = (int)hit.argument;
+    int64_t nudged = (int64_t)picture->time + by * (int64_t)SIM_MS;
     (void)shell;
-    picture->ui.message[0] = '\0';
+    ui->message[0] = '\0';
     switch (hit.action) {
     case BRANCH_SCREEN_OTHER: try_other(app, (uint32_t)by); break;
-    case BRANCH_SCREEN_PAUSE: picture->ui.paused = !picture->ui.paused; break;
-    case BRANCH_SCREEN_LENS: set_lens(picture, (Lens)by); break;
-    case BRANCH_SCREEN_SIDE:
-        picture->ui.selected = picture->ui.hovered;
-        picture->chosen = (uint32_t)by;
-        break;
-    case DIFFERENCE: next_difference(picture, by); break;
-    case NUDGE: go_to(picture, by > 0 ? picture->time + STRIDE : back); break;
-    case GO_TO: go_to(picture, by ? picture->end : picture->fork); break;
-    case FASTER: set_speed(picture, by); break;
-    case FORK: what_if_ask(app, picture->time); break;
-    case VIEW: set_lens(picture, picture->ui.lens == LENS_NODE ? LENS_TRUTH : LENS_NODE); break;
-    case SELECT: select_next(picture, by); break;
-    case SCROLL: scroll(picture, by); break;
-    case KEEP: branch_keep(app, picture->chosen); break;
-    default:
+    case BRANCH_SCREEN_KEEP: branch_keep(app, (uint32_t)by); break;
+    case LESSON_CHOOSE:
         if (by <= (int)BRANCH_SCREEN_OTHERS) try_other(app, (uint32_t)by - 1);
         break;
+    case RUN_TOGGLE_PAUSE: ui->paused = !ui->paused; break;
+    case LESSON_NEXT: next_difference(picture, 1); break;
+    case LESSON_BACK: next_difference(picture, -1); break;
+    case RUN_NUDGE: go_to(picture, nudged > 0 ? (SimTime)nudged : 0); break;
+    case LESSON_GO_TO: go_to(picture, by ? picture->end : picture->fork); break;
+    case RUN_MENU: menu_open(app, MENU_SPEED); break;
+    case RUN_SPEED: app->ui.speed_permille = by; break;
+    case RUN_FASTER: app->ui.speed_permille = menu_next_speed(app->ui.speed_permille, by); break;
+    case RUN_BRANCH: what_if_ask(app, picture->time); break;
+    case RUN_VIEW: set_lens(picture, ui->lens == LENS_NODE ? LENS_TRUTH : LENS_NODE); break;
+    case RUN_SELECT: ui->selected = (HostId)by; break;
+    case RUN_SELECT_NEXT: select_next(picture, by); break;
+    case RUN_TOGGLE_DETAILS: ui->has_panel = !ui->has_panel; break;
+    case DOCK_ACTION_SCROLL: scroll(picture, by); break;
+    case DOCK_ACTION_FIRST: picture->first_row = (uint32_t)by; break;
+    default: break;
     }
 }
 
@@ -127,22 +108,19 @@ static bool input(void *self, Shell *shell, const Input *event)
 {
     App *app = self;
     BranchScreen *picture = &app->branches->picture;
-    SimTime time;
+    const HitList *hits = &picture->surface.hits;
+    const Hit *hovered = event->kind == INPUT_LEAVE ? NULL : hit_at(hits, event->at);
+    const Hit *pressed = hit_at(hits, event->kind == INPUT_MOUSE_DOWN ? event->at : event->from);
+    bool is_mouse = event->kind == INPUT_MOUSE_DOWN || event->kind == INPUT_MOUSE_MOVE;
     (void)shell;
     app->dirty = true;
-    if (event->kind == INPUT_MOUSE_MOVE) branch_screen_point(picture, event->at);
-    if (event->kind == INPUT_LEAVE) {
-        picture->ui.mouse_gone = true;
-        picture->ui.hovered = HOST_NONE;
-    }
+    if (is_mouse || event->kind == INPUT_LEAVE)
+        picture->ui.hovered =
+            hovered && hovered->action == RUN_SELECT ? (HostId)hovered->argument : HOST_NONE;
     for (int i = 0; i < abs(event->notches); i++) scroll(picture, -event->notches);
-    bool is_mouse = event->kind == INPUT_MOUSE_DOWN || event->kind == INPUT_MOUSE_MOVE;
-    Point from = event->kind == INPUT_MOUSE_DOWN ? event->at : event->from;
-    if (!is_mouse || !(event->buttons & BUTTON_LEFT) ||
-        !branch_screen_moment_at(picture, from, &time))
+    if (!is_mouse || !(event->buttons & BUTTON_LEFT) || !pressed || pressed->action != RUN_SCRUB)
         return false;
-    branch_screen_moment_at(picture, event->at, &time);
-    go_to(picture, time);
+    go_to(picture, branch_screen_time_at(picture, event->at.x));
     return true;
 }
 
@@ -152,20 +130,25 @@ static void frame(void *self, Shell *shell)
     BranchScreen *picture = &app->branches->picture;
     app_begin_frame(app);
     picture->ui.theme = shell->theme;
-    branch_screen_resize(picture, fmaxf(shell->window.w, LAYOUT_WIDTH_MIN),
-                         fmaxf(shell->window.h, LAYOUT_HEIGHT_MIN), shell->scale);
-    branch_screen_frame(picture, &app->list, &app->metrics);
-    shell->drawn = (ScreenFrame){&app->list, &picture->hits, HEADER_MARGIN};
+    picture->ui.speed_permille = app->ui.speed_permille;
+    branch_screen_frame(picture, &app->list, &app->metrics, shell->window);
+    shell->drawn = (ScreenFrame){&app->list, &picture->surface.hits,
+                                 transform_rect(picture->to_window, (Rect){0, 11, 32, 32})};
 }
 
-static bool back(void *app)
+static bool back(void *self)
 {
-    branch_close(app);
+    App *app = self;
+    UiState *ui = &app->branches->picture.ui;
+    if (ui->lens != LENS_TRUTH) ui->lens = LENS_TRUTH;
+    else if (ui->has_panel) ui->has_panel = false;
+    else branch_close(app);
     return true;
 }
 
 const ScreenKind branch_screen_kind = {.title = "Two branches",
-                                       .keys = {keys, quit_keys},
+                                       .keys = {keys, select_keys, quit_keys},
+                                       .unfocused = {RUN_SELECT, RUN_SCRUB, RUN_NOTHING},
                                        .frame = frame,
                                        .input = input,
                                        .act = act,

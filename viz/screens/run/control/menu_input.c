@@ -20,6 +20,12 @@ static Rect grid_of(const App *app)
     return run_is_shown(app) ? app->run.screen.grid : LESSON_GRID;
 }
 
+/* Returns the surface of the screen below the menu. */
+static const LessonScreen *surface_of(const App *app)
+{
+    return app->branches ? &app->branches->picture.surface : &app->lesson.screen;
+}
+
 static void fill(App *app)
 {
     menu_fill(&app->menu, &app->model, &app->ui, app->run.screen.can_undo);
@@ -29,7 +35,7 @@ static void fill(App *app)
 /* Returns where the last frame has the button or host that a menu belongs to, in the window; else an empty rect. */
 static Rect anchor_of(const App *app, MenuKind kind)
 {
-    const HitList *hits = &app->lesson.screen.hits;
+    const HitList *hits = &surface_of(app)->hits;
     const Hit *hit = kind <= MENU_MOVE ? hit_find(hits, RUN_SELECT, app->ui.selected)
                                        : hit_find(hits, RUN_MENU, kind);
     return hit ? hit->rect : (Rect){0};
@@ -78,7 +84,7 @@ static void frame(void *self, Shell *shell)
     App *app = self;
     fill(app);
     if (lesson_screen_is_bare(&app->lesson.screen)) return;
-    menu_frame(shell->drawn.list, &app->menu, &app->lesson.screen, grid_of(app), shell->window);
+    menu_frame(shell->drawn.list, &app->menu, surface_of(app), grid_of(app), shell->window);
     shell->drawn.hits = &app->menu.surface.hits;
 }
 
@@ -96,6 +102,7 @@ static void act(void *self, Shell *shell, Hit hit)
     case RUN_MENU_ROW: menu_step(menu, (int)hit.argument); break;
     case RUN_NODE_MENU: menu_open(app, MENU_NODE_MORE); break;
     case RUN_MOVE_MENU: menu_open(app, MENU_MOVE); break;
+    case RUN_MOVE_AMOUNT: app->ui.move_amount = (uint16_t)hit.argument; break;
     case RUN_SETUP_CHOICE: free_play_choose(app, (uint32_t)hit.argument); break;
     default:
         /* A lesson keeps the menu open until it has been paused, which may take some frames. */
@@ -125,7 +132,7 @@ static bool input(void *self, Shell *shell, const Input *event)
     if (app_terminal_type_ahead(app, event)) return true;
     if (event->kind == INPUT_MOUSE_MOVE) hover(app, hit);
     if (event->kind != INPUT_MOUSE_UP || hit) return false;
-    const Hit *below = hit_at(&app->lesson.screen.hits, event->at);
+    const Hit *below = hit_at(&surface_of(app)->hits, event->at);
     bool is_own = rect_contains(anchor_of(app, app->menu.kind), event->at);
     app->pause.pending.action = 0;
     menu_close(app);

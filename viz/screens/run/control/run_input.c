@@ -230,6 +230,7 @@ static bool use_stage(App *app, Hit hit)
     case RUN_VIEW: show_view(app); break;
     case RUN_TRUTH: app->ui.lens = LENS_TRUTH; break;
     case RUN_TOGGLE_DATA: screen->shows_data = !screen->shows_data; break;
+    case RUN_TOGGLE_COMMANDS: screen->shows_commands = !screen->shows_commands; break;
     case LESSON_STILL: app->shell->is_still = !app->shell->is_still; break;
     default: return false;
     }
