@@ -142,14 +142,12 @@ static void draw_header(const Reshard *self, Rect *room)
 /* Draws what hinders the nodes of a row. Nodes with the same first remark share it. */
 static void draw_remarks(Diagram *diagram, const FigureInput *input, const ReshardRow *row)
 {
-    const unsigned topics = ABOUT_EXIT | ABOUT_SERVICE | ABOUT_MACHINE;
+    const unsigned topics = ABOUT_SERVICE | ABOUT_MACHINE;
     uint64_t done[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < row->host_count; i++) {
         Remark remark = remark_on_node(input, row->hosts[i], topics).items[0];
         uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
-        bool has_left = figure_node_look(input->model, row->hosts[i]).is_down &&
-                        !figure_is_voter(input->model, row->hosts[i]);
-        if (!remark.forms[0].chars[0] || has_left || bitset_has(done, row->hosts[i])) continue;
+        if (!remark.forms[0].chars[0] || bitset_has(done, row->hosts[i])) continue;
         for (uint32_t k = i; k < row->host_count; k++) {
             Remarks other = remark_on_node(input, row->hosts[k], topics);
             if (strcmp(other.items[0].forms[0].chars, remark.forms[0].chars) != 0) continue;

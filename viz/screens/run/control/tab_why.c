@@ -25,6 +25,7 @@ struct Why {
     Moment moment;
     HostId subject;
     uint32_t actions; /* the number of user actions; not every action leaves a record */
+    uint64_t caption; /* the first record of the episode that was shown */
     uint64_t due_ms;
 };
 
@@ -111,6 +112,7 @@ static void diagnose(App *app)
     Why *why = tabs->why;
     why->moment = (Moment){app->model.state.seq, app->time};
     why->subject = subject_of(app);
+    why->caption = app->run.caption_begin;
     why->actions = app->source.by_hand.count;
     tab_why_scope(app, scope);
     read_diagnosis(app, &why->diagnosis, present_sim(app), scope);
@@ -154,7 +156,11 @@ static bool wants_test(const App *app)
 bool tab_why_has_work(const App *app)
 {
     if (app->ui.question_open || !tabs_is_shown(app, DOCK_WHY)) return false;
-    if (!is_current(app)) return app->ui.paused || !app->tabs.why || !app->tabs.ui.why.is_slow;
+    const Why *why = app->tabs.why;
+    /* A slow diagnosis is repeated during playback only when the caption has changed, since it might contradict that. */
+    if (!is_current(app))
+        return app->ui.paused || !why || !app->tabs.ui.why.is_slow ||
+               why->caption != app->run.caption_begin;
     return app->tabs.ui.why.repairs == REPAIRS_PENDING || wants_test(app);
 }
 
