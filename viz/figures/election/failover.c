@@ -30,8 +30,8 @@ uint32_t failover_reporters(const Model *model, HostId observer, HostId subject,
     const ReportMatrix *reports = &model->state.hosts.items[observer].reports;
     uint32_t count = figure_is_voter(model, observer) && failover_flag(model, observer, subject);
     if (count > 0) bitset_add(hosts, observer);
-    for (uint32_t peer = 0; peer < model->state.nodes.count; peer++) {
-        if (figure_host_of(model, (NodeId)peer) != subject) continue;
+    for (uint32_t peer = 0; peer < model->state.nodes.count && reports->row_of.count > 0; peer++) {
+        if (model->state.nodes.items[peer].host != subject) continue;
         for (uint32_t node = 0; node < reports->row_of.count; node++) {
             if (!reports_has(reports, (Report){(NodeId)peer, (NodeId)node})) continue;
             HostId reporter = figure_host_of(model, (NodeId)node);
@@ -50,9 +50,13 @@ static Moment moment_of(const TraceRecord *record)
 
 /* --- the subject --- */
 
-/* Ranks how badly a slot owner has failed: 3 if it is not running, 2 if it is in the minority of a partition, 1 if it
- * is only flagged PFAIL or FAIL, else 0. A minority suspects all other nodes, so a flag alone counts least. */
-static int severity_of(const Model *model, HostId host)
+static bool has_majority(const Model *model, HostId host)
+{
+    uint16_t island = model->hosts.items[host].island;
+    return island < model->islands.count && model->islands.items[island].has_majority;
+}
+
+int failover_severity(const Model *model, HostId host)
 {
     const HostModel *host_model = &model->hosts.items[host];
     const Shard *shard =
@@ -87,9 +91,7 @@ static HostId last_suspected(const FigureInput *input, uint64_t after)
     TraceRecord record;
     Records records = figure_records(input, TRACE_SUSPECTED, after);
     while (records_take_last(&records, &record)) {
-        if (!figure_is_voter(model, record.host)) continue;
-        uint16_t island = model->hosts.items[record.host].island;
-        if (island < model->islands.count && model->islands.items[island].has_majority)
+        if (figure_is_voter(model, record.host) && has_majority(model, record.host))
             return figure_host_of(model, record.u.SUSPECTED.peer);
     }
     return HOST_NONE;
@@ -121,7 +123,8 @@ static HostId find_subject(const FigureInput *input)
         return contested;
     int worst = 0;
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        int severity = figure_has_actor(input, (HostId)host) ? severity_of(model, (HostId)host) : 0;
+        int severity =
+            figure_has_actor(input, (HostId)host) ? failover_severity(model, (HostId)host) : 0;
         if (severity <= worst) continue;
         worst = severity;
         subject = (HostId)host;
@@ -296,7 +299,8 @@ static HostId next_candidate(const Model *model, HostId subject)
     return best;
 }
 
-/* Returns the running voter that holds the most failure reports about `subject`. On a tie, `first` is preferred. */
+/* Returns the running voter that holds the most failure reports about `subject`. On a tie, one on the side of the
+ * majority is preferred, and then `first`. */
 static HostId leading_observer(const Model *model, HostId subject, HostId first)
 {
     uint64_t unused[BITSET_WORDS_HOSTS] = {0};
@@ -308,7 +312,10 @@ static HostId leading_observer(const Model *model, HostId subject, HostId first)
             !figure_is_voter(model, (HostId)host))
             continue;
         uint32_t count = failover_reporters(model, (HostId)host, subject, unused);
-        if (best != HOST_NONE && count <= most) continue;
+        bool is_better =
+            best == HOST_NONE || count > most ||
+            (count == most && has_majority(model, (HostId)host) && !has_majority(model, best));
+        if (!is_better) continue;
         best = (HostId)host;
         most = count;
     }

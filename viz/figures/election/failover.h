@@ -37,6 +37,9 @@ static inline bool failover_is_stop(const Fault *fault)
     return fault->kind == FAULT_EXIT || fault->kind == FAULT_FREEZE;
 }
 
+/* Ranks how badly a slot owner has failed: 3 if it is not running, 2 if it is in the minority of a partition, 1 if it
+ * is only flagged PFAIL or FAIL, else 0. A minority suspects all other nodes, so a flag alone counts least. */
+int failover_severity(const Model *model, HostId host);
 /* Returns the flag that `observer` has set for `host`: FLAG_FAIL, FLAG_PFAIL or 0. */
 uint16_t failover_flag(const Model *model, HostId observer, HostId host);
 /* The primary that a host last replicated, up to a record; HOST_NONE if there was none. */
