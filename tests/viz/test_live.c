@@ -431,7 +431,7 @@ static void a_new_node_becomes_a_replica_and_takes_over(void)
     choose(&bench, added, RUN_REPLICATE, N2);
     pass(&bench, 2000);
     choose(&bench, added, RUN_FAIL_OVER, added);
-    pass(&bench, 2000);
+    pass(&bench, 12000); /* its messages are shown in slow motion */
 
     CU_ASSERT(facts_of(&bench, added)->slot_count > 5000 && !facts_of(&bench, N2)->is_primary);
     CU_ASSERT_EQUAL(bench.app.model.state.hosts.items[added].node_timeout_ms, 5000);

@@ -53,9 +53,9 @@ static void a_clicked_message_is_described(void)
     click_on(&bench, DOCK_ACTION_TAB, DOCK_INSPECTOR);
 
     CU_ASSERT_EQUAL(bench.app.ui.chosen_message, record.seq);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"arrives in\""), 1);
+    CU_ASSERT(bench_says(&bench, "It arrives in") && !bench_says(&bench, "It arrived"));
     go(&bench, record.u.MSG_SENT.due + SIM_SEC);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"arrived after\""), 1);
+    CU_ASSERT(bench_says(&bench, "It arrived after") && !bench_says(&bench, "It arrives"));
 
     click(&bench, place(&bench, 4), BUTTON_LEFT); /* a node in its place */
     CU_ASSERT_EQUAL(bench.app.ui.chosen_message, 0);

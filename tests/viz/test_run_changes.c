@@ -539,6 +539,7 @@ static void the_terminal_changes_the_figure_only_with_its_first_command(void)
     press(&bench, 't');
     CU_ASSERT_FALSE(live_bench_draws(&bench, OPERATOR_NAME));
     live_bench_enter(&bench, "redis-cli -h 10.0.0.2 ping");
+    bench_play(&bench, 3000);
     CU_ASSERT(live_bench_draws(&bench, OPERATOR_NAME));
     click_on(&bench, RUN_TOGGLE_COMMANDS, 0);
     bench_play(&bench, 3000);

@@ -470,10 +470,12 @@ static void all_work_is_handed_in_under_a_new_name(void)
 static void the_theme_is_remembered(void)
 {
     begin();
-    progress_file_write_theme(desktop.progress, THEME_CONTRAST);
-    CU_ASSERT_EQUAL(progress_file_read_theme(desktop.progress), THEME_CONTRAST);
+    progress_file_write_choice(desktop.progress, CHOICE_THEME, THEME_CONTRAST);
+    CU_ASSERT_EQUAL(progress_file_read_choice(desktop.progress, CHOICE_THEME, THEME_COUNT - 1),
+                    THEME_CONTRAST);
     put("state/theme", "9\n");
-    CU_ASSERT_EQUAL(progress_file_read_theme(desktop.progress), THEME_DARK);
+    CU_ASSERT_EQUAL(progress_file_read_choice(desktop.progress, CHOICE_THEME, THEME_COUNT - 1),
+                    THEME_DARK);
     end();
 }
 

@@ -324,6 +324,7 @@ void app_begin_frame(App *app)
     ui->height = shell->window.h;
     ui->scale = shell->scale;
     ui->index = &app->index;
+    ui->bus = source_bus_log(&app->source);
     ui->known_to = source_end(&app->source);
     ui->source_line = line_now(app);
     follow_selection(app);

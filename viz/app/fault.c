@@ -51,7 +51,8 @@ void fault_cut(App *app, const uint64_t *side, bool is_one_way)
 static uint32_t count_earlier(const Trace *trace, const MessageView *message)
 {
     uint32_t count = 0;
-    for (uint64_t seq = trace_last_at(trace, message->sent - 1) + 1; seq < message->seq; seq++) {
+    for (uint64_t seq = trace_last_at(trace, message->sent - 1) + 1;
+         seq < message->seq && !(message->seq & MESSAGE_LOGGED); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
         count += record.type == TRACE_MSG_SENT && record.host == message->from &&
@@ -72,8 +73,8 @@ static bool follows_action(const Source *source, SimTime sent)
 bool fault_find_message(App *app, SimSpan delay, Command *command)
 {
     MessageView message;
-    if (!message_view(&app->model, app->ui.chosen_message, &message)) {
-        app_message(app, "Select a message first, in the Messages or Events tab.");
+    if (!message_chosen(&app->model, &app->ui, &message)) {
+        app_message(app, "Select a message first: pause, and click it.");
         return false;
     }
     if (follows_action(&app->source, message.sent)) {

@@ -49,6 +49,7 @@ void hand_take_run(App *app, SimTime time)
     tabs_forget_run(app);
     learner_take_run(app);
     app->ui.seen_to = app->ui.chosen_message = 0;
+    app->ui.bus = source_bus_log(&app->source);
     app->ui.source_text = app->source.text;
     app->ui.source_name = app->source.name;
     play_jump(app, time);

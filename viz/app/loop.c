@@ -18,10 +18,11 @@ typedef struct Loop {
     const Options *options;
     Window *window;
     Painter *painter;
-    ThemeName theme;   /* the theme of the last frame; a change is saved to disk */
-    float scale;       /* the UI scale of the screens that have no desk_size */
-    uint64_t frame_at; /* wall ms at which the last frame began */
-    uint32_t interval; /* the wall ms from that frame to the next one */
+    ThemeName theme;     /* the theme of the last frame; a change is saved to disk */
+    bool hides_messages; /* likewise */
+    float scale;         /* the UI scale of the screens that have no desk_size */
+    uint64_t frame_at;   /* wall ms at which the last frame began */
+    uint32_t interval;   /* the wall ms from that frame to the next one */
 } Loop;
 
 /* A program started from the desktop has no terminal, so its desktop file sets SLOTSCOPE_DIALOG to get a dialog. */
@@ -66,20 +67,28 @@ static void fit_window(Loop *loop)
     shell->window = (Rect){0, 0, (float)width / shell->scale, (float)height / shell->scale};
 }
 
+static void save_choices(Loop *loop)
+{
+    const Shell *shell = loop->shell;
+    const char *path = text_chars(&loop->options->progress_path);
+    if (shell->theme != loop->theme) progress_file_write_choice(path, CHOICE_THEME, shell->theme);
+    if (shell->hides_messages != loop->hides_messages)
+        progress_file_write_choice(path, CHOICE_HIDES_MESSAGES, shell->hides_messages);
+    loop->theme = shell->theme;
+    loop->hides_messages = shell->hides_messages;
+}
+
 static void show(Loop *loop)
 {
     Shell *shell = loop->shell;
     loop->frame_at = window_milliseconds(loop->window);
+    if (shell->drawn.list && window_is_minimized(loop->window)) return;
     fit_window(loop);
     const DrawList *list = shell_frame(shell);
-    if (shell->theme != loop->theme)
-        progress_file_write_theme(text_chars(&loop->options->progress_path), shell->theme);
-    loop->theme = shell->theme;
-    if (!window_is_minimized(loop->window)) {
-        painter_paint(loop->painter, list, theme_get(shell->theme)->stage);
-        window_present(loop->window, loop->painter);
-        window_set_caret(loop->window, list->caret);
-    }
+    save_choices(loop);
+    painter_paint(loop->painter, list, theme_get(shell->theme)->stage);
+    window_present(loop->window, loop->painter);
+    window_set_caret(loop->window, list->caret);
     uint64_t interval =
         (window_milliseconds(loop->window) - loop->frame_at) * (shell->is_heavy ? DRAW_SHARE : 1);
     loop->interval = interval < FRAME_MS       ? FRAME_MS
@@ -140,7 +149,10 @@ static uint64_t milliseconds(void *window)
 
 bool loop_run(Shell *shell, const Options *options)
 {
-    Loop loop = {.shell = shell, .options = options, .theme = shell->theme};
+    Loop loop = {.shell = shell,
+                 .options = options,
+                 .theme = shell->theme,
+                 .hides_messages = shell->hides_messages};
     bool is_open = open_window(&loop);
     shell->wall = (Wall){.milliseconds = milliseconds, .state = loop.window, .stood = true};
     shell->has_buttons = true;

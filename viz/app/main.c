@@ -121,7 +121,8 @@ static void read_stored_state(Options *options)
 {
     progress_file_path(getenv("XDG_STATE_HOME"), getenv("HOME"), &options->progress_path);
     if (!options->line->values[OPTION_THEME].given)
-        options->app.theme = progress_file_read_theme(text_chars(&options->progress_path));
+        options->app.theme = (ThemeName)progress_file_read_choice(
+            text_chars(&options->progress_path), CHOICE_THEME, THEME_COUNT - 1);
 }
 
 /* Opens the run that the command line names. In a window, the start screen lies below it, unless clients are served. */
@@ -157,6 +158,8 @@ static int view(Options *options)
     int status;
     read_stored_state(options);
     shell.theme = options->app.theme;
+    shell.hides_messages =
+        progress_file_read_choice(text_chars(&options->progress_path), CHOICE_HIDES_MESSAGES, 1);
     options->app.shell = &shell;
     if (!options->exam && options->port == 0)
         start_init(&start, &shell, options->app.source.seed, text_chars(&options->progress_path));

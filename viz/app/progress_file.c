@@ -89,20 +89,20 @@ void progress_file_write(const char *path, CourseProgress *progress)
     text_deinit(&text);
 }
 
-ThemeName progress_file_read_theme(const char *path)
+uint32_t progress_file_read_choice(const char *path, const char *name, uint32_t most)
 {
-    Text file = progress_file_sibling(path, "theme"), text = {0};
+    Text file = progress_file_sibling(path, name), text = {0};
     file_read_head(text_chars(&file), FILE_SIZE_MAX, &text);
-    ThemeName theme = (ThemeName)read_value(text_chars(&text), "", THEME_COUNT - 1);
+    uint32_t choice = (uint32_t)read_value(text_chars(&text), "", most);
     text_deinit(&file);
     text_deinit(&text);
-    return theme;
+    return choice;
 }
 
-void progress_file_write_theme(const char *path, ThemeName theme)
+void progress_file_write_choice(const char *path, const char *name, uint32_t choice)
 {
-    Text file = progress_file_sibling(path, "theme");
-    char text[] = {(char)('0' + theme), '\n', '\0'};
+    Text file = progress_file_sibling(path, name);
+    char text[] = {(char)('0' + choice), '\n', '\0'};
     progress_file_replace(text_chars(&file), text);
     text_deinit(&file);
 }

@@ -17,7 +17,10 @@ void progress_file_write(const char *path, CourseProgress *progress);
 Text progress_file_sibling(const char *path, const char *name);
 /* Replaces a file with `text`, and creates missing folders. An existing file that cannot be read is left alone. */
 bool progress_file_replace(const char *path, const char *text);
-ThemeName progress_file_read_theme(const char *path); /* the dark theme if none is stored */
-void progress_file_write_theme(const char *path, ThemeName theme);
+/* A choice of the user, such as the theme, is one digit in the file `name` beside the progress; 0 if there is none. */
+#define CHOICE_THEME          "theme"
+#define CHOICE_HIDES_MESSAGES "hide-messages"
+uint32_t progress_file_read_choice(const char *path, const char *name, uint32_t most);
+void progress_file_write_choice(const char *path, const char *name, uint32_t choice);
 
 #endif

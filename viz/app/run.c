@@ -11,11 +11,7 @@
 #include <math.h>
 #include <stdarg.h>
 
-#define STEP_MS_MIN  4000U
-#define STEP_MS_MAX  8000U
-#define SLOT_STEP_MS 2500U
-#define READ_MS                                                                                    \
-    3500U /* the least time for which a caption of free play stands, at the speed Auto */
+#define SLOT_STEP_MS    2500U
 #define EVENT_MS        6000U
 #define PATIENCE_MS     300U   /* the progress of a replay is shown if it takes longer */
 #define INSTANT         SIM_MS /* a step shorter than this is one still picture */
@@ -72,6 +68,7 @@ static void jump_to(App *app, uint32_t step, Moment moment)
     run->screen.step = step;
     run->screen.followed.count = run->wanted = 0;
     run->has_jumped = true;
+    run->slowed_ms = 0;
     run->target.is_set = run->wants_time = false;
     move_to(app, moment);
 }
@@ -400,6 +397,7 @@ static void bind_screen(App *app)
     has_terminal &= screen->shows_commands || screen->lab;
     screen->figure.terminal = has_terminal ? app_terminal_model(app) : NULL;
     screen->figure.pointed = has_terminal ? app_terminal_pointed_host(app) : HOST_NONE;
+    run_bind_protocol(app);
     write_status(app);
 }
 
@@ -452,30 +450,6 @@ static void advance(App *app, SimSpan span, Moment end)
     move_to(app, next);
 }
 
-/* Returns the speed that the user has chosen, or else the one of the script's last `pace`; 0 if there is neither. */
-static double fixed_speed(const App *app)
-{
-    const IndexEntry *pace = run_index_last(&app->index.paces, app->model.state.seq, HOST_NONE);
-    TraceRecord record;
-    if (app->ui.speed_permille > 0) return (double)app->ui.speed_permille / 1000;
-    if (app->run.screen.is_endless || !pace) return app->run.screen.is_endless;
-    trace_get(app->source.trace, pace->seq, &record);
-    return record.u.PACE.factor;
-}
-
-/* Whether the clock must stop before this step of free play, so that the caption before it can be read. What the user
- * does is never delayed, only its consequences. */
-static bool must_hold(const App *app, uint32_t step)
-{
-    const RunScreen *screen = &app->run.screen;
-    uint32_t count, episode = screen->steps.items[step].episode;
-    EpisodeKind kind = episodes_list(screen->episodes, &count)[episode].kind;
-    bool is_consequence = (kind >= EPISODE_DETECTION && kind <= EPISODE_FAILOVER) ||
-                          kind == EPISODE_RECOVERY || kind == EPISODE_LOSS;
-    return is_consequence && screen->is_endless && app->ui.speed_permille == 0 &&
-           app->run.caption_ms < READ_MS;
-}
-
 /* Simulates the present of an endless run. The speed that it reaches is averaged over some frames. */
 static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
 {
@@ -488,7 +462,10 @@ static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
     screen->speed = screen->speed > 0 ? 0.9 * screen->speed + 0.1 * speed : speed;
     screen->is_slide = false;
     settle(app);
-    if (screen->step > step && must_hold(app, step + 1)) move_to(app, shown);
+    /* The picture stays one frame behind the simulation if that frame has something that must be shown slowly. */
+    if ((screen->step > step && run_must_hold(app, step + 1)) ||
+        run_slowed_span(app, before, app->time - before, wall_ms) < app->time - before)
+        move_to(app, shown);
 }
 
 static void play(App *app, uint32_t wall_ms)
@@ -499,23 +476,23 @@ static void play(App *app, uint32_t wall_ms)
     const SlotWalk *slot = run_screen_slot(&run->screen);
     SimSpan span = step->end.time - step->begin.time;
     bool is_last = run->screen.step + 1 == run->screen.steps.count;
-    double fixed = fixed_speed(app), ms = (double)span / SIM_MS; /* the last step may still grow */
-    run->held_ms += (uint32_t)(wall_ms * fmax(fixed, 1));
+    run->held_ms += (uint32_t)(wall_ms * fmax(run_fixed_speed(app), 1));
     run->screen.speed = 0;
     run->screen.is_lagging = false;
     if (slot) {
         play_slot(app, slot);
     } else if (span < INSTANT && !run->screen.is_endless) {
         if (is_last) app->ui.paused = run->has_ended;
-        else if (run->held_ms >= STEP_MS_MIN) play_next(app);
+        else if (run->held_ms >= RUN_STEP_MS_MIN) play_next(app);
     } else {
-        run->screen.speed = fixed > 0 ? fixed
-                            : is_last ? 1
-                                      : ms / fmin(fmax(ms, STEP_MS_MIN), STEP_MS_MAX);
-        if (moment_is_after(step->end, now_of(app)))
-            advance(app, (SimSpan)(run->screen.speed * wall_ms * SIM_MS), step->end);
+        SimSpan usual = (SimSpan)(run_usual_speed(app) * wall_ms * SIM_MS);
+        SimSpan slowed = run_slowed_span(app, app->time, usual, wall_ms);
+        bool is_slow = slowed < usual && decisive_is_in_wave(&app->index.decisive, app->time);
+        run->screen.speed = is_slow ? (double)slowed / SIM_MS / wall_ms : run_usual_speed(app);
+        run->slowed_ms += is_slow ? wall_ms : 0;
+        if (moment_is_after(step->end, now_of(app))) advance(app, slowed, step->end);
         if (moment_is_after(step->end, now_of(app))) return;
-        run->is_holding = !is_last && must_hold(app, run->screen.step + 1);
+        run->is_holding = !is_last && run_must_hold(app, run->screen.step + 1);
         if (!run->is_holding) play_next(app);
     }
 }
@@ -569,14 +546,6 @@ static void continue_seek(App *app)
     }
 }
 
-static void time_caption(App *app, uint32_t wall_ms)
-{
-    RunPlayer *run = &app->run;
-    uint64_t begin = episodes_begin_at(run->screen.episodes, now_of(app)).seq;
-    run->caption_ms = begin != run->caption_begin ? 0 : run->caption_ms + wall_ms;
-    run->caption_begin = begin;
-}
-
 void run_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
 {
     RunPlayer *run = &app->run;
@@ -599,7 +568,7 @@ void run_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
     if (plays && screen->is_endless && screen->followed.count == 0 && run_is_at_present(app))
         play_present(app, wall_ms, wall);
     else if (plays) play(app, wall_ms);
-    time_caption(app, wall_ms);
+    run_time_caption(app, wall_ms);
     run->is_held_up =
         is_playing(app) && !app->ui.is_served && app->time >= run->read.time && run_has_work(app);
     continue_seek(app);

@@ -11,6 +11,8 @@
 #include "viz/app/source.h"
 #include "viz/screens/run/screen.h"
 
+#define RUN_STEP_MS_MIN                                                                            \
+    4000U /* the least wall time for a step of a scripted run, at the speed Auto */
 #define RUN_SEEK_RECORDS 50000U /* the records that a seek applies to the model per frame */
 
 /* The target of a seek that takes several frames, after a drag on the time bar or a request to play a step. */
@@ -52,6 +54,7 @@ typedef struct RunPlayer {
     uint32_t held_ms;       /* how long the current moment has been shown during playback */
     uint64_t caption_begin; /* the first record of the episode whose caption is shown */
     uint32_t caption_ms;    /* how long that caption has stood */
+    uint32_t slowed_ms;     /* how long playback has been slowed for decisive messages since */
     bool is_holding;        /* the clock has stopped until it can be read */
     uint32_t event_ms;      /* how long the message about the user's action has been shown */
     bool has_jumped;        /* the view has jumped, so the next frame is not animated */
@@ -106,6 +109,20 @@ bool run_is_at_present(const App *app); /* the latest simulated moment is shown 
 /* Advances playback by `wall_ms`, then simulates ahead in the spare time of `wall`; if `wall` is NULL, only briefly. */
 void run_pass_time(App *app, uint32_t wall_ms, const Wall *wall);
 bool run_is_busy(const App *app);
+
+/* The pace of playback, in run_pace.c. */
+/* Returns the speed that the user has chosen, or else the one of the script's last `pace`; 0 if there is neither. */
+double run_fixed_speed(const App *app);
+double run_usual_speed(
+    const App *app); /* of the present step, apart from slow motion for decisive messages */
+/* Returns the part of `span` by which playback may advance from `now` in `wall_ms`, so that decisive messages can be
+ * followed. */
+SimSpan run_slowed_span(const App *app, SimTime now, SimSpan span, uint32_t wall_ms);
+/* Whether the clock must stop before this step of free play, so that the caption before it can be read. What the user
+ * does is never delayed, only its consequences. */
+bool run_must_hold(const App *app, uint32_t step);
+void run_time_caption(App *app, uint32_t wall_ms); /* counts how long the caption has stood */
+void run_bind_protocol(App *app); /* sets how the next frame draws messages, to match the pace */
 
 /* Simulating the run and dividing it into episodes, in run_ahead.c. */
 void run_forget(App *app);

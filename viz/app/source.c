@@ -3,6 +3,7 @@
 
 #include "lua/host/lab.h"
 #include "lua/host/script_slice.h"
+#include "sim/world/query/bus_log.h"
 #include "lua/run/unused_settings.h"
 #include "lua/syntax/source_text.h"
 #include "sim/base/text/duration.h"
@@ -70,6 +71,7 @@ static bool start_script(Source *source, Error *err)
     if (!script) return false;
     if (source->options.has_learner) script_attach_learner(script);
     script_destroy(source->script);
+    sim_log_bus(script_sim(script), HOST_NONE);
     source->script = script;
     source->trace = sim_trace(script_sim(script));
     source->status = SCRIPT_RUNNING;
@@ -257,6 +259,11 @@ SimTime source_reach(Source *source, SimTime time)
     if (time == SIM_TIME_MAX) return source_end(source);
     source_run(source, time);
     return time;
+}
+
+const struct BusLog *source_bus_log(const Source *source)
+{
+    return source->script ? sim_bus_log(script_sim(source->script)) : NULL;
 }
 
 SimTime source_end(const Source *source)

@@ -72,6 +72,7 @@ void source_run_slice(Source *source, SimTime time);
 /* Simulates up to a `time` from the command line, and returns it. For SIM_TIME_MAX, simulates until the run ends or
  * hits its limit, and returns that time. */
 SimTime source_reach(Source *source, SimTime time);
+const struct BusLog *source_bus_log(const Source *source); /* NULL for a trace file */
 SimTime source_end(const Source *source); /* the latest time that can be shown now */
 /* Returns a label for exports, such as "Incomplete: stopped at the limit of 24 h", or "" if no limit was hit. */
 Error source_limit_label(const Source *source);

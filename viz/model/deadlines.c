@@ -62,20 +62,24 @@ static bool set_election(Model *model, HostId id)
 
 /* --- answers --- */
 
+SimTime model_overdue_ping(const Model *model, HostId host, NodeId node)
+{
+    const HostState *process = &model->state.hosts.items[host];
+    const Belief *belief = state_belief(&model->state, host, node);
+    if (belief->ping_ms == 0 || (belief->flags & (FLAG_PFAIL | FLAG_FAIL))) return SIM_TIME_NEVER;
+    SimSpan overdue = timeout_of(process) / 4 < OVERDUE_MIN ? timeout_of(process) / 4 : OVERDUE_MIN;
+    SimTime sent = model_time_of(process, belief->ping_ms);
+    return sent + overdue > model->time ? SIM_TIME_NEVER : sent;
+}
+
 static void set_pong(Model *model, HostId id)
 {
-    const TraceState *state = &model->state;
-    const HostState *process = &state->hosts.items[id];
-    SimSpan timeout = timeout_of(process);
-    SimSpan overdue = timeout / 4 < OVERDUE_MIN ? timeout / 4 : OVERDUE_MIN;
-    SimTime earliest = 0;
+    SimSpan timeout = timeout_of(&model->state.hosts.items[id]);
+    SimTime earliest = SIM_TIME_NEVER;
     NodeId peer = NODE_NONE;
-    for (uint32_t node = 0; node < state->nodes.count; node++) {
-        const Belief *belief = state_belief(state, id, (NodeId)node);
-        if (belief->ping_ms == 0 || (belief->flags & (FLAG_PFAIL | FLAG_FAIL))) continue;
-        SimTime sent = model_time_of(process, belief->ping_ms);
-        if (sent + overdue > model->time) continue;
-        if (peer != NODE_NONE && sent >= earliest) continue;
+    for (uint32_t node = 0; node < model->state.nodes.count; node++) {
+        SimTime sent = model_overdue_ping(model, id, (NodeId)node);
+        if (sent >= earliest) continue;
         earliest = sent;
         peer = (NodeId)node;
     }

@@ -434,4 +434,8 @@ static inline uint16_t model_shard_of(const Model *model, uint32_t host)
     return host < model->hosts.count ? model->hosts.items[host].shard : SHARD_NONE;
 }
 
+/* Returns when `host` sent the ping that `node` has not answered for unusually long. Returns SIM_TIME_NEVER if there is
+ * none, if the node is already suspected, or below trace level 2. */
+SimTime model_overdue_ping(const Model *model, HostId host, NodeId node);
+
 #endif

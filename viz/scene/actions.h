@@ -55,6 +55,8 @@ typedef enum ViewAction {
     RUN_FASTER, /* 1 or -1 */
     RUN_ZOOM,
     RUN_TRUTH, /* ends one node's view */
+    RUN_TOGGLE_MESSAGES,
+    RUN_EXAMINE, /* the key of a message on the stage (message.h) */
     RUN_TOGGLE_DATA,
     RUN_TOGGLE_COMMANDS,
     RUN_TOGGLE_SCRIPT,

@@ -57,6 +57,36 @@ bool message_view(const Model *model, uint64_t seq, MessageView *view)
     return true;
 }
 
+bool message_chosen(const Model *model, const UiState *ui, MessageView *view)
+{
+    uint64_t key = ui->chosen_message;
+    const LoggedHeartbeat *logged = key & MESSAGE_LOGGED ? message_contents(ui->bus, key, 0) : NULL;
+    if (!logged) return message_view(model, key, view);
+    *view = (MessageView){key,
+                          (MsgKind)logged->kind,
+                          logged->from,
+                          logged->to,
+                          logged->bytes,
+                          logged->current_epoch,
+                          logged->sent,
+                          logged->due,
+                          MESSAGE_FLYING,
+                          0};
+    if (logged->sent > model->time) view->outcome = MESSAGE_AHEAD;
+    else if (logged->due == 0) view->outcome = MESSAGE_STOPPED;
+    return true;
+}
+
+const LoggedHeartbeat *message_contents(const BusLog *log, uint64_t key, SimTime sent)
+{
+    if (!log || key & MESSAGE_LOGGED) return bus_log_at(log, key & ~MESSAGE_LOGGED);
+    for (uint64_t number = bus_log_find(log, sent);; number++) {
+        const LoggedHeartbeat *logged = bus_log_at(log, number);
+        if (!logged || logged->sent != sent) return NULL;
+        if (logged->seq == key) return logged;
+    }
+}
+
 bool message_fault(const Trace *trace, uint64_t seq, SimSpan *delay)
 {
     TraceRecord record;

@@ -12,6 +12,7 @@
 void run_index_deinit(RunIndex *index)
 {
     record_lists_deinit(&index->records);
+    decisive_deinit(&index->decisive);
     watched_deinit(&index->watched);
     array_deinit(NULL, &index->steps);
     array_deinit(NULL, &index->reasons);
@@ -45,6 +46,7 @@ void run_index_deinit(RunIndex *index)
 
 void run_index_clear(RunIndex *index)
 {
+    decisive_deinit(&index->decisive);
     record_lists_deinit(&index->records);
     watched_deinit(&index->watched);
     array_clear(&index->steps);
@@ -348,6 +350,7 @@ void run_index_update(RunIndex *index, const Trace *trace)
         metrics_take(index->measure, trace, &record);
         look_at(index, &record);
         record_lists_add(&index->records, trace, &record);
+        decisive_add(&index->decisive, trace, &index->facts->outline, &record);
         watched_add(&index->watched, trace, &record);
     }
     metrics_settle(index->measure, trace);

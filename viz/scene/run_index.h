@@ -11,7 +11,7 @@
 #include "sim/trace/client_end.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/trace.h"
-#include "viz/scene/record_lists.h"
+#include "viz/scene/decisive.h"
 #include "viz/scene/watched.h"
 
 #define TRAFFIC_BIN ((SimSpan)250 * SIM_MS)
@@ -156,6 +156,7 @@ typedef struct RunIndex {
     ARRAY_OF(IndexQuestion) questions;
     RealIndex real;
     RecordLists records;
+    DecisiveIndex decisive;
     WatchedIndex watched;
 } RunIndex;
 

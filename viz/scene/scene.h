@@ -42,7 +42,7 @@ typedef struct UiState {
     Lens lens;
     HostId selected; /* HOST_NONE if no host is selected */
     HostId hovered;
-    uint64_t chosen_message; /* the MSG_SENT record of the selected message; 0 if none */
+    uint64_t chosen_message; /* the key of the selected message (message.h); 0 if none */
     int hovered_slot;        /* -1 if none */
     bool has_panel;          /* the side panel is open */
     DockTab dock;
@@ -60,8 +60,9 @@ typedef struct UiState {
     char message[160]; /* the last message to the user, such as why an action was refused */
 
     /* All of the following fields may be zero. */
-    const RunIndex *index;   /* the index of the trace; if NULL, the panels omit what needs it */
-    const char *source_text; /* the script, NULL for a trace file */
+    const RunIndex *index;    /* the index of the trace; if NULL, the panels omit what needs it */
+    const struct BusLog *bus; /* the latest heartbeats of a live run; NULL for a trace file */
+    const char *source_text;  /* the script, NULL for a trace file */
     const char *source_name;
     uint32_t source_line;   /* the script's current line, from 1; 0 if none */
     uint32_t dock_first;    /* the scroll position of the side panel, in rows */

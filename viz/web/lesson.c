@@ -37,6 +37,16 @@ EXPORT uint32_t page_show_beat(uint32_t beat)
     return screen->beats.count;
 }
 
+EXPORT bool page_hides_messages(void)
+{
+    return web_app()->own_shell.hides_messages;
+}
+
+EXPORT void page_hide_messages(void)
+{
+    web_app()->own_shell.hides_messages = true;
+}
+
 EXPORT void page_set_still(bool is_still)
 {
     web_app()->own_shell.is_still = is_still;

@@ -139,6 +139,7 @@ EXPORT bool page_open(const char *name, const char *bytes, uint32_t size)
     options.theme = shell.theme;
     app_start(&app, &options);
     app.shell->is_still = shell.is_still;
+    app.shell->hides_messages = shell.hides_messages;
     app.shell->window = shell.window;
     app.shell->metrics = app.metrics = web_metrics();
     app.shell->wall = (Wall){.milliseconds = milliseconds, .spare_ms = 10};

@@ -77,7 +77,8 @@ typedef struct ScreenFrame {
 struct Shell {
     ARRAY_OF(Screen) stack;
     ThemeName theme;
-    bool is_still; /* animations are off */
+    bool is_still;       /* animations are off */
+    bool hides_messages; /* the run screen shows no messages, timers or meters */
     Wall wall;
     uint64_t pass; /* counts the calls of shell_work */
     TextMetrics metrics;

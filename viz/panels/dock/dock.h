@@ -14,7 +14,6 @@ void dock_draw(const Scene *scene, Rect rect); /* draws the open tab */
 double dock_clock_seconds(const HostState *host, uint64_t node_ms);
 void dock_inspector(const Scene *scene, Rect rect); /* the selected node's CLUSTER NODES */
 /* Draws the details of the selected message, in place of the node inspector. */
-void dock_message(const Scene *scene, Rect rect, uint64_t seq);
 void dock_client(const Scene *scene, Rect rect, HostId client); /* details of a simulated client */
 void dock_program(const Scene *scene, Rect rect, HostId program); /* details of a real client */
 void dock_requests(const Scene *scene, Rect rect); /* requests and replies, as in redis-cli */

@@ -135,10 +135,6 @@ static void draw_nodes(const Scene *scene, Rect rect, HostId host)
 void dock_inspector(const Scene *scene, Rect rect)
 {
     HostId host = scene->ui->selected;
-    if (scene->ui->chosen_message) {
-        dock_message(scene, rect, scene->ui->chosen_message);
-        return;
-    }
     if (real_is_program(host)) {
         dock_program(scene, rect, host);
         return;

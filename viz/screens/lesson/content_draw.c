@@ -129,13 +129,29 @@ static void draw_item(LessonScreen *screen, const ContentItem *item, Rect rect)
     if (item->action) hit_add(&screen->hits, rect, (uint32_t)item->action, item->argument);
 }
 
+/* Returns where button `index` begins in its row. Buttons that follow each other share a row as far as they fit. */
+static float button_offset(const LessonScreen *screen, const ContentItem *items, uint32_t first,
+                           uint32_t index, float width)
+{
+    if (index == first || !is_button(&items[index]) || !is_button(&items[index - 1])) return 0;
+    uint32_t start = index - 1;
+    float offset = 0;
+    while (start > first && is_button(&items[start - 1])) start--;
+    for (uint32_t i = start; i < index; i++) {
+        offset += content_button_width(screen, &items[i]) + GAP;
+        if (offset + content_button_width(screen, &items[i + 1]) > width) offset = 0;
+    }
+    return offset;
+}
+
 /* Returns the index after the last item that fits into `room`. A choice stays together with the warnings after it. */
 static uint32_t page_end(LessonScreen *screen, const Content *content, uint32_t first, Rect room)
 {
     const ContentItem *items = content->items.items;
     uint32_t end = first;
     for (; end < content->items.count; end++) {
-        room.h -= item_height(screen, &items[end], room.w);
+        if (button_offset(screen, items, first, end, room.w) == 0)
+            room.h -= item_height(screen, &items[end], room.w);
         if (room.h < 0) break;
     }
     while (end > first + 1 && end < content->items.count &&
@@ -159,8 +175,11 @@ void content_draw_column(LessonScreen *screen, const Content *content, uint32_t 
         if (!screen->is_export) content_draw_row(screen, &buttons, &row, ALIGN_RIGHT);
         content_deinit(&buttons);
     }
+    Rect row = {0};
     for (uint32_t i = first; i < end; i++) {
         const ContentItem *item = &content->items.items[i];
-        draw_item(screen, item, rect_take_top(&room, item_height(screen, item, room.w)));
+        float offset = button_offset(screen, content->items.items, first, i, room.w);
+        if (offset == 0) row = rect_take_top(&room, item_height(screen, item, room.w));
+        draw_item(screen, item, (Rect){row.x + offset, row.y, row.w - offset, row.h});
     }
 }

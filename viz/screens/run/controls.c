@@ -51,18 +51,30 @@ FigureText controls_step_title(const RunScreen *screen)
 
 /* --- the stage --- */
 
+/* The meter needs the room of some buttons, which the menu More has too. A page has the meter as text. */
+static bool has_meter_line(const RunScreen *screen)
+{
+    return protocol_has_line(&screen->protocol) && screen->protocol.progress.meter_count > 0 &&
+           !lesson_screen_is_bare(screen->lesson);
+}
+
 void controls_add_views(const RunScreen *screen, Content *content)
 {
     const Diagram *still = &screen->figure.still;
     uint32_t zoom;
     if (cut_is_active(&screen->cut) || run_screen_is_end(screen)) return;
+    bool has_room = !screen->ui->has_panel &&
+                    (screen->grid.w > screen->grid.h || lesson_screen_is_bare(screen->lesson));
+    if (has_room && !screen->ui->question_open)
+        content_add_switch(content, "Messages", RUN_TOGGLE_MESSAGES, 0, !screen->hides_protocol);
     if (live_figure_observer(model_of(screen), screen->ui) != HOST_NONE)
         content_add_button(content, "Back to the truth", RUN_TRUTH, 0)->mark = CONTENT_PRIMARY;
     else if (screen->followed.count > 0 || cluster_zoom_title(still))
         content_add_button(content, "Zoom out", RUN_ZOOM, 0)->mark = CONTENT_PRIMARY;
     else if (cluster_zoom_default(still, &zoom))
         content_add_button(content, "Zoom in", RUN_ZOOM, 0);
-    else if (screen->is_endless && !screen->ui->has_panel)
+    else if (screen->is_endless && !screen->ui->has_panel &&
+             (screen->shows_data || !has_meter_line(screen)))
         content_add_switch(content, "Stored keys", RUN_TOGGLE_DATA, 0, screen->shows_data);
     else if (run_screen_has_terminal(screen))
         content_add_switch(content, "Addresses", RUN_TOGGLE_COMMANDS, 0,
@@ -105,10 +117,12 @@ void controls_add_actions(const RunScreen *screen, Content *content)
          action++) {
         if (!user_action_is_listed(action, IN_MENU, model, HOST_NONE)) continue;
         bool is_enabled = user_action_is_enabled(action, model, screen->ui, HOST_NONE);
+        if (has_meter_line(screen) && (action != RUN_HEAL || !is_enabled)) continue;
         content_add_button(content, user_action_label(action, model, HOST_NONE),
                            is_enabled ? (int)action : 0, 0);
     }
-    content_add_button(content, "Undo", screen->can_undo ? RUN_UNDO : 0, 0);
+    if (!has_meter_line(screen) || !screen->ui->has_panel)
+        content_add_button(content, "Undo", screen->can_undo ? RUN_UNDO : 0, 0);
     add_menu(content, "More", MENU_CLUSTER);
 }
 
@@ -158,9 +172,15 @@ FigureText controls_clock(const RunScreen *screen)
     bool is_short = step->end.time - step->begin.time < SIM_SEC / 2 && !run_screen_is_end(screen) &&
                     !screen->is_endless;
     bool is_exact = is_short || run_screen_slot(screen) || (speed > 0 && speed <= 100);
+    bool is_slowed =
+        screen->protocol.mode == PROTOCOL_SLOWED &&
+        decisive_is_in_wave(&screen->lesson->source.index->decisive, model_of(screen)->time);
     FigureText text;
     snprintf(text.chars, sizeof(text.chars), "%.*f s",
-             is_exact && screen->grid.w > screen->grid.h ? 3 : 1,
+             screen->grid.w <= screen->grid.h ? 1
+             : is_slowed                      ? 4
+             : is_exact                       ? 3
+                                              : 1,
              (double)model_of(screen)->time / 1e9);
     return text;
 }
@@ -175,6 +195,7 @@ FigureText controls_status(const RunScreen *screen)
     if (screen->ui->paused || screen->ui->question_open) return text;
     if (screen->ui->is_served) return (FigureText){"live"};
     if (speed <= 0 || fabs(speed / (chosen > 0 ? chosen : 1) - 1) < 0.2) return text;
+    if (speed < 0.001) return (FigureText){"slow motion for a message"};
     if (speed > 1) snprintf(text.chars, sizeof(text.chars), "%.*f× speed", speed < 10, speed);
     else
         snprintf(text.chars, sizeof(text.chars),

@@ -52,7 +52,7 @@ void details_add_tabs(const RunScreen *screen, Content *content)
     content_add_switch(content, "More", RUN_MENU, MENU_TABS, !is_main);
 }
 
-/* The Node tab describes a message, a client or a real client with widgets. */
+/* The Node tab describes a client or a real client with widgets. */
 static bool is_content(const RunScreen *screen)
 {
     const UiState *ui = screen->ui;
@@ -60,14 +60,16 @@ static bool is_content(const RunScreen *screen)
     bool is_node = ui->selected < state->hosts.count &&
                    state->hosts.items[ui->selected].status != PROCESS_NEVER;
     if (ui->dock == DOCK_INSPECTOR)
-        return !ui->chosen_message && (is_node || ui->selected == HOST_NONE);
+        return ui->chosen_message || is_node || ui->selected == HOST_NONE;
     return ui->dock == DOCK_WHY || ui->dock == DOCK_AGREEMENT || ui->dock == DOCK_METRICS;
 }
 
 float details_width(const RunScreen *screen)
 {
     DockTab tab = screen->ui->dock;
-    return details_is_tab(tab) && tab != DOCK_TABLE ? NARROW : WIDE;
+    bool is_table = tab == DOCK_TABLE || tab == DOCK_REQUESTS || tab == DOCK_COMMANDS ||
+                    (tab == DOCK_INSPECTOR && !is_content(screen));
+    return details_is_tab(tab) && !is_table ? NARROW : WIDE;
 }
 
 bool details_content(const RunScreen *screen, Content *content)
@@ -77,6 +79,7 @@ bool details_content(const RunScreen *screen, Content *content)
     if (screen->ui->dock == DOCK_WHY) details_add_why(screen, content);
     else if (screen->ui->dock == DOCK_AGREEMENT) details_add_agreement(screen, content);
     else if (screen->ui->dock == DOCK_METRICS) details_add_metrics(screen, content);
+    else if (screen->ui->chosen_message) details_add_message(screen, content);
     else details_add_node(screen, content);
     return true;
 }

@@ -18,6 +18,8 @@
 #define CLUSTER_HEIGHT  420.0F
 #define END_HEIGHT      350.0F
 #define RECEIPTS_HEIGHT 75.0F
+#define COLUMN_NODES    12U /* with more nodes, the figure needs the width of the meters */
+#define COLUMN_GAP      8.0F
 #define VIEW_TITLE      44.0F
 
 #define SLOT_SCALE ((float)TEXT_SIZE_DENSE / TEXT_SIZE_SMALL)
@@ -122,6 +124,62 @@ static Rect area_for(const RunScreen *screen, Rect room, float height)
     return (Rect){room.x, room.y, fminf(roundf(room.w * height / room.h), FIGURE_AREA.w), height};
 }
 
+/* --- the protocol over the figure --- */
+
+static void read_protocol(RunScreen *screen, HostId observer)
+{
+    ProtocolLayer *layer = &screen->protocol;
+    const MotionSource *source = &screen->lesson->source;
+    const Model *model = source->model;
+    layer->model = model;
+    layer->index = source->index;
+    layer->ui = screen->ui;
+    layer->observer = observer;
+    if (screen->lab || screen->is_loading || screen->ui->question_open ||
+        run_screen_is_end(screen) || run_screen_slot(screen) || cut_is_active(&screen->cut) ||
+        (!screen->is_endless && picture_hides_nodes(model, screen->ui)))
+        layer->mode = PROTOCOL_OFF;
+    const Episode *episode = layer->mode == PROTOCOL_OFF ? NULL : run_screen_episode(screen);
+    if (episode)
+        layer->since =
+            screen->is_slide
+                ? episode->begin.time
+                : episodes_begin_at(screen->episodes, (Moment){model->state.seq, model->time}).time;
+    protocol_read(layer, episode, &screen->caption);
+}
+
+/* Takes the room for the meters from a wide figure of few nodes. The layout of a migration keeps its width. */
+static Rect take_column(RunScreen *screen, FigureInput *input)
+{
+    TraceText value;
+    uint32_t nodes = 0;
+    for (uint32_t i = 0; i < input->model->hosts.count; i++)
+        nodes += state_in_cluster(&input->model->state.hosts.items[i]);
+    screen->protocol.has_column = screen->protocol.progress.meter_count > 0 &&
+                                  nodes <= COLUMN_NODES && input->area.w >= FIGURE_AREA.w &&
+                                  !figure_option(input, "migration", 0, &value) &&
+                                  !(screen->lesson->is_export && screen->is_slide);
+    if (!screen->protocol.has_column) return (Rect){0};
+    Rect frame = figure_frame(input->area);
+    input->area.w -= PROTOCOL_COLUMN + COLUMN_GAP;
+    return rect_take_right(&frame, PROTOCOL_COLUMN);
+}
+
+static void draw_protocol(RunScreen *screen, Rect area, Rect column)
+{
+    ProtocolLayer *layer = &screen->protocol;
+    const LiveFigure *figure = &screen->figure;
+    if (layer->mode == PROTOCOL_OFF) return;
+    float part =
+        figure->elapsed < figure->change_ms ? (float)figure->elapsed / (float)figure->change_ms : 1;
+    protocol_draw_over(layer, &figure->before, &figure->still, part, figure_frame(area));
+    if (column.w > 0) protocol_draw_column(layer, column);
+    diagram_finish(&layer->diagram);
+    copy_still(screen, &layer->diagram, 1);
+}
+
+/* --- the figures --- */
+
 static void draw_view(RunScreen *screen, FigureInput *input, HostId observer)
 {
     Diagram *still = &screen->figure.still;
@@ -141,13 +199,14 @@ static void draw_view(RunScreen *screen, FigureInput *input, HostId observer)
     model_seen_destroy(seen);
     screen->figure.change_ms = 0;
     copy_still(screen, still, 1);
+    draw_protocol(screen, input->area, (Rect){0});
 }
 
 static Rect draw_cluster(RunScreen *screen, FigureInput input, Rect room)
 {
     LessonScreen *lesson = screen->lesson;
     const SlotWalk *slot = run_screen_slot(screen);
-    Rect area = input.area;
+    Rect area = input.area, column = {0};
     if (!screen->lab && picture_now(input.model, screen->ui).kind == PICTURE_RECEIPTS) {
         Diagram receipts = {0};
         picture_draw_still(&receipts, input.model, screen->ui,
@@ -162,10 +221,12 @@ static Rect draw_cluster(RunScreen *screen, FigureInput input, Rect room)
     } else {
         if (slot) choose_slot(&input, slot);
         else choose_cluster(&input, screen);
+        column = take_column(screen, &input);
         figure_input_prepare(&input);
         if (slot) area = input.area;
     }
     live_figure_show(&lesson->figure, &screen->figure, &lesson->source, &input, screen->is_still);
+    draw_protocol(screen, input.area, column);
     return area;
 }
 
@@ -230,6 +291,7 @@ Rect run_figure_draw(RunScreen *screen, Rect room)
         .is_question = screen->ui->question_open};
     Rect area = input.area;
     draw_clear(&lesson->figure);
+    read_protocol(screen, observer);
     /* While a lab sets up a goal, the old drawing stays, because a new one could reveal the fault. */
     if (screen->lab && screen->lab->is_preparing && still->objects.count > 0) {
         copy_still(screen, still, 0.5F);

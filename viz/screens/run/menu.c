@@ -186,6 +186,10 @@ void menu_fill(Menu *menu, const Model *model, const UiState *ui, bool can_undo)
         add_actions(menu, model, ui, IN_MENU, HOST_NONE);
         if (can_undo) content_add_button(&menu->content, "Undo", RUN_UNDO, 0);
         add_actions(menu, model, ui, IN_MORE, HOST_NONE);
+        text_append(
+            &content_add_button(&menu->content, "Turn messages off or on", RUN_TOGGLE_MESSAGES, 0)
+                 ->value,
+            "N");
         break;
     case MENU_ZONES: add_zone_rows(menu, model); break;
     case MENU_SPEED: add_speed_rows(menu, ui); break;

@@ -245,9 +245,11 @@ static void draw_parts(RunScreen *screen, RunLayout layout)
     draw_row(screen, controls_add_actions, &layout.actions, ALIGN_RIGHT);
     TextStyle style = {TEXT_SIZE_DENSE, .color = page->colors.text2};
     FigureText status = controls_status(screen);
-    if (layout.actions.h > 0 && !screen->is_loading &&
+    bool has_meter = protocol_has_line(&screen->protocol) && !screen->status[0];
+    if (layout.actions.h > 0 && !screen->is_loading && !has_meter &&
         diagram_text_width(page, style, status.chars) <= layout.actions.w)
         take_label(page, &layout.actions, style, status.chars);
+    if (layout.actions.h > 0) protocol_draw_line(&screen->protocol, page, layout.actions);
     run_caption_draw(screen, layout.caption);
     draw_transport(screen, &layout);
 }
@@ -284,6 +286,19 @@ static void draw_progress(DrawList *list, RunScreen *screen)
     draw_text(list, center, ALIGN_CENTER, FONT_SANS_MEDIUM, size, theme->text, screen->status);
 }
 
+/* Makes the messages on the stage clickable, and rings the selected one. */
+static void mark_messages(DrawList *list, RunScreen *screen, Transform to_window)
+{
+    for (uint32_t i = 0; i < screen->protocol.messages.count; i++) {
+        const DrawnMessage *message = &screen->protocol.messages.items[i];
+        Rect bounds = transform_rect(to_window, rect_inset(message->bounds, -6, -6));
+        hit_add(&screen->lesson->hits, bounds, RUN_EXAMINE, (int64_t)message->transit.seq);
+        if (message->transit.seq == screen->ui->chosen_message)
+            draw_rect(list, bounds, bounds.h / 2, COLOR_NONE,
+                      stroke_solid(screen->lesson->page.colors.text, 2 * to_window.scale));
+    }
+}
+
 static Rect grid_of(const RunScreen *screen, Rect window)
 {
     if (lesson_screen_is_bare(screen->lesson)) return window;
@@ -307,6 +322,8 @@ void run_screen_frame(DrawList *list, RunScreen *screen, float width, float heig
     draw_copy(list, &lesson->figure, 0, lesson->figure.items.count, figure, 1);
     if (!screen->is_frozen && !lesson->is_export)
         live_figure_mark(list, &lesson->hits, &screen->figure.still, screen->ui, figure);
+    if (!screen->is_frozen && screen->ui->paused && !lesson->is_export)
+        mark_messages(list, screen, figure);
     draw_copy(list, &lesson->page.list, 0, lesson->page.list.items.count, screen->to_window, 1);
     if (screen->is_frozen && screen->status[0]) draw_progress(list, screen);
 }
@@ -333,6 +350,7 @@ void run_screen_content(RunScreen *screen, Content *content)
     content->state = screen->is_paused_lesson ? figure_text(trace_text("Lesson paused"))
                                               : controls_step_title(screen);
     run_caption_content(screen, content);
+    protocol_content(&screen->protocol, content);
     if (run_screen_is_end(screen)) run_end_content(screen, content);
     else time_bar_content(screen, content);
     controls_add_views(screen, content);
@@ -350,6 +368,7 @@ void run_screen_deinit(RunScreen *screen)
     array_deinit(NULL, &screen->chapters);
     caption_deinit(&screen->caption);
     live_figure_deinit(&screen->figure);
+    protocol_deinit(&screen->protocol);
     cut_clear(&screen->cut);
     text_deinit(&screen->note);
     text_deinit(&screen->event);

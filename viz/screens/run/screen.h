@@ -10,9 +10,13 @@
 #include "viz/screens/lesson/content.h"
 #include "viz/screens/run/cut.h"
 #include "viz/screens/run/live_figure.h"
+#include "viz/screens/run/protocol/protocol.h"
 #include "viz/screens/run/steps.h"
 
 #define RUN_PHONE_AREA ((Rect){24, 46, 342, 424})
+
+/* The most virtual time by which the picture of free play stays behind its simulation, to show something slowly. */
+#define RUN_TRAIL_MAX ((SimSpan)200 * SIM_MS)
 
 typedef struct Chapter {
     float x, width;
@@ -42,8 +46,10 @@ typedef struct RunScreen {
     bool is_still;  /* changes are not animated */
 
     LiveFigure figure;
-    Text rows;       /* the options of the figure of the whole cluster */
-    bool shows_data; /* the figure is that of the script, with its keys and requests */
+    ProtocolLayer protocol;
+    bool hides_protocol; /* the user has turned Messages off */
+    Text rows;           /* the options of the figure of the whole cluster */
+    bool shows_data;     /* the figure is that of the script, with its keys and requests */
     /* Beside the terminal, the figure shows addresses and commands. That begins with the first command. */
     bool shows_commands, has_seen_command;
     bool is_zoomed;

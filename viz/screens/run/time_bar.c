@@ -63,13 +63,17 @@ static float list_chapters(RunScreen *screen, bool is_wide)
     uint32_t count;
     const Episode *episodes = episodes_list(screen->episodes, &count);
     float used = 0;
+    /* While the picture of free play is a frame behind the simulation, the next chapter must not appear early. */
+    bool is_trailing = screen->is_endless && !screen->ui->paused &&
+                       screen->ui->known_to <= screen->lesson->source.model->time + RUN_TRAIL_MAX;
     array_clear(&screen->chapters);
     for (uint32_t i = 0; i < count; i++) {
         Chapter chapter = {.width =
                                is_wide ? tab_width(screen, episodes[i].label) + GAP : BARE_WIDTH,
                            .span = {episodes[i].begin.time, episodes[i].end.time}};
         bool is_last = screen->hidden_after > 0 && episodes[i].record == screen->hidden_after;
-        if (i + 1 < count)
+        is_last |= is_trailing && i == screen->steps.items[screen->step].episode;
+        if (i + 1 < count && !(is_trailing && is_last))
             chapter.span.to = is_last ? chapter.span.from : episodes[i + 1].begin.time;
         array_push(NULL, &screen->chapters, chapter);
         used += chapter.width;
@@ -181,7 +185,7 @@ static void draw_tab(RunScreen *screen, const Episode *episode, Rect rect, bool 
     CountText number =
         count_text((uint64_t)(episode - episodes_list(screen->episodes, &count)) + 1);
     const char *forms[] = {episode->label, short_labels[episode->kind],
-                           screen->lesson->is_export ? number.chars : "…"};
+                           screen->is_endless ? "" : number.chars};
     TextStyle style = label_style;
     style.on = is_present ? colors->text : is_wide ? colors->raised : colors->line2;
     style.color = is_present ? colors->ink : colors->text2;

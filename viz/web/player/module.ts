@@ -36,6 +36,8 @@ export interface Slotscope {
   _page_set_shape(shape: number): void;
   _page_takeaway(index: number, width: number, height: number): number;
   _page_lesson(): number;
+  _page_hides_messages(): number;
+  _page_hide_messages(): void;
   _page_control_motion(): void;
   _page_switch_branch(): void;
   _page_activate(action: number, argument: number): void;

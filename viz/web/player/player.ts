@@ -24,6 +24,7 @@ const MESSAGE_KEY = "message"; // storage key of a message to show after a reloa
 const NOT_SAVED = "Answers to an edited script are not saved, and cannot be handed in.";
 const STOPPED = "The simulator has stopped, probably for lack of memory. Use fewer nodes or a shorter run.";
 
+const HIDES_MESSAGES_KEY = "hides messages";
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 const isFramed = window.parent !== window;
 
@@ -38,6 +39,7 @@ export class Player {
   private readonly message = element("p", "message");
   private messageTimer = 0;
   private addressedBeat = 0;
+  private hidesMessages = readStored(HIDES_MESSAGES_KEY) === "1";
   private theme = -1; // the theme that was last sent to the C code
 
   constructor(readonly session: Session) {
@@ -77,6 +79,7 @@ export class Player {
 
   private obeyMotion(): void {
     this.session.slotscope._page_set_still(Number(reducedMotion.matches));
+    if (this.hidesMessages) this.session.slotscope._page_hide_messages();
   }
 
   private async recover(event: Event, error: unknown): Promise<void> {
@@ -290,6 +293,7 @@ export class Player {
     if (target) location.assign(withCarried(target.href));
     if (request === SETUP) this.startSetup();
     this.followTheme();
+    this.rememberMessages();
     this.show();
     if (slotscope._page_is_dirty()) this.paint();
     this.followBeat();
@@ -297,6 +301,12 @@ export class Player {
 
   /** Synchronizes two themes: the module's, which F10 changes, and the page's, which the menu, the system and other
    * tabs change. */
+  private rememberMessages(): void {
+    const hides = Boolean(this.session.slotscope._page_hides_messages());
+    if (hides !== this.hidesMessages) store(HIDES_MESSAGES_KEY, hides ? "1" : "0");
+    this.hidesMessages = hides;
+  }
+
   private followTheme(): void {
     const { slotscope } = this.session;
     if (this.theme >= 0 && slotscope._page_theme() !== this.theme) chooseTheme(slotscope._page_theme());

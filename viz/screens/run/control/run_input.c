@@ -44,6 +44,7 @@ static const Binding keys[] = {
     {{KEY_RETURN}, RUN_CONFIRM, 0, "Replay the step; in a cut, add the node"},
     {{KEY_DIGITS}, LESSON_CHOOSE, 0, "Answer the question"},
     {{'a'}, LESSON_HANDS, 0, "Enter a show of hands"},
+    {{'n'}, RUN_TOGGLE_MESSAGES, 0, "Turn messages off or on"},
     {{'z'}, RUN_ZOOM, 0, "Zoom in or out"},
     {{KEY_CTRL | 'z'}, RUN_UNDO, 0, "Undo your last action"},
     {{'s'}, RUN_TOGGLE_SCRIPT, 0, "Open or close the script"},
@@ -106,13 +107,26 @@ static bool move_in_time(App *app, Hit hit)
 
 /* --- the side panel --- */
 
+/* Returns the host if it runs, and otherwise a running node of its shard, which has seen what followed. */
+static HostId running_in_shard(const Model *model, HostId host)
+{
+    for (uint32_t i = 0;
+         host < model->hosts.count && !panel_is_running(model, host) && i < model->hosts.count;
+         i++) {
+        if (model->hosts.items[i].shard == model->hosts.items[host].shard &&
+            state_runs_node(&model->state.hosts.items[i]))
+            return (HostId)i;
+    }
+    return host;
+}
+
 void run_show_panel(App *app, DockTab tab)
 {
     UiState *ui = &app->ui;
     if (ui->dock != tab) ui->dock_first = 0;
     if (details_is_tab(tab)) app->run.details_tab = tab;
     /* These tabs are about one node, so they begin with the one that the user has changed last. */
-    HostId subject = app->run.screen.figure.subject;
+    HostId subject = running_in_shard(&app->model, app->run.screen.figure.subject);
     if ((tab == DOCK_LOG || tab == DOCK_SEQUENCE || tab == DOCK_TABLE) &&
         ui->selected == HOST_NONE && !app->want_select && subject < app->model.hosts.count)
         app_select(app, subject);
@@ -124,6 +138,7 @@ void run_show_panel(App *app, DockTab tab)
 static void close_panel(App *app)
 {
     app->ui.has_panel = false;
+    app->ui.chosen_message = 0;
     app_terminal_focus(app, false);
     if (lab_is_shown(app)) app_terminal_open(app);
 }
@@ -157,6 +172,11 @@ static bool use_panel(App *app, Hit hit)
     case RUN_CONNECT: app_terminal_connect(app, app->ui.selected); break;
     case RUN_INSPECT:
         if (hit.argument > 0) app_select(app, (HostId)(hit.argument - 1));
+        run_show_panel(app, DOCK_INSPECTOR);
+        break;
+    case RUN_EXAMINE:
+        app->ui.chosen_message = (uint64_t)hit.argument;
+        app->ui.dock_first = 0;
         run_show_panel(app, DOCK_INSPECTOR);
         break;
     case DOCK_ACTION_NEXT_TAB: show_next_tab(app); break;
@@ -229,6 +249,7 @@ static bool use_stage(App *app, Hit hit)
     case RUN_ZOOM: toggle_zoom(app); break;
     case RUN_VIEW: show_view(app); break;
     case RUN_TRUTH: app->ui.lens = LENS_TRUTH; break;
+    case RUN_TOGGLE_MESSAGES: app->shell->hides_messages = !app->shell->hides_messages; break;
     case RUN_TOGGLE_DATA: screen->shows_data = !screen->shows_data; break;
     case RUN_TOGGLE_COMMANDS: screen->shows_commands = !screen->shows_commands; break;
     case LESSON_STILL: app->shell->is_still = !app->shell->is_still; break;

@@ -1,0 +1,322 @@
+/* test_protocol.c -- the messages, timers and meters of the run screen are those of the run.
+ *
+ * Random runs are played frame by frame. A second simulator runs the same scenario in step, at trace level 2 and without
+ * a bus log. Its trace and the memory of its nodes are the reference. PROTOCOL_SEEDS sets the number of runs. */
+#include "tests/viz/live_bench.h"
+
+#include "sim/trace/record.h"
+#include "tests/support/node_memory.h"
+#include "viz/scene/message.h"
+
+#include <CUnit/CUnit.h>
+
+#include <stdlib.h>
+#include <string.h>
+
+void test_protocol_suite(void);
+
+#define FRAME_WALL_MS 70U
+
+enum { N1, N2, N3, N4 };
+
+static Bench bench;
+static App *const app = &bench.app;
+static const ProtocolLayer *const layer = &bench.app.run.screen.protocol;
+
+typedef struct Checked {
+    uint32_t heartbeats, logged, blocked, decisive, requests, pings, delays, reports, votes, lights;
+} Checked;
+
+static Checked checked;
+
+/* --- random runs --- */
+
+static void write_scenario(uint32_t seed, Text *out)
+{
+    static const char *const profiles[] = {"redis-7.0", "redis-8.6", "valkey-9.1"};
+    static const char *const faults[] = {"%s:kill()", "%s:freeze()", "isolate(%s)",
+                                         "%s:power_off()", "isolate { %s, c.n2 }"};
+    static const uint32_t sizes[] = {3, 4, 3, 14};
+    uint32_t primaries = sizes[seed % ARRAY_LENGTH(sizes)], mix = seed * 2654435761U >> 8;
+    char victim[16];
+    snprintf(victim, sizeof(victim), "c.n%u", mix % 2 == 0 ? 1 : 3);
+    text_append(out,
+                "profile '%s'\nlocal c = cluster { primaries = %u, replicas = %u, node_timeout = "
+                "'2s', formed = true }\n"
+                "c:client { name = 'shop', rate = 20 } wait '%ums'\n",
+                profiles[seed % ARRAY_LENGTH(profiles)], primaries,
+                primaries > 4 ? 1 : 1 + mix / 2 % 2, 500 + mix / 4 % 1000);
+    const char *fault = faults[mix / 4096 % ARRAY_LENGTH(faults)], *place = strstr(fault, "%s");
+    text_append(out, "%.*s%s%s wait '5s' heal() wait '2s'\n", (int)(place - fault), fault, victim,
+                place + 2);
+}
+
+static bool was_sent(const Trace *trace, const Transit *message)
+{
+    TraceRecord record;
+    for (uint64_t seq = trace_last_at(trace, message->sent); seq > 0; seq--) {
+        trace_get(trace, seq, &record);
+        if (record.time < message->sent) break;
+        if (record.type == TRACE_MSG_SENT && record.host == message->from &&
+            record.u.MSG_SENT.to == message->to && record.u.MSG_SENT.kind == message->kind &&
+            (record.u.MSG_SENT.due == message->due || message->purpose != PURPOSE_ROUTINE) &&
+            (record.u.MSG_SENT.due > 0 || message->due == 0 || message->kind <= MSG_PONG))
+            return true;
+    }
+    return false;
+}
+
+static void check_messages(const Sim *sim)
+{
+    for (uint32_t i = 0; i < layer->messages.count; i++) {
+        const Transit *message = &layer->messages.items[i].transit;
+        CU_ASSERT(was_sent(sim_trace(sim), message));
+        if (message->purpose != PURPOSE_ROUTINE) CU_ASSERT(app->time < transit_end(message));
+        checked.decisive += message->purpose != PURPOSE_ROUTINE;
+        checked.heartbeats += message->purpose == PURPOSE_ROUTINE;
+        checked.logged += (message->seq & MESSAGE_LOGGED) != 0;
+        checked.blocked += message->due == 0;
+    }
+    for (uint32_t i = 0; i < layer->requests.count; i++) {
+        const DrawnRequest *request = &layer->requests.items[i];
+        ClientOperation operation;
+        TraceRecord record;
+        trace_get(app->source.trace, request->seq, &record);
+        CU_ASSERT(record.host == request->client && record.time <= app->time);
+        CU_ASSERT(request->end == CLIENT_REDIRECT
+                      ? record.type == TRACE_REDIRECTED
+                      : client_operation_ended(&(ClientParts){0}, &record, &operation) &&
+                            operation.end == request->end &&
+                            (operation.to == HOST_NONE || operation.to == request->node));
+        checked.requests++;
+    }
+}
+
+static void check_timers(Sim *sim)
+{
+    for (uint32_t i = 0; i < layer->timers.count; i++) {
+        const DrawnTimer *timer = &layer->timers.items[i];
+        ElectionMemory election = memory_of_election(sim, timer->host);
+        CU_ASSERT(timer->kind == DEADLINE_PONG
+                      ? timer->from == memory_of_peer(sim, timer->host, timer->peer).pinged &&
+                            timer->to == timer->from + 2 * SIM_SEC
+                  : timer->kind == DEADLINE_VOTES
+                      ? election.has_asked && timer->from == election.due
+                      : !election.has_asked && timer->to == election.due);
+        checked.pings += timer->kind == DEADLINE_PONG;
+        checked.delays += timer->kind == DEADLINE_ELECTION;
+    }
+}
+
+static void check_meters(Sim *sim)
+{
+    const ProtocolProgress *progress = &layer->progress;
+    const Failover *failover = &progress->failover;
+    if (progress->meter_count == 0) return;
+    NodeId subject = app->model.state.hosts.items[failover->subject].node;
+    if (!failover->failed.seq && failover->observer != HOST_NONE) {
+        PeerMemory memory = memory_of_peer(sim, failover->observer, subject);
+        bool counts_itself = figure_is_voter(&app->model, failover->observer) &&
+                             memory.flags & (FLAG_PFAIL | FLAG_FAIL);
+        CU_ASSERT_EQUAL(progress->meters[0].counted, memory.reports + counts_itself);
+        CU_ASSERT_PTR_NOT_NULL(strstr(progress->meters[0].answer,
+                                      app->model.state.hosts.items[failover->observer].name));
+        checked.reports += progress->meters[0].counted > 0;
+    }
+    if (failover->asked.seq && !failover->promoted.seq &&
+        memory_of_election(sim, failover->candidate).has_asked) {
+        CU_ASSERT_EQUAL(progress->meters[1].counted,
+                        memory_of_election(sim, failover->candidate).votes);
+        checked.votes++;
+    }
+    for (HostId host = 0; host < app->model.hosts.count && progress->spread <= SPREAD_FAIL;
+         host++) {
+        if (host == failover->subject || !state_runs_node(&app->model.state.hosts.items[host]))
+            continue;
+        uint32_t flags = progress->spread == SPREAD_FAIL ? FLAG_FAIL : FLAG_FAIL | FLAG_PFAIL;
+        CU_ASSERT_EQUAL(bitset_has(progress->knows, host),
+                        (memory_of_peer(sim, host, subject).flags & flags) != 0);
+        checked.lights += bitset_has(progress->knows, host);
+    }
+}
+
+/* The first record of this type has a cause that arrived. Its message must have been drawn in an earlier frame. */
+static void check_cause_came_first(TraceType type, const RecordNumbers *drawn)
+{
+    Records records = records_between(&app->index.records, (int)type, 0, UINT64_MAX);
+    TraceRecord record;
+    bool was_drawn = false;
+    if (!records_take_first(&records, &record)) return;
+    while (record.type != TRACE_MSG_SENT && record.cause > 0)
+        trace_get(app->source.trace, record.cause, &record);
+    for (uint32_t i = 0; i < drawn->count; i++) was_drawn |= drawn->items[i] == record.seq;
+    if (record.type == TRACE_MSG_SENT) CU_ASSERT(was_drawn);
+}
+
+static void check_run(uint32_t seed)
+{
+    Text text = {0};
+    Error err = {{0}};
+    RecordNumbers drawn = {0};
+    TraceDifference difference;
+    write_scenario(seed, &text);
+    AppOptions options = {.source.seed = seed};
+    bench = (Bench){0};
+    CU_ASSERT_TRUE_FATAL(source_open_script(&app->source, "random.lua", text.chars, text.size,
+                                            &options.source, &err));
+    app_start(app, &options);
+    app_resize(app, 1280, 720, 1);
+    run_open(app);
+    Script *reference =
+        runner_open("random.lua", (Slice){text.chars, text.size}, RUN_STREAMED,
+                    (ScriptOptions){.seed = seed, .has_level = true, .level = 2}, &err);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(reference);
+    for (app->ui.paused = false; !app->ui.paused;) {
+        while (run_has_work(app)) run_pass_time(app, 0, NULL);
+        run_pass_time(app, FRAME_WALL_MS, NULL);
+        frame(&bench);
+        script_run(reference, app->time, &err);
+        if (app->model.state.seq != trace_last_at(app->source.trace, app->time)) continue;
+        check_messages(script_sim(reference));
+        check_timers(script_sim(reference));
+        check_meters(script_sim(reference));
+        for (uint32_t i = 0; i < layer->messages.count; i++) {
+            if (layer->messages.items[i].transit.purpose != PURPOSE_ROUTINE)
+                array_push(NULL, &drawn, layer->messages.items[i].transit.seq);
+        }
+    }
+    CU_ASSERT_EQUAL(app->source.status, SCRIPT_FINISHED);
+    check_cause_came_first(TRACE_FAIL_HEARD, &drawn);
+    check_cause_came_first(TRACE_VOTE_GRANTED, &drawn);
+    check_cause_came_first(TRACE_VOTE_COUNTED, &drawn);
+    if (trace_header(app->source.trace)->level == 2) check_cause_came_first(TRACE_FAILED, &drawn);
+    CU_ASSERT_FALSE(
+        trace_difference(app->source.trace, sim_trace(script_sim(reference)), 1, &difference));
+    script_destroy(reference);
+    app_close(app);
+    array_deinit(NULL, &drawn);
+    text_deinit(&text);
+}
+
+static void the_picture_of_random_runs_is_true(void)
+{
+    const char *wanted = getenv("PROTOCOL_SEEDS");
+    uint32_t count = wanted ? (uint32_t)strtoul(wanted, NULL, 10) : 12;
+    for (uint32_t seed = 1; seed <= count; seed++) {
+        unsigned failures = CU_get_number_of_failures();
+        check_run(seed);
+        if (CU_get_number_of_failures() > failures) printf("\n  seed %u has failed", seed);
+    }
+    CU_ASSERT(checked.heartbeats && checked.logged && checked.blocked && checked.decisive &&
+              checked.requests);
+    CU_ASSERT(checked.pings && checked.delays && checked.reports && checked.votes &&
+              checked.lights);
+}
+
+/* --- free play --- */
+
+static void open_free_play(void)
+{
+    live_bench_open(&bench, "scenarios/drills/free-play.lua");
+    app_present(app, 0);
+    bench_play(&bench, 1000);
+}
+
+/* Returns the wall time from the crash of n1 until all nodes know its successor, and the purposes drawn, as bits. */
+static uint32_t watch_failover(unsigned *purposes)
+{
+    uint32_t ms = 0;
+    bench_command(&bench, RUN_CRASH, N1);
+    for (; ms < 60000 && !(app->model.hosts.items[N4].is_primary && app->model.factions.count == 1);
+         ms += 100) {
+        bench_play(&bench, 100);
+        for (uint32_t i = 0; i < layer->messages.count; i++)
+            *purposes |= 1U << layer->messages.items[i].transit.purpose;
+    }
+    return ms;
+}
+
+static void a_failover_shows_each_of_its_messages_in_12_to_25_seconds(void)
+{
+    unsigned purposes = 0, without = 0;
+    open_free_play();
+    uint32_t ms = watch_failover(&purposes);
+    CU_ASSERT(ms >= 12000 && ms <= 25000);
+    CU_ASSERT_EQUAL(purposes, (1U << (PURPOSE_OWNER + 1)) - 1);
+    CU_ASSERT(bench_says(&bench, "n2 sends \"vote\" to n4."));
+    SimTime promoted = layer->progress.failover.promoted.time;
+    bench_close(&bench);
+
+    open_free_play();
+    press(&bench, 'n');
+    CU_ASSERT(watch_failover(&without) < ms);
+    CU_ASSERT_EQUAL(without, 0);
+    CU_ASSERT_EQUAL(app->index.facts->failovers.promotions.items[0].time, promoted);
+    bench_close(&bench);
+}
+
+static Transit click_a_ping(void)
+{
+    for (uint32_t ms = 0; ms < 5000; ms += 50) {
+        bench_play(&bench, 50);
+        for (uint32_t i = 0; i < layer->messages.count; i++) {
+            Transit ping = layer->messages.items[i].transit;
+            if (ping.kind != MSG_PING) continue;
+            press(&bench, ' ');
+            act(&bench, RUN_EXAMINE, (int64_t)ping.seq);
+            return ping;
+        }
+    }
+    CU_FAIL("no PING is drawn");
+    return (Transit){0};
+}
+
+static void a_heartbeat_can_be_read_and_dropped(void)
+{
+    static const char *const clusters[] = {"3", "15"};
+    for (size_t i = 0; i < ARRAY_LENGTH(clusters); i++) {
+        char source[160];
+        snprintf(source, sizeof(source),
+                 "cluster { primaries = %s, replicas = 1, formed = true } wait '20s'", clusters[i]);
+        bench_open_at(&bench, source, SIM_SEC);
+        app->ui.paused = false;
+        Transit ping = click_a_ping();
+        CU_ASSERT(bench_says(&bench, "PING from") &&
+                  bench_says(&bench, "The gossip: what it believes of other nodes"));
+        click_on(&bench, RUN_MESSAGE_FAULT, 0);
+        finish_command(&bench);
+
+        Records faults = records_between(&app->index.records, TRACE_MSG_FAULT, 0, UINT64_MAX);
+        TraceRecord fault = {0};
+        CU_ASSERT(faults.count == 1 && records_take_first(&faults, &fault));
+        CU_ASSERT(fault.time == ping.sent && fault.host == ping.from &&
+                  fault.u.MSG_FAULT.to == ping.to);
+        bench_close(&bench);
+    }
+}
+
+static void an_open_question_hides_the_protocol(void)
+{
+    bench_open(
+        &bench,
+        "local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = '5s' }\n"
+        "wait '1s' c.n1:kill() wait '3s'\n"
+        "predict { 'Who wins?', choices = { 'n4', 'nobody' }, answer = 1 } wait '6s'");
+    go(&bench, 3500 * SIM_MS);
+    CU_ASSERT(layer->timers.count > 0 && layer->progress.meter_count == 1);
+    app->ui.paused = false;
+    for (uint32_t ms = 0; ms < 10000 && !app->ui.question_open; ms += 100) bench_play(&bench, 100);
+    CU_ASSERT(app->ui.question_open);
+    CU_ASSERT(layer->timers.count == 0 && layer->messages.count == 0 &&
+              layer->progress.meter_count == 0);
+    bench_close(&bench);
+}
+
+void test_protocol_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("the protocol on the stage", NULL, NULL);
+    CU_ADD_TEST(suite, the_picture_of_random_runs_is_true);
+    CU_ADD_TEST(suite, a_failover_shows_each_of_its_messages_in_12_to_25_seconds);
+    CU_ADD_TEST(suite, a_heartbeat_can_be_read_and_dropped);
+    CU_ADD_TEST(suite, an_open_question_hides_the_protocol);
+}

@@ -1,0 +1,85 @@
+/* run_pace.c -- decides how fast the run screen plays: the usual speed of a step, slow motion for decisive messages, and
+ * the time for which a caption stands; see run.h. */
+#include "viz/app/app.h"
+
+#include "sim/trace/record.h"
+#include "sim/world/query/bus_log.h"
+
+#include <math.h>
+
+#define STEP_MS_MAX 8000U
+#define READ_MS                                                                                    \
+    3500U /* the least time for which a caption of free play stands, at the speed Auto */
+#define SLOWED_MS_MAX                                                                              \
+    20000U /* the most wall time in an episode that is slowed for decisive messages */
+
+double run_fixed_speed(const App *app)
+{
+    const IndexEntry *pace = run_index_last(&app->index.paces, app->model.state.seq, HOST_NONE);
+    TraceRecord record;
+    if (app->ui.speed_permille > 0) return (double)app->ui.speed_permille / 1000;
+    if (app->run.screen.is_endless || !pace) return app->run.screen.is_endless;
+    trace_get(app->source.trace, pace->seq, &record);
+    return record.u.PACE.factor;
+}
+
+double run_usual_speed(const App *app)
+{
+    const RunScreen *screen = &app->run.screen;
+    const WalkStep *step = &screen->steps.items[screen->step];
+    double fixed = run_fixed_speed(app), ms = (double)(step->end.time - step->begin.time) / SIM_MS;
+    if (fixed > 0) return fixed;
+    /* The last step may still grow. */
+    if (screen->step + 1 == screen->steps.count || app->ui.is_served) return 1;
+    return ms / fmin(fmax(ms, RUN_STEP_MS_MIN), STEP_MS_MAX);
+}
+
+static bool slows_for_messages(const App *app)
+{
+    bool is_auto =
+        app->ui.speed_permille == 0 && (app->run.screen.is_endless || run_fixed_speed(app) == 0);
+    return is_auto && !app->ui.is_served && !app->shell->hides_messages && !app->shell->is_still;
+}
+
+SimSpan run_slowed_span(const App *app, SimTime now, SimSpan span, uint32_t wall_ms)
+{
+    if (!slows_for_messages(app) || app->run.slowed_ms >= SLOWED_MS_MAX) return span;
+    return decisive_slow(&app->index.decisive, now, span, wall_ms);
+}
+
+bool run_must_hold(const App *app, uint32_t step)
+{
+    const RunScreen *screen = &app->run.screen;
+    uint32_t count, episode = screen->steps.items[step].episode;
+    EpisodeKind kind = episodes_list(screen->episodes, &count)[episode].kind;
+    bool is_consequence = (kind >= EPISODE_DETECTION && kind <= EPISODE_FAILOVER) ||
+                          kind == EPISODE_RECOVERY || kind == EPISODE_LOSS;
+    return is_consequence && screen->is_endless && app->ui.speed_permille == 0 &&
+           app->run.caption_ms < READ_MS;
+}
+
+void run_time_caption(App *app, uint32_t wall_ms)
+{
+    RunPlayer *run = &app->run;
+    uint64_t begin =
+        episodes_begin_at(run->screen.episodes, (Moment){app->model.state.seq, app->model.time})
+            .seq;
+    run->caption_ms = begin != run->caption_begin ? 0 : run->caption_ms + wall_ms;
+    if (begin != run->caption_begin) run->slowed_ms = 0;
+    run->caption_begin = begin;
+}
+
+void run_bind_protocol(App *app)
+{
+    RunScreen *screen = &app->run.screen;
+    ProtocolLayer *layer = &screen->protocol;
+    screen->hides_protocol = app->shell->hides_messages;
+    layer->mode = screen->hides_protocol || screen->lab      ? PROTOCOL_OFF
+                  : screen->is_slide || app->shell->is_still ? PROTOCOL_STILL
+                  : slows_for_messages(app)                  ? PROTOCOL_SLOWED
+                                                             : PROTOCOL_TRAILING;
+    if (layer->mode != PROTOCOL_OFF)
+        layer->flight = (SimSpan)(run_usual_speed(app) * PROTOCOL_FLIGHT_MS * SIM_MS) + SIM_US;
+    if (app->source.script && (screen->is_endless || app->ui.is_served))
+        sim_log_bus(script_sim(app->source.script), app->ui.selected);
+}

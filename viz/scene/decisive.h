@@ -1,0 +1,64 @@
+/* decisive.h -- A DecisiveIndex lists the messages of a run that change a flag, a vote, a role or an owner, and the
+ * periods in which playback slows so that their flight can be followed (docs/internals/view.md).
+ *
+ * Most are decisive by their type. A heartbeat is known to be so only when its receiver has acted on it, and only in a
+ * trace of level 2. */
+#ifndef SCENE_DECISIVE_H
+#define SCENE_DECISIVE_H
+
+#include "sim/trace/state/state.h"
+#include "viz/scene/record_lists.h"
+
+#define WAVE_MS 1400U /* the wall time in which a wave is played */
+
+typedef enum Purpose {
+    PURPOSE_ROUTINE,
+    PURPOSE_REPORT, /* a heartbeat brings a failure report to a primary with slots */
+    PURPOSE_FAIL,
+    PURPOSE_REQUEST,
+    PURPOSE_VOTE,
+    PURPOSE_OWNER, /* a heartbeat announces a promotion, or makes its receiver change its role */
+    PURPOSE_UPDATE,
+    PURPOSE_ALIVE, /* a heartbeat clears its sender's FAIL flag */
+    PURPOSE_MEET,
+    PURPOSE_HANDOVER
+} Purpose;
+
+/* A message of the cluster bus on its way. */
+typedef struct Transit {
+    uint64_t seq;      /* its MSG_SENT record, or a key of message.h if the trace has none */
+    SimTime sent, due; /* `due` is the time of arrival; 0 if the network does not deliver it */
+    HostId from, to;
+    NodeId subject;  /* the node that a report or a FAIL is about; otherwise NODE_NONE */
+    uint8_t kind;    /* a MsgKind */
+    uint8_t purpose; /* a Purpose */
+} Transit;
+
+/* Decisive messages with one purpose whose flights overlap, such as a broadcast. */
+typedef struct Wave {
+    SimTime from, to;
+    Purpose purpose;
+} Wave;
+
+typedef struct DecisiveIndex {
+    ARRAY_OF(Transit) messages; /* in the order of their records */
+    ARRAY_OF(Wave) waves;       /* only the first few of each phase of a failover */
+    RecordNumbers heartbeats;   /* the MSG_SENT records of all PINGs and PONGs */
+} DecisiveIndex;
+
+/* Reads the next record. `outline` is the state after it, in which each host knows its own slots. */
+void decisive_add(DecisiveIndex *index, const Trace *trace, const TraceState *outline,
+                  const TraceRecord *record);
+void decisive_deinit(DecisiveIndex *index); /* leaves the index empty and usable */
+
+Transit transit_of(const TraceRecord *sent); /* `sent` is a MSG_SENT; the purpose is routine */
+/* Returns the time of arrival, or for a message that is not delivered a typical one. */
+SimTime transit_end(const Transit *transit);
+/* Returns the decisive message with this MSG_SENT record, or NULL. */
+const Transit *decisive_find(const DecisiveIndex *index, uint64_t seq);
+/* Playback would advance from `now` by `span` in `wall_ms`. Returns the part of `span` that leads up to the next wave, or
+ * the shorter time by which it advances within a wave. */
+SimSpan decisive_slow(const DecisiveIndex *index, SimTime now, SimSpan span, uint32_t wall_ms);
+bool decisive_is_in_wave(const DecisiveIndex *index, SimTime now);
+
+#endif

@@ -1,0 +1,224 @@
+/* decisive.c -- draws decisive messages with their labels, in flight or as numbered arrows; see protocol.h. */
+#include "viz/screens/run/protocol/protocol.h"
+
+#include "viz/scene/panel.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define LABELS_MAX   8U   /* further messages in flight are discs */
+#define DRAWN_MAX    120U /* of a larger broadcast, a sample is drawn */
+#define EXAMINED_MAX 20000U
+#define ARROWS_MAX   8U
+#define LISTED_MAX   24U
+#define LABEL_HEIGHT 26.0F
+#define HEAD         14.0F /* the length of an arrowhead */
+#define FLIGHT_MAX   ((SimSpan)12 * SIM_SEC)
+/* An episode begins with the effect of a message, so the messages from this time before it belong to it too. */
+#define LEAD ((SimSpan)100 * SIM_MS)
+
+static FigureText label_of(const Model *model, const Transit *message)
+{
+    static const char *const words[] = {
+        [PURPOSE_REPORT] = "suspects",      [PURPOSE_FAIL] = "FAIL",
+        [PURPOSE_REQUEST] = "vote request", [PURPOSE_VOTE] = "vote",
+        [PURPOSE_OWNER] = "new owner",      [PURPOSE_UPDATE] = "UPDATE",
+        [PURPOSE_ALIVE] = "reachable",      [PURPOSE_MEET] = "MEET",
+        [PURPOSE_HANDOVER] = "MFSTART"};
+    HostId subject = figure_host_of(model, message->subject);
+    FigureText label;
+    snprintf(label.chars, sizeof(label.chars), "%s%s%s", words[message->purpose],
+             subject == HOST_NONE ? "" : " ",
+             subject == HOST_NONE ? "" : panel_host(model, subject));
+    return label;
+}
+
+static Color color_of(const Diagram *diagram, const Transit *message)
+{
+    bool is_alarming = message->purpose == PURPOSE_REPORT || message->purpose == PURPOSE_FAIL;
+    return is_alarming ? diagram->colors.danger_text : diagram->colors.text;
+}
+
+static bool is_visible(const ProtocolLayer *layer, const Transit *message)
+{
+    bool is_refused = message->due == 0 && figure_node_look(layer->model, message->to).is_down;
+    return !is_refused && protocol_has_host(layer, message->from) &&
+           protocol_has_host(layer, message->to) &&
+           (layer->observer == HOST_NONE || layer->observer == message->from ||
+            layer->observer == message->to);
+}
+
+/* Finds the messages that were sent from `from` up to the moment shown. Returns the first, and sets *end. */
+static uint32_t find_sent(const ProtocolLayer *layer, SimTime from, uint32_t *end)
+{
+    const DecisiveIndex *index = &layer->index->decisive;
+    uint32_t first;
+    *end = array_until(&index->messages, layer->model->state.seq);
+    array_search(first, 0, *end, index->messages.items[first].sent < from);
+    return first;
+}
+
+/* Draws the label at the free place of the route that is nearest to `part`, within `reach`. False if there is none. */
+static bool draw_label(ProtocolLayer *layer, const Transit *message, const Route *route, float part,
+                       float reach, uint32_t number)
+{
+    Diagram *diagram = &layer->diagram;
+    FigureText text = label_of(layer->model, message);
+    PillLook look = {message->seq,    PILL_REQUEST,          text.chars,
+                     number,          ALIGN_CENTER,          color_of(diagram, message),
+                     TEXT_SIZE_DENSE, .height = LABEL_HEIGHT};
+    float width = diagram_pill_width(diagram, look);
+    for (int i = 0; (float)i * 0.01F <= reach; i++) {
+        Point at = route_point(route, part + (i % 2 == 0 ? 0.01F : -0.01F) * (float)i);
+        Rect bounds = {at.x - width / 2, at.y - LABEL_HEIGHT / 2, width, LABEL_HEIGHT};
+        if (!protocol_is_free(layer, bounds)) continue;
+        diagram_pill(diagram, look, at);
+        array_push(NULL, &layer->obstacles, bounds);
+        array_push(NULL, &layer->messages, ((DrawnMessage){*message, bounds}));
+        return true;
+    }
+    return false;
+}
+
+/* --- in flight --- */
+
+static float part_of(const ProtocolLayer *layer, const Transit *message)
+{
+    SimSpan span = transit_end(message) - message->sent;
+    if (layer->mode == PROTOCOL_TRAILING && span < 2 * layer->flight) span = 2 * layer->flight;
+    return (float)((double)(layer->model->time - message->sent) / (double)span);
+}
+
+/* The lines of all messages are drawn first, so that none crosses a label. */
+static void draw_flying(ProtocolLayer *layer, const Transit *const *flying, uint32_t count)
+{
+    Diagram *diagram = &layer->diagram;
+    uint32_t labels = count > 2 * LABELS_MAX ? 2 : LABELS_MAX;
+    for (uint32_t i = 0; i < 2 * count; i++) {
+        const Transit *message = flying[i < count ? i : i - count];
+        Route route = route_between(layer, message->from, message->to, message->due == 0);
+        float part = part_of(layer, message);
+        Color color = color_of(diagram, message);
+        Point at = route_point(&route, part);
+        diagram_object(diagram, OBJECT_ARROW, message->from, msg_word((MsgKind)message->kind));
+        if (i < count) {
+            route_draw(
+                layer, &route, 0, part,
+                stroke_round(color_alpha(color, count > 12 ? 0.3F : 0.9F), count > 12 ? 1 : 2.5F));
+            if (message->due == 0 && part > 0.8F)
+                symbol_cross(diagram, route_point(&route, 1), 8, diagram->colors.danger_text, 3);
+        } else if (labels > 0 && draw_label(layer, message, &route, part, 0.25F, 0)) {
+            labels--;
+        } else if (protocol_is_free(layer, diagram_box(at, at, 5))) {
+            draw_disc(&diagram->list, at, count > 12 ? 3.5F : 6, color, STROKE_NONE);
+            array_push(NULL, &layer->messages, ((DrawnMessage){*message, diagram_box(at, at, 6)}));
+        }
+    }
+}
+
+static void draw_in_flight(ProtocolLayer *layer)
+{
+    const Transit *all = layer->index->decisive.messages.items, *flying[DRAWN_MAX];
+    SimTime now = layer->model->time;
+    SimSpan longest = FLIGHT_MAX + 2 * layer->flight;
+    uint32_t end, first = find_sent(layer, now > longest ? now - longest : 0, &end), count = 0,
+                  found = 0;
+    if (end > first + EXAMINED_MAX) first = end - EXAMINED_MAX;
+    for (uint32_t i = first; i < end; i++) found += part_of(layer, &all[i]) < 1;
+    uint32_t one_in = 1;
+    while (found > one_in * DRAWN_MAX) one_in *= 2;
+    for (uint32_t i = first; i < end && count < DRAWN_MAX; i++) {
+        bool is_selected = all[i].to == layer->ui->selected;
+        if ((i % one_in == 0 || is_selected) && part_of(layer, &all[i]) < 1 &&
+            is_visible(layer, &all[i]))
+            flying[count++] = &all[i];
+    }
+    draw_flying(layer, flying, count);
+}
+
+/* --- without motion --- */
+
+/* Returns the purposes whose arrows the still picture of an episode has, as bits. Votes stand for their election. */
+static unsigned choose_purposes(const ProtocolLayer *layer, uint32_t first, uint32_t end)
+{
+    const Transit *all = layer->index->decisive.messages.items;
+    unsigned purposes = 0;
+    for (uint32_t i = first; i < end; i++) purposes |= 1U << all[i].purpose;
+    if (purposes & 1U << PURPOSE_VOTE)
+        return purposes & (1U << PURPOSE_VOTE | 1U << PURPOSE_HANDOVER);
+    return purposes & 1U << PURPOSE_REQUEST ? 1U << PURPOSE_REQUEST
+                                            : purposes & ~(1U << PURPOSE_ALIVE);
+}
+
+/* The arrow ends at the last place where its head covers no text. */
+static void draw_arrow(ProtocolLayer *layer, const Transit *message, const Route *route)
+{
+    Diagram *diagram = &layer->diagram;
+    ArrowStyle style = {.color = color_of(diagram, message), .width = 2};
+    Point head[2];
+    float end;
+    for (int percent = 100;; percent -= 2) {
+        if (percent < 30) return;
+        end = (float)percent / 100;
+        head[0] = route_point(route, end - 0.12F);
+        head[1] = route_point(route, end);
+        float length = fmaxf(path_length(head, 2), 1);
+        head[0] = (Point){head[1].x + (head[0].x - head[1].x) * HEAD / length,
+                          head[1].y + (head[0].y - head[1].y) * HEAD / length};
+        if (protocol_is_free(layer, diagram_box(head[0], head[1], 4))) break;
+    }
+    diagram_object(diagram, OBJECT_ARROW, message->from, msg_word((MsgKind)message->kind));
+    route_draw(layer, route, 0, end - 0.01F, stroke_solid(style.color, style.width));
+    if (message->due == 0) symbol_cross(diagram, head[1], 5, diagram->colors.danger_text, 3);
+    else arrow_draw(&diagram->list, head, 2, style, 1);
+}
+
+/* Draws the latest messages of the episode. Those of one broadcast share a number and a label. */
+static void draw_arrows(ProtocolLayer *layer)
+{
+    const Transit *all = layer->index->decisive.messages.items, *chosen[ARROWS_MAX];
+    uint32_t end, first = find_sent(layer, layer->since > LEAD ? layer->since - LEAD : 0, &end),
+                  count = 0;
+    if (end > first + EXAMINED_MAX) first = end - EXAMINED_MAX;
+    unsigned purposes = choose_purposes(layer, first, end);
+    for (uint32_t i = end; i-- > first && count < ARROWS_MAX;) {
+        if (purposes >> all[i].purpose & 1 && is_visible(layer, &all[i])) chosen[count++] = &all[i];
+    }
+    uint32_t numbers[ARROWS_MAX], labelled = 0, steps = 0;
+    for (uint32_t i = count; i-- > 0;) {
+        steps += i + 1 == count || chosen[i]->purpose != chosen[i + 1]->purpose ||
+                 chosen[i]->sent > transit_end(chosen[i + 1]);
+        numbers[i] = steps;
+    }
+    for (uint32_t i = count; i-- > 0;) {
+        Route route = route_between(layer, chosen[i]->from, chosen[i]->to, chosen[i]->due == 0);
+        if (numbers[i] > labelled &&
+            draw_label(layer, chosen[i], &route, 0.5F, 0.4F, steps > 1 ? numbers[i] : 0))
+            labelled = numbers[i];
+    }
+    for (uint32_t i = count; i-- > 0;) {
+        Route route = route_between(layer, chosen[i]->from, chosen[i]->to, chosen[i]->due == 0);
+        draw_arrow(layer, chosen[i], &route);
+    }
+}
+
+void protocol_draw_decisive(ProtocolLayer *layer)
+{
+    if (layer->mode == PROTOCOL_STILL) draw_arrows(layer);
+    else draw_in_flight(layer);
+}
+
+void protocol_describe_decisive(const ProtocolLayer *layer, Text *out)
+{
+    const Model *model = layer->model;
+    const Transit *all = layer->index->decisive.messages.items;
+    uint32_t end, first = find_sent(layer, layer->since > LEAD ? layer->since - LEAD : 0, &end);
+    for (uint32_t i = first; i < end && i < first + LISTED_MAX; i++)
+        text_append(out, "At %.4f s, %s sends \"%s\" to %s%s. ", (double)all[i].sent / 1e9,
+                    panel_host(model, all[i].from), label_of(model, &all[i]).chars,
+                    panel_host(model, all[i].to),
+                    all[i].due == 0 ? ", but the network does not deliver it" : "");
+    if (end > first + LISTED_MAX)
+        text_append(out, "%s more messages follow.", count_text(end - first - LISTED_MAX).chars);
+}

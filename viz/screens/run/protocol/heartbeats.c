@@ -1,0 +1,135 @@
+/* heartbeats.c -- draws PINGs and PONGs as discs that fly more slowly than the real ones; see protocol.h. */
+#include "viz/screens/run/protocol/protocol.h"
+
+#include "sim/base/hash/hash.h"
+#include "sim/trace/record.h"
+#include "viz/scene/message.h"
+
+#include <math.h>
+
+#define RADIUS       6.5F
+#define TAIL         0.14F /* the part of its route that a disc trails behind it */
+#define DRAWN_MAX    24U   /* of more heartbeats in flight, a sample is drawn */
+#define SELECTED_MAX 400U
+#define EXAMINED_MAX 2000U
+
+void protocol_draw_disc(Diagram *diagram, Point center, MsgKind kind, Color color)
+{
+    draw_disc(&diagram->list, center, RADIUS - 1, kind == MSG_PONG ? color : diagram->colors.stage,
+              stroke_solid(color, 2));
+}
+
+/* Returns how much of its route the disc has covered. A PONG starts when the disc of its PING has arrived. */
+static float part_of(const ProtocolLayer *layer, const Transit *heartbeat)
+{
+    SimSpan real = transit_end(heartbeat) - heartbeat->sent;
+    double span = (double)(real > layer->flight ? real : layer->flight);
+    double wait =
+        heartbeat->kind == MSG_PONG && real < layer->flight ? (double)(layer->flight - real) : 0;
+    return (float)(((double)(layer->model->time - heartbeat->sent) - wait) / span);
+}
+
+/* A sample keeps the PING and the PONG of two nodes together. `one_in` is a power of two. */
+static bool is_drawn(const ProtocolLayer *layer, const Transit *heartbeat, uint32_t one_in)
+{
+    HostId from = heartbeat->from, to = heartbeat->to;
+    HostId chosen = layer->observer != HOST_NONE ? layer->observer : layer->ui->selected;
+    if (!protocol_has_host(layer, from) || !protocol_has_host(layer, to) ||
+        !state_runs_node(&layer->model->state.hosts.items[from]))
+        return false;
+    if (from == chosen || to == chosen) return layer->messages.count < SELECTED_MAX;
+    if (layer->observer != HOST_NONE || (chosen != HOST_NONE && one_in > 1)) return false;
+    uint64_t pair = hash_u64(hash_u64(HASH_START, (uint64_t)from * to + from + to),
+                             heartbeat->sent / (8 * layer->flight));
+    return (pair >> 16 & (one_in - 1)) == 0;
+}
+
+static bool carries_suspicion(const LoggedHeartbeat *contents)
+{
+    for (uint32_t i = 0; contents && i < BUS_LOG_ENTRIES && i < contents->gossip_count; i++) {
+        if (contents->gossip[i].flags & FLAG_PFAIL) return true;
+    }
+    return false;
+}
+
+static void draw_heartbeat(ProtocolLayer *layer, const Transit *heartbeat, uint32_t one_in,
+                           float alpha)
+{
+    Diagram *diagram = &layer->diagram;
+    float part = part_of(layer, heartbeat);
+    bool is_blocked = heartbeat->due == 0;
+    if (part < 0 || part > 1 || !is_drawn(layer, heartbeat, one_in) ||
+        decisive_find(&layer->index->decisive, heartbeat->seq))
+        return;
+    Route route = route_between(layer, heartbeat->from, heartbeat->to, is_blocked);
+    if (is_blocked) part = fminf(part * 1.6F, 1); /* it stays at the wall for a moment */
+    Point at = route_point(&route, part);
+    Rect bounds = diagram_box(at, at, RADIUS);
+    bool is_alarming =
+        carries_suspicion(message_contents(layer->ui->bus, heartbeat->seq, heartbeat->sent));
+    Color color =
+        color_alpha(is_alarming ? diagram->colors.danger_text : diagram->colors.text, alpha);
+    diagram_object(diagram, OBJECT_SHAPE, heartbeat->from, msg_word((MsgKind)heartbeat->kind));
+    route_draw(layer, &route, fmaxf(part - TAIL, 0), part,
+               stroke_round(color_alpha(color, alpha * 0.35F), 2));
+    if (!protocol_is_free(layer, bounds)) return;
+    if (is_blocked && part >= 1)
+        symbol_cross(diagram, at, RADIUS, diagram->colors.danger_text, 2.5F);
+    else protocol_draw_disc(diagram, at, (MsgKind)heartbeat->kind, color);
+    array_push(NULL, &layer->messages, ((DrawnMessage){*heartbeat, bounds}));
+}
+
+static uint32_t thinning(uint64_t count)
+{
+    uint32_t one_in = 1;
+    while (count > (uint64_t)2 * DRAWN_MAX * one_in)
+        one_in *= 2; /* half of them are between two flights */
+    return one_in;
+}
+
+static void draw_traced(ProtocolLayer *layer, SimTime from, float alpha)
+{
+    const Model *model = layer->model;
+    const RecordNumbers *seqs = &layer->index->decisive.heartbeats;
+    uint32_t end = array_until(seqs, model->state.seq),
+             first = array_until(seqs, trace_last_at(model->trace, from));
+    TraceRecord record;
+    if (end > first + EXAMINED_MAX) first = end - EXAMINED_MAX;
+    uint32_t one_in = thinning(end > first ? end - first : 0);
+    layer->is_sample = one_in > 1;
+    for (uint32_t i = first; i < end; i++) {
+        trace_get(model->trace, seqs->items[i], &record);
+        Transit heartbeat = transit_of(&record);
+        draw_heartbeat(layer, &heartbeat, one_in, alpha);
+    }
+}
+
+static void draw_logged(ProtocolLayer *layer, SimTime from, float alpha)
+{
+    const BusLog *log = layer->ui->bus;
+    uint64_t end = bus_log_find(log, layer->model->time + 1), first = bus_log_find(log, from);
+    if (end > first + EXAMINED_MAX) first = end - EXAMINED_MAX;
+    layer->is_sample = true;
+    for (uint64_t number = first; number < end; number++) {
+        const LoggedHeartbeat *logged = bus_log_at(log, number);
+        Transit heartbeat = {logged->seq ? logged->seq : MESSAGE_LOGGED | number,
+                             logged->sent,
+                             logged->due,
+                             logged->from,
+                             logged->to,
+                             NODE_NONE,
+                             logged->kind,
+                             PURPOSE_ROUTINE};
+        draw_heartbeat(layer, &heartbeat, thinning(end - first), alpha);
+    }
+}
+
+void protocol_draw_heartbeats(ProtocolLayer *layer, float alpha)
+{
+    SimTime now = layer->model->time;
+    SimSpan span =
+        2 * layer->flight + SIM_SEC / 4; /* a slow link can take longer than a drawn flight */
+    SimTime from = now > span ? now - span : 0;
+    if (trace_header(layer->model->trace)->level == 2) draw_traced(layer, from, alpha);
+    else if (layer->ui->bus) draw_logged(layer, from, alpha);
+}

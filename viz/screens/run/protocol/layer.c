@@ -1,0 +1,197 @@
+/* layer.c -- finds the hosts, texts and walls of the figure, and the routes between them; see protocol.h. */
+#include "viz/screens/run/protocol/protocol.h"
+
+#include "viz/ui/rect.h"
+
+#include <math.h>
+
+#define SAMPLES      32U /* the straight pieces in which a route is drawn */
+#define LINKED_HOSTS 9U
+#define CLEARANCE    3.0F
+
+/* --- the figure --- */
+
+static Rect between(Rect a, Rect b, float part)
+{
+    return (Rect){a.x + (b.x - a.x) * part, a.y + (b.y - a.y) * part, a.w + (b.w - a.w) * part,
+                  a.h + (b.h - a.h) * part};
+}
+
+static void find_places(ProtocolLayer *layer, const Diagram *before, const Diagram *still,
+                        float part)
+{
+    array_clear(&layer->places);
+    array_clear(&layer->obstacles);
+    array_clear(&layer->walls);
+    for (uint32_t i = 0; i < layer->model->hosts.count; i++)
+        array_push(NULL, &layer->places, (Rect){0});
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        if (object->kind == OBJECT_PARTITION) array_push(NULL, &layer->walls, object->bounds);
+        if (!diagram_is_host(object) || object->host >= layer->places.count) continue;
+        const DiagramObject *old =
+            part < 1 ? diagram_find(before, object->kind, object->host, NULL) : NULL;
+        Rect place = old ? between(old->bounds, object->bounds, part) : object->bounds;
+        layer->places.items[object->host] = place;
+        if (place.h >= NAMED_SIZE) array_push(NULL, &layer->obstacles, place);
+    }
+    for (uint32_t i = 0; i < still->list.items.count; i++) {
+        const DrawItem *item = &still->list.items.items[i];
+        if (item->kind == DRAW_TEXT)
+            array_push(NULL, &layer->obstacles,
+                       rect_inset(diagram_item_bounds(&still->list, item, still->metrics),
+                                  -CLEARANCE, -CLEARANCE - 2));
+    }
+}
+
+bool protocol_has_host(const ProtocolLayer *layer, HostId host)
+{
+    return host < layer->places.count && layer->places.items[host].w > 0;
+}
+
+bool protocol_is_free(const ProtocolLayer *layer, Rect rect)
+{
+    return rect_contains(layer->frame, (Point){rect.x, rect.y}) &&
+           rect_contains(layer->frame, (Point){rect_right(rect), rect_bottom(rect)}) &&
+           !rect_meets_any(rect, layer->obstacles.items, layer->obstacles.count);
+}
+
+/* --- routes --- */
+
+static Point curve_point(const Route *route, float t)
+{
+    float a = (1 - t) * (1 - t), b = 2 * t * (1 - t), c = t * t;
+    return (Point){a * route->from.x + b * route->bend.x + c * route->to.x,
+                   a * route->from.y + b * route->bend.y + c * route->to.y};
+}
+
+Point route_point(const Route *route, float part)
+{
+    return curve_point(route,
+                       route->first + (route->last - route->first) * fminf(fmaxf(part, 0), 1));
+}
+
+static bool is_across_wall(const ProtocolLayer *layer, float from_y, float to_y)
+{
+    for (uint32_t i = 0; i < layer->walls.count; i++) {
+        Rect wall = layer->walls.items[i];
+        if (wall.w > wall.h && fmaxf(from_y, to_y) > wall.y - 10 &&
+            fminf(from_y, to_y) < rect_bottom(wall) + 10)
+            return true;
+    }
+    return false;
+}
+
+/* Between nodes of one row, a route bends towards the middle of the figure but away from a wall, to pass the nodes between
+ * them. Between nodes of one column, it bends to the left of their replication link. */
+static Point bend_of(const ProtocolLayer *layer, Rect a, Rect b)
+{
+    Point from = rect_center(a), to = rect_center(b),
+          bend = {(from.x + to.x) / 2, (from.y + to.y) / 2};
+    float size = fmaxf(a.h, b.h), across = fabsf(to.x - from.x),
+          depth = fminf(across * 0.2F + 8, 130);
+    if (bend.y >= layer->frame.y + layer->frame.h * 0.62F) depth = -depth;
+    if (is_across_wall(layer, bend.y, bend.y + depth / 2)) depth = -depth / 2;
+    if (fabsf(to.y - from.y) < size / 2) bend.y += depth;
+    else if (across < size / 2) bend.x -= size * 1.4F;
+    return bend;
+}
+
+Route route_between(const ProtocolLayer *layer, HostId from, HostId to, bool is_blocked)
+{
+    Rect a = layer->places.items[from], b = layer->places.items[to];
+    Route route = {rect_center(a), bend_of(layer, a, b), rect_center(b), 0, 1};
+    float step = 0.25F / SAMPLES;
+    while (route.first < 0.45F &&
+           rect_contains(rect_inset(a, -6, -6), curve_point(&route, route.first)))
+        route.first += step;
+    while (route.last > 0.55F &&
+           rect_contains(rect_inset(b, -6, -6), curve_point(&route, route.last)))
+        route.last -= step;
+    if (!is_blocked) return route;
+    float end = route.last;
+    route.last = 0.5F;
+    for (uint32_t i = 4 * SAMPLES; i > 0; i--) {
+        float t = route.first + (end - route.first) * (float)i / (4 * SAMPLES);
+        Point at = curve_point(&route, t);
+        for (uint32_t k = 0; k < layer->walls.count; k++) {
+            Rect wall = rect_inset(layer->walls.items[k], -6, -6);
+            /* A wall between two rows of the figure separates them in its whole width, also where it has a text. */
+            if (wall.w > 3 * wall.h ? at.y >= wall.y && at.y <= rect_bottom(wall)
+                                    : rect_contains(wall, at))
+                route.last = t;
+        }
+    }
+    return route;
+}
+
+void route_draw(ProtocolLayer *layer, const Route *route, float from, float to, Stroke stroke)
+{
+    Point points[SAMPLES + 1];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i <= SAMPLES; i++) {
+        Point at = route_point(route, from + (to - from) * (float)i / SAMPLES);
+        bool is_free =
+            protocol_is_free(layer, diagram_box(count > 0 ? points[count - 1] : at, at, 0.5F));
+        if (is_free) points[count++] = at;
+        if (is_free && i < SAMPLES) continue;
+        if (count > 1) draw_polyline(&layer->diagram.list, points, count, stroke);
+        count = 0;
+    }
+}
+
+/* --- the layer --- */
+
+/* Among few nodes, faint lines show the links of the cluster bus along which the heartbeats fly. */
+static void draw_links(ProtocolLayer *layer)
+{
+    const TraceState *state = &layer->model->state;
+    diagram_object(&layer->diagram, OBJECT_SHAPE, HOST_NONE, "links");
+    for (uint32_t a = 0; a < state->hosts.count && state->hosts.count <= LINKED_HOSTS; a++) {
+        for (uint32_t b = 0; b < a && state_runs_node(&state->hosts.items[a]); b++) {
+            if (!protocol_has_host(layer, (HostId)a) || !protocol_has_host(layer, (HostId)b) ||
+                !state_runs_node(&state->hosts.items[b]) ||
+                !state_belief(state, (HostId)a, state->hosts.items[b].node)->up ||
+                !state_reachable_both_ways(state, (HostId)a, (HostId)b) ||
+                layer->observer != HOST_NONE)
+                continue;
+            Route route = route_between(layer, (HostId)a, (HostId)b, false);
+            route_draw(layer, &route, 0, 1,
+                       stroke_solid(color_alpha(layer->diagram.colors.text, 0.07F), 1.2F));
+        }
+    }
+}
+
+void protocol_draw_over(ProtocolLayer *layer, const Diagram *before, const Diagram *still,
+                        float part, Rect frame)
+{
+    diagram_begin(&layer->diagram, still->metrics, &still->palette);
+    layer->diagram.is_dense = true;
+    layer->diagram.background = layer->diagram.colors.hull1;
+    layer->frame = frame;
+    find_places(layer, before, still, part);
+    if (layer->mode != PROTOCOL_STILL) draw_links(layer);
+    protocol_draw_timers(layer);
+    protocol_draw_lights(layer);
+    if (layer->mode != PROTOCOL_STILL) {
+        bool is_slow = layer->mode == PROTOCOL_SLOWED &&
+                       decisive_is_in_wave(&layer->index->decisive, layer->model->time);
+        if (!is_slow) protocol_draw_requests(layer);
+        protocol_draw_heartbeats(layer, is_slow ? 0.3F : 1);
+    }
+    protocol_draw_decisive(layer);
+}
+
+void protocol_deinit(ProtocolLayer *layer)
+{
+    diagram_deinit(&layer->diagram);
+    for (uint32_t i = 0; i < layer->progress.meter_count; i++)
+        voters_deinit(&layer->progress.meters[i]);
+    layer->progress.meter_count = 0;
+    array_deinit(NULL, &layer->messages);
+    array_deinit(NULL, &layer->requests);
+    array_deinit(NULL, &layer->timers);
+    array_deinit(NULL, &layer->places);
+    array_deinit(NULL, &layer->obstacles);
+    array_deinit(NULL, &layer->walls);
+}

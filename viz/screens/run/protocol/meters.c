@@ -1,0 +1,217 @@
+/* meters.c -- draws the quorum meters and the key of the layer's symbols, as a column or as one line; see protocol.h. */
+#include "viz/screens/run/protocol/protocol.h"
+
+#include "sim/base/text/duration.h"
+#include "viz/figures/election/meters.h"
+#include "viz/scene/markup.h"
+#include "viz/scene/panel.h"
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define PADDING     14.0F
+#define LINE        21.0F
+#define SYMBOL_ROOM 32.0F
+#define BAR_WIDTH   70.0F
+
+static TextStyle answer_style(const Diagram *diagram, const Voters *meter)
+{
+    return (TextStyle){TEXT_SIZE_DENSE, .color = meter->is_harm ? diagram->colors.danger_text
+                                                                : diagram->colors.text};
+}
+
+/* --- the column --- */
+
+/* Draws a text in as many lines as it needs, at the top of *room. Returns false and draws nothing if it does not fit. */
+static bool take_lines(Diagram *diagram, Rect *room, float indent, TextStyle style,
+                       const char *text)
+{
+    char lines[4][VOTERS_TEXT_SIZE];
+    uint32_t count = 0;
+    for (; *text && count < ARRAY_LENGTH(lines); count++) {
+        size_t size = strlen(text);
+        for (;;) {
+            snprintf(lines[count], sizeof(lines[count]), "%.*s", (int)size, text);
+            const char *space = strrchr(lines[count], ' ');
+            if (!space || diagram_text_width(diagram, style, lines[count]) <= room->w - indent)
+                break;
+            size = (size_t)(space - lines[count]);
+        }
+        text += size + (text[size] == ' ');
+    }
+    if (*text || (float)count * LINE > room->h) return false;
+    for (uint32_t i = 0; i < count; i++)
+        diagram_label(diagram, (Point){room->x + indent, rect_center(rect_take_top(room, LINE)).y},
+                      style, "%s", lines[i]);
+    return true;
+}
+
+static void take_meter(ProtocolLayer *layer, const Voters *meter, Rect *room)
+{
+    Diagram *diagram = &layer->diagram;
+    take_lines(diagram, room, 0, (TextStyle){17, .weight = WEIGHT_BOLD}, meter->question);
+    if (meter->placeholder)
+        take_lines(diagram, room, 0, answer_style(diagram, meter), meter->placeholder);
+    else
+        meters_draw_boxes(diagram, layer->model, meter, rect_inset(rect_take_top(room, 54), 0, 10));
+    take_lines(diagram, room, 0, answer_style(diagram, meter), meter->answer);
+    rect_take_top(room, PADDING);
+}
+
+static void describe_timer(const Model *model, const DrawnTimer *timer, Text *out)
+{
+    DurationText span = duration_text((timer->to - timer->from) / SIM_MS * SIM_MS, DURATION_EXACT);
+    const char *name = panel_host(model, timer->host);
+    if (timer->kind == DEADLINE_PONG)
+        text_append(out, "How long a ping has had no reply, out of the node timeout of %s",
+                    span.chars);
+    else if (timer->kind == DEADLINE_VOTES)
+        text_append(out, "The election of %s expires after %s", name, span.chars);
+    else
+        text_append(out, "%s delays its election by %s, so that FAIL can spread", name, span.chars);
+}
+
+/* Explains one ring: that of an election if there is one. */
+static void take_timer(ProtocolLayer *layer, Rect *room)
+{
+    Diagram *diagram = &layer->diagram;
+    const DrawnTimer *timer = layer->timers.items;
+    Point center = {room->x + 11, room->y + 12};
+    Text text = {0};
+    if (layer->timers.count == 0) return;
+    for (uint32_t i = 0; i < layer->timers.count; i++) {
+        if (layer->timers.items[i].host == layer->progress.failover.candidate &&
+            layer->timers.items[i].kind != DEADLINE_PONG)
+            timer = &layer->timers.items[i];
+    }
+    describe_timer(layer->model, timer, &text);
+    if (take_lines(diagram, room, SYMBOL_ROOM,
+                   (TextStyle){TEXT_SIZE_DENSE, .color = diagram->colors.text2},
+                   text_chars(&text))) {
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "legend");
+        protocol_draw_ring(diagram, center, 0.7F,
+                           timer->kind == DEADLINE_PONG ? diagram->colors.danger_text
+                                                        : diagram->colors.text);
+    }
+    text_deinit(&text);
+}
+
+void protocol_draw_column(ProtocolLayer *layer, Rect column)
+{
+    Diagram *diagram = &layer->diagram;
+    const ProtocolProgress *progress = &layer->progress;
+    Rect room = rect_inset(column, PADDING, PADDING);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "meters");
+    draw_rect(&diagram->list, column, 12, diagram->background,
+              stroke_solid(diagram->colors.line, 1));
+    for (uint32_t i = 0; i < progress->meter_count; i++)
+        take_meter(layer, &progress->meters[i], &room);
+    Point center = {room.x + 11, room.y + 11};
+    if (progress->informed > 0 &&
+        take_lines(diagram, &room, SYMBOL_ROOM,
+                   (TextStyle){TEXT_SIZE_DENSE, .color = diagram->colors.text2},
+                   progress->counter.chars)) {
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "legend");
+        protocol_draw_light(diagram, progress->spread, center, 11);
+        rect_take_top(&room, PADDING / 2);
+    }
+    take_timer(layer, &room);
+}
+
+/* --- the line --- */
+
+bool protocol_has_line(const ProtocolLayer *layer)
+{
+    return layer->progress.spread != SPREAD_NONE && !layer->has_column;
+}
+
+/* Draws a text after `indent` at the left of *row, and removes both from it. False if they do not fit. */
+static bool take_text(Diagram *page, Rect *row, float indent, TextStyle style, const char *text)
+{
+    float width = indent + diagram_text_width(page, style, text);
+    if (width > row->w) return false;
+    diagram_label(page, (Point){row->x + indent, rect_center(*row).y}, style, "%s", text);
+    rect_take_left(row, width + 14);
+    return true;
+}
+
+static void take_bar(Diagram *page, const Voters *meter, Rect *row)
+{
+    Rect bar = {row->x, rect_center(*row).y - 5, BAR_WIDTH, 10};
+    float size = fmaxf((float)meter->size, 1),
+          x = bar.x + bar.w * fminf((float)voters_quorum(meter) / size, 1);
+    if (meter->placeholder ||
+        !take_text(page, row, BAR_WIDTH + 8, answer_style(page, meter), meter->answer)) {
+        take_text(page, row, 0, answer_style(page, meter), meter->answer);
+        return;
+    }
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, meter->name);
+    draw_rect(&page->list, bar, 3, page->colors.line2, STROKE_NONE);
+    bar.w *= fminf((float)meter->counted / size, 1);
+    draw_rect(&page->list, bar, 3,
+              meter->counts_votes ? page->colors.text : page->colors.danger_text, STROKE_NONE);
+    draw_line(&page->list, (Point){x, bar.y - 4}, (Point){x, rect_bottom(bar) + 4},
+              stroke_solid(page->colors.text, 2));
+}
+
+static void draw_key(const ProtocolLayer *layer, Diagram *page, Rect row)
+{
+    TextStyle style = {TEXT_SIZE_DENSE, .color = page->colors.text2};
+    if (trace_header(layer->model->trace)->level < 2 && !layer->ui->bus) {
+        take_text(page, &row, 0, style, "This trace has no heartbeats.");
+        return;
+    }
+    for (MsgKind kind = MSG_PING; kind <= MSG_PONG && row.w >= (kind == MSG_PING ? 170 : 0);
+         kind++) {
+        diagram_object(page, OBJECT_SHAPE, HOST_NONE, "legend");
+        protocol_draw_disc(page, (Point){row.x + 7, rect_center(row).y}, kind, page->colors.text);
+        take_text(page, &row, 19, style, msg_word(kind));
+    }
+    style.color = page->colors.text3;
+    take_text(page, &row, 0, style,
+              layer->is_sample ? "a sample, drawn slower" : "drawn slower than they are");
+}
+
+void protocol_draw_line(const ProtocolLayer *layer, Diagram *page, Rect row)
+{
+    const ProtocolProgress *progress = &layer->progress;
+    if (!protocol_has_line(layer)) {
+        if (layer->mode == PROTOCOL_SLOWED || layer->mode == PROTOCOL_TRAILING)
+            draw_key(layer, page, row);
+        return;
+    }
+    if (progress->meter_count > 0)
+        take_bar(page, &progress->meters[progress->meter_count - 1], &row);
+    Point center = {row.x + 5, rect_center(row).y};
+    if (!take_text(page, &row, 16, (TextStyle){TEXT_SIZE_DENSE, .color = page->colors.text2},
+                   progress->counter.chars))
+        return;
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "legend");
+    protocol_draw_light(page, progress->spread, center, 5);
+}
+
+/* --- as text --- */
+
+void protocol_content(const ProtocolLayer *layer, Content *content)
+{
+    const ProtocolProgress *progress = &layer->progress;
+    Text text = {0};
+    if (layer->mode == PROTOCOL_OFF) return;
+    for (uint32_t i = 0; i < progress->meter_count; i++)
+        text_append(&text, "%s %s ", progress->meters[i].question, progress->meters[i].answer);
+    if (progress->spread != SPREAD_NONE) {
+        text_append(&text, "%s.", progress->counter.chars);
+        markup_escape(text_chars(&text),
+                      &content_add(content, layer->has_column ? CONTENT_ALTERNATIVE : CONTENT_NOTE,
+                                   trace_text(""))
+                           ->text);
+    }
+    text_clear(&text);
+    protocol_describe_decisive(layer, &text);
+    if (text.size > 0)
+        markup_escape(text_chars(&text),
+                      &content_add(content, CONTENT_ALTERNATIVE, trace_text(""))->text);
+    text_deinit(&text);
+}

@@ -1,0 +1,141 @@
+/* progress.c -- chooses the failover that the meters follow, and counts the nodes that know of it; see protocol.h. */
+#include "viz/screens/run/protocol/protocol.h"
+
+#include "sim/trace/record.h"
+#include "viz/scene/panel.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define RESULT_SPAN ((SimSpan)2 * SIM_SEC)  /* how long the meters stay after a promotion */
+#define JOIN_SPAN   ((SimSpan)30 * SIM_SEC) /* how long a node counts as new */
+
+/* Returns the primary that has been replaced just now in the shard of `host`, or HOST_NONE. */
+static HostId replaced_in(const ProtocolLayer *layer, HostId host)
+{
+    const Model *model = layer->model;
+    const Failovers *failovers = &layer->index->facts->failovers;
+    for (uint32_t i = array_until(&failovers->promotions, model->state.seq); i-- > 0;) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        if (promotion->time + RESULT_SPAN < model->time) break;
+        if (promotion->host == host || promotion->replaced == host) return promotion->replaced;
+    }
+    return HOST_NONE;
+}
+
+/* Returns the primary of the host's shard if it is silent or has been replaced just now; otherwise HOST_NONE. */
+static HostId subject_for(const ProtocolLayer *layer, HostId host)
+{
+    const Model *model = layer->model;
+    if (host >= model->hosts.count || model->hosts.items[host].shard >= model->shards.count)
+        return HOST_NONE;
+    HostId owner = model->shards.items[model->hosts.items[host].shard].owner;
+    if (owner == HOST_NONE) return HOST_NONE;
+    return failover_severity(model, owner) > 1 || model->hosts.items[owner].worst_flag == FLAG_FAIL
+               ? owner
+               : replaced_in(layer, owner);
+}
+
+/* The selected shard comes first, then those that the caption names, and then any other. */
+static HostId choose_subject(const ProtocolLayer *layer, const Caption *caption)
+{
+    HostId subject = subject_for(layer, layer->ui->selected);
+    uint32_t count = layer->model->hosts.count;
+    for (uint32_t host = 0; host < count && subject == HOST_NONE; host++) {
+        if (bitset_has(caption->named.words, host)) subject = subject_for(layer, (HostId)host);
+    }
+    for (uint32_t i = 0; i < layer->model->shards.count && subject == HOST_NONE; i++)
+        subject = subject_for(layer, layer->model->shards.items[i].owner);
+    return subject;
+}
+
+static void read_failover(ProtocolLayer *layer, HostId subject)
+{
+    ProtocolProgress *progress = &layer->progress;
+    Failover *failover = &progress->failover;
+    Text rows = {0};
+    text_append(&rows, "subject\t%s\n", layer->model->state.hosts.items[subject].name);
+    FigureInput input = {.model = layer->model,
+                         .index = layer->index,
+                         .kind = FIGURE_ELECTION,
+                         .rows = {text_chars(&rows), rows.size}};
+    *failover = failover_find(&input);
+    if (failover->subject == subject && !failover->recovered.seq && failover->begin.seq) {
+        progress->meters[progress->meter_count++] = voters_of_suspicions(&input, failover);
+        if (failover->failed.seq || failover->asked.seq)
+            progress->meters[progress->meter_count++] = voters_of_votes(&input, failover);
+        progress->spread = failover->promoted.seq ? SPREAD_OWNER
+                           : failover->failed.seq ? SPREAD_FAIL
+                                                  : SPREAD_SUSPICION;
+        progress->subject = failover->promoted.seq ? failover->candidate : subject;
+    }
+    text_deinit(&rows);
+}
+
+/* Returns the node that has started last, if that was a short time ago and it has no slots. */
+static HostId newest_node(const ProtocolLayer *layer)
+{
+    const Model *model = layer->model;
+    Records starts =
+        records_between(&layer->index->records, TRACE_PROCESS_STARTED, 0, model->state.seq);
+    TraceRecord start;
+    if (!records_take_last(&starts, &start) || !start.u.PROCESS_STARTED.fresh ||
+        start.time + JOIN_SPAN < model->time)
+        return HOST_NONE;
+    return state_runs_node(&model->state.hosts.items[start.host]) ? start.host : HOST_NONE;
+}
+
+static bool knows(const Belief *belief, SpreadKind kind)
+{
+    switch ((int)kind) {
+    case SPREAD_SUSPICION: return belief->flags & (FLAG_PFAIL | FLAG_FAIL);
+    case SPREAD_FAIL: return belief->flags & FLAG_FAIL;
+    case SPREAD_OWNER: return belief->flags & FLAG_PRIMARY && belief->slots != SLOTS_EMPTY;
+    default: return belief->known && !(belief->flags & FLAG_HANDSHAKE);
+    }
+}
+
+static void count_informed(ProtocolLayer *layer)
+{
+    static const char *const phrases[][2] = {[SPREAD_SUSPICION] = {"suspect", ""},
+                                             [SPREAD_FAIL] = {"have marked", " FAIL"},
+                                             [SPREAD_OWNER] = {"know that", " is the owner"},
+                                             [SPREAD_NODE] = {"know", ""}};
+    const Model *model = layer->model;
+    ProtocolProgress *progress = &layer->progress;
+    NodeId node = model->state.hosts.items[progress->subject].node;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        if (host == progress->subject || !state_runs_node(&model->state.hosts.items[host]) ||
+            model->hosts.items[host].is_apart)
+            continue;
+        progress->listeners++;
+        if (!knows(state_belief(&model->state, (HostId)host, node), progress->spread)) continue;
+        bitset_add(progress->knows, host);
+        progress->informed++;
+    }
+    snprintf(progress->counter.chars, sizeof(progress->counter.chars),
+             "%.5s of %.5s nodes %s %.23s%s", count_text(progress->informed).chars,
+             count_text(progress->listeners).chars, phrases[progress->spread][0],
+             panel_host(model, progress->subject), phrases[progress->spread][1]);
+}
+
+void protocol_read(ProtocolLayer *layer, const Episode *episode, const Caption *caption)
+{
+    ProtocolProgress *progress = &layer->progress;
+    for (uint32_t i = 0; i < progress->meter_count; i++) voters_deinit(&progress->meters[i]);
+    memset(progress, 0, sizeof(*progress));
+    array_clear(&layer->messages);
+    array_clear(&layer->requests);
+    array_clear(&layer->timers);
+    layer->has_column = layer->is_sample = false;
+    if (layer->mode == PROTOCOL_OFF || layer->observer != HOST_NONE ||
+        trace_header(layer->model->trace)->level == 0)
+        return;
+    HostId subject = choose_subject(layer, caption);
+    if (subject != HOST_NONE) read_failover(layer, subject);
+    if (progress->spread == SPREAD_NONE && episode->kind == EPISODE_JOIN) {
+        progress->subject = newest_node(layer);
+        if (progress->subject != HOST_NONE) progress->spread = SPREAD_NODE;
+    }
+    if (progress->spread != SPREAD_NONE) count_informed(layer);
+}

@@ -1,0 +1,131 @@
+/* protocol.h -- A ProtocolLayer shows the protocol at work over the figure of the run screen: heartbeats, decisive
+ * messages, requests, timers, and how far a failover has come (docs/internals/view.md).
+ *
+ * It has no layout of its own. It finds the hosts in whichever figure has been drawn, and draws between them. A frame
+ * depends only on the moment that is shown, so pausing, seeking and filming need nothing more. */
+#ifndef RUN_PROTOCOL_PROTOCOL_H
+#define RUN_PROTOCOL_PROTOCOL_H
+
+#include "sim/analysis/episodes/episodes.h"
+#include "viz/figures/election/voters.h"
+#include "viz/screens/lesson/content.h"
+
+#define PROTOCOL_FLIGHT_MS 400U   /* the wall time in which a heartbeat is drawn to fly */
+#define PROTOCOL_COLUMN    304.0F /* the width of the meters beside the figure */
+
+/* Playback slows for decisive messages, so they are drawn where they really are; or it does not, and they are drawn as
+ * slowly as heartbeats; or nothing moves, and numbered arrows show those of the episode. */
+typedef enum ProtocolMode {
+    PROTOCOL_OFF,
+    PROTOCOL_SLOWED,
+    PROTOCOL_TRAILING,
+    PROTOCOL_STILL
+} ProtocolMode;
+
+typedef struct DrawnMessage {
+    Transit transit;
+    Rect bounds; /* of its disc or label */
+} DrawnMessage;
+
+typedef struct DrawnRequest {
+    uint64_t seq; /* the record of its result, or of its redirect */
+    HostId client, node;
+    ClientEnd end;
+} DrawnRequest;
+
+typedef struct DrawnTimer {
+    HostId host;
+    DeadlineKind
+        kind;    /* an unanswered ping, the delay before an election, or the time for its votes */
+    NodeId peer; /* the node that has not answered; otherwise NODE_NONE */
+    SimTime from, to;
+} DrawnTimer;
+
+/* The fact whose spread is shown. */
+typedef enum SpreadKind {
+    SPREAD_NONE,
+    SPREAD_SUSPICION,
+    SPREAD_FAIL,
+    SPREAD_OWNER,
+    SPREAD_NODE
+} SpreadKind;
+
+/* How far the failover that the screen follows has come, and which nodes know. */
+typedef struct ProtocolProgress {
+    Failover failover;
+    Voters meters[2]; /* the failure reports and the votes */
+    uint32_t meter_count;
+    SpreadKind spread;
+    HostId subject;
+    uint64_t knows[BITSET_WORDS_HOSTS];
+    uint32_t informed, listeners;
+    FigureText counter; /* such as "31 of 99 nodes suspect n25" */
+} ProtocolProgress;
+
+typedef struct ProtocolLayer {
+    /* The caller sets these before each frame. */
+    ProtocolMode mode;
+    SimSpan flight; /* the virtual time that passes in PROTOCOL_FLIGHT_MS */
+    const Model *model;
+    const RunIndex *index;
+    const UiState *ui;
+    HostId observer; /* only the messages and timers of this host are drawn; HOST_NONE for all */
+    SimTime since;   /* when the episode began */
+
+    /* The results of the last frame, in the figure's px. */
+    Diagram diagram;
+    ProtocolProgress progress;
+    ARRAY_OF(DrawnMessage) messages;
+    ARRAY_OF(DrawnRequest) requests;
+    ARRAY_OF(DrawnTimer) timers;
+    bool is_sample;  /* there are more heartbeats than those drawn */
+    bool has_column; /* the meters stand beside the figure; otherwise the screen draws one line */
+    ARRAY_OF(Rect) places;    /* by host; empty if the figure does not draw it */
+    ARRAY_OF(Rect) obstacles; /* the texts and named hosts of the figure */
+    ARRAY_OF(Rect) walls;
+    Rect frame;
+} ProtocolLayer;
+
+/* Begins a frame: finds the failover to follow and the fact that spreads. `caption` is the one below the figure. */
+void protocol_read(ProtocolLayer *layer, const Episode *episode, const Caption *caption);
+/* Draws into layer->diagram, over the figure `still`, which is `part` of the way from the figure `before`. */
+void protocol_draw_over(ProtocolLayer *layer, const Diagram *before, const Diagram *still,
+                        float part, Rect frame);
+void protocol_draw_column(ProtocolLayer *layer,
+                          Rect column); /* adds the meters to layer->diagram */
+/* Draws one line in `row`: the meter and the counter if the layer has no column, and otherwise the key of the symbols. */
+void protocol_draw_line(const ProtocolLayer *layer, Diagram *page, Rect row);
+bool protocol_has_line(const ProtocolLayer *layer); /* the line has a meter or a counter */
+/* Lists what the layer shows as text: the meters, and the episode's decisive messages in order of time. */
+void protocol_content(const ProtocolLayer *layer, Content *content);
+void protocol_deinit(ProtocolLayer *layer);
+
+/* --- for the files of this folder --- */
+
+#define NAMED_SIZE 30.0F /* a smaller node is a symbol without a name */
+
+/* The curve between two nodes. It is the same in both directions. */
+typedef struct Route {
+    Point from, bend, to;
+    float first, last; /* the part of the curve, between 0 and 1, that lies outside the two nodes */
+} Route;
+
+bool protocol_has_host(const ProtocolLayer *layer, HostId host); /* the figure draws it */
+/* With `is_blocked`, the route ends at the wall of the partition, or else halfway. */
+Route route_between(const ProtocolLayer *layer, HostId from, HostId to, bool is_blocked);
+Point route_point(const Route *route, float part);
+/* Draws a part of a route into the current object, except where it would cross a text or a named host. */
+void route_draw(ProtocolLayer *layer, const Route *route, float from, float to, Stroke stroke);
+bool protocol_is_free(const ProtocolLayer *layer, Rect rect);
+
+void protocol_draw_timers(ProtocolLayer *layer);
+void protocol_draw_ring(Diagram *diagram, Point center, float part, Color color);
+void protocol_draw_lights(ProtocolLayer *layer);
+void protocol_draw_light(Diagram *diagram, SpreadKind kind, Point center, float radius);
+void protocol_draw_requests(ProtocolLayer *layer);
+void protocol_draw_heartbeats(ProtocolLayer *layer, float alpha);
+void protocol_draw_disc(Diagram *diagram, Point center, MsgKind kind, Color color);
+void protocol_draw_decisive(ProtocolLayer *layer);
+void protocol_describe_decisive(const ProtocolLayer *layer, Text *out);
+
+#endif

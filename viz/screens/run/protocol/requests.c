@@ -1,0 +1,128 @@
+/* requests.c -- draws the results of the clients' requests, and migrated keys, as marks that travel; see protocol.h. */
+#include "viz/screens/run/protocol/protocol.h"
+
+#include "viz/ui/rect.h"
+
+#define RADIUS    7.0F
+#define DRAWN_MAX 14U
+#define SLOWNESS  3U /* a request is drawn to take this many times as long as a heartbeat */
+
+static float part_of(const ProtocolLayer *layer, SimTime time)
+{
+    return (float)((double)(layer->model->time - time) / (double)(SLOWNESS * layer->flight));
+}
+
+static uint32_t thinning(uint32_t first, uint32_t end)
+{
+    uint32_t one_in = 1;
+    while (end - first > DRAWN_MAX * one_in) one_in *= 2;
+    return one_in;
+}
+
+/* A request runs along the lower edge of its client, and then straight to the node. Returns false while it is hidden. */
+static bool find_point(const ProtocolLayer *layer, HostId client, HostId node, float part,
+                       Point *at)
+{
+    if (!protocol_has_host(layer, client) || !protocol_has_host(layer, node) ||
+        (layer->observer != HOST_NONE && layer->observer != client && layer->observer != node))
+        return false;
+    Rect from = layer->places.items[client], to = layer->places.items[node];
+    bool is_below = to.y > from.y;
+    float y = is_below ? rect_bottom(from) + RADIUS : from.y - RADIUS;
+    Point path[] = {{rect_center(from).x, y},
+                    {rect_center(to).x, y},
+                    {rect_center(to).x, is_below ? to.y - RADIUS : rect_bottom(to) + RADIUS}};
+    *at = path_point(path, ARRAY_LENGTH(path), part * path_length(path, ARRAY_LENGTH(path)));
+    return protocol_is_free(layer, diagram_box(*at, *at, RADIUS - 2));
+}
+
+/* A request that no node has answered travels towards the owner of its slot. */
+static HostId target_of(const ProtocolLayer *layer, const ClientEvent *event)
+{
+    uint32_t count = array_until(&layer->index->touches, event->seq);
+    const SlotTouch *touch = count > 0 ? &layer->index->touches.items[count - 1] : NULL;
+    if (event->operation.to != HOST_NONE) return event->operation.to;
+    return touch && touch->seq == event->seq ? layer->model->holder_host[touch->slot] : HOST_NONE;
+}
+
+static void draw_results(ProtocolLayer *layer, SimTime from)
+{
+    uint32_t end, first = run_index_clients(layer->index, layer->model->state.seq, from, &end);
+    uint32_t one_in = thinning(first, end);
+    for (uint32_t i = (first + one_in - 1) / one_in * one_in; i < end; i += one_in) {
+        const ClientEvent *event = &layer->index->clients.items[i];
+        DrawnRequest drawn = {event->seq, event->client, target_of(layer, event),
+                              event->operation.end};
+        Point at;
+        if (drawn.end == CLIENT_REDIRECT ||
+            !find_point(layer, drawn.client, drawn.node, part_of(layer, event->time), &at))
+            continue;
+        diagram_object(&layer->diagram, OBJECT_SHAPE, drawn.client, "request");
+        (drawn.end == CLIENT_OK ? symbol_success : symbol_error)(&layer->diagram, at, RADIUS);
+        array_push(NULL, &layer->requests, drawn);
+    }
+}
+
+/* A redirect returns from the node that has sent it to the client, and then goes on to the node that it names. */
+static void draw_redirects(ProtocolLayer *layer, SimTime from)
+{
+    Diagram *diagram = &layer->diagram;
+    uint32_t end, first = run_index_redirects(layer->index, layer->model->state.seq, from, &end);
+    for (uint32_t i = end > first + 3 ? end - 3 : first; i < end; i++) {
+        const Redirect *redirect = &layer->index->redirects.items[i];
+        float part = part_of(layer, redirect->time);
+        DrawnRequest drawn = {redirect->seq, redirect->client,
+                              part < 1 ? redirect->by : redirect->to, CLIENT_REDIRECT};
+        PillLook look = {redirect->seq,
+                         redirect->ask ? PILL_ASK : PILL_REPLY,
+                         redirect->ask ? "ASK" : "MOVED",
+                         .align = ALIGN_CENTER,
+                         .size = TEXT_SIZE_DENSE,
+                         .height = 24};
+        Point at;
+        if (!find_point(layer, drawn.client, drawn.node, part < 1 ? 1 - part : part - 1, &at))
+            continue;
+        float width = diagram_pill_width(diagram, look);
+        Rect bounds = {at.x - width / 2, at.y - look.height / 2, width, look.height};
+        if (protocol_is_free(layer, bounds)) {
+            diagram_pill(diagram, look, at);
+            array_push(NULL, &layer->obstacles, bounds);
+        } else {
+            diagram_object(diagram, OBJECT_SHAPE, drawn.client, "redirect");
+            symbol_diamond(diagram, at, RADIUS, diagram->colors.stage,
+                           stroke_solid(diagram->colors.text, 2));
+        }
+        array_push(NULL, &layer->requests, drawn);
+    }
+}
+
+static void draw_keys(ProtocolLayer *layer, SimTime from)
+{
+    Diagram *diagram = &layer->diagram;
+    const KeysMoved *moves = layer->index->moves.items;
+    uint32_t end = array_until(&layer->index->moves, layer->model->state.seq), first, with_keys = 0,
+             one_in = 1;
+    array_search(first, 0, end, moves[first].time < from);
+    for (uint32_t i = first; i < end; i++) with_keys += moves[i].keys > 0;
+    while (with_keys > DRAWN_MAX / 2 * one_in) one_in *= 2;
+    for (uint32_t i = (first + one_in - 1) / one_in * one_in; i < end; i += one_in) {
+        if (moves[i].keys == 0 || !protocol_has_host(layer, moves[i].from) ||
+            !protocol_has_host(layer, moves[i].to))
+            continue;
+        Route route = route_between(layer, moves[i].from, moves[i].to, false);
+        Point at = route_point(&route, part_of(layer, moves[i].time));
+        Rect key = {at.x - 9, at.y - 6, 18, 12};
+        if (!protocol_is_free(layer, key)) continue;
+        diagram_object(diagram, OBJECT_SHAPE, moves[i].from, "migrated keys");
+        symbol_key(diagram, key, 4, diagram->colors.text, stroke_solid(diagram->colors.stage, 1));
+    }
+}
+
+void protocol_draw_requests(ProtocolLayer *layer)
+{
+    SimTime now = layer->model->time;
+    SimSpan span = SLOWNESS * layer->flight;
+    draw_redirects(layer, now > 2 * span ? now - 2 * span : 0);
+    draw_results(layer, now > span ? now - span : 0);
+    if (layer->observer == HOST_NONE) draw_keys(layer, now > span ? now - span : 0);
+}

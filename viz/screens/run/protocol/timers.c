@@ -1,0 +1,134 @@
+/* timers.c -- draws what each node waits for as a ring that fills, and what it knows as a light; see protocol.h. */
+#include "viz/screens/run/protocol/protocol.h"
+
+#include "viz/ui/rect.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define RING 11.0F
+#define LINES_MAX                                                                                  \
+    20U /* more unanswered pings have lines only if they are those of the selected node */
+
+void protocol_draw_ring(Diagram *diagram, Point center, float part, Color color)
+{
+    draw_disc(&diagram->list, center, RING + 2, diagram->colors.stage, STROKE_NONE);
+    draw_disc(&diagram->list, center, RING - 2, COLOR_NONE, stroke_solid(diagram->colors.line2, 4));
+    draw_arc(&diagram->list, center, RING - 2, 0, 360 * fminf(part, 1), stroke_solid(color, 4));
+}
+
+static Point corner_of(Rect place)
+{
+    return (Point){rect_right(place) - 2, place.y + 2};
+}
+
+/* Returns the timer of the node's election, or else that of its oldest unanswered ping. */
+static DrawnTimer timer_of(const Model *model, HostId host)
+{
+    const HostModel *facts = &model->hosts.items[host];
+    DrawnTimer timer = {host, DEADLINE_NONE, NODE_NONE, SIM_TIME_NEVER, 0};
+    if (facts->deadline == DEADLINE_ELECTION || facts->deadline == DEADLINE_VOTES)
+        return (DrawnTimer){host, facts->deadline, NODE_NONE, facts->deadline_from,
+                            facts->deadline_at};
+    for (uint32_t node = 0; node < model->state.nodes.count; node++) {
+        SimTime sent = model_overdue_ping(model, host, (NodeId)node);
+        if (sent < timer.from)
+            timer = (DrawnTimer){host, DEADLINE_PONG, (NodeId)node, sent,
+                                 sent + model->state.hosts.items[host].node_timeout_ms * SIM_MS};
+    }
+    return timer;
+}
+
+static void draw_pings(ProtocolLayer *layer, HostId host)
+{
+    const Model *model = layer->model;
+    Diagram *diagram = &layer->diagram;
+    for (uint32_t node = 0; node < model->state.nodes.count; node++) {
+        HostId peer = figure_host_of(model, (NodeId)node);
+        if (!protocol_has_host(layer, peer) ||
+            model_overdue_ping(model, host, (NodeId)node) == SIM_TIME_NEVER)
+            continue;
+        Route route = route_between(layer, host, peer, !state_reachable(&model->state, host, peer));
+        diagram_object(diagram, OBJECT_SHAPE, host, "unanswered ping");
+        route_draw(layer, &route, 0, 1,
+                   stroke_dashed(color_alpha(diagram->colors.danger_text, 0.65F), 1.5F, 5, 5));
+    }
+}
+
+static void draw_timer(ProtocolLayer *layer, const DrawnTimer *timer)
+{
+    Diagram *diagram = &layer->diagram;
+    SimTime now = layer->model->time;
+    Point center = corner_of(layer->places.items[timer->host]);
+    TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD,
+                       .color = timer->kind == DEADLINE_PONG ? diagram->colors.danger_text
+                                                             : diagram->colors.text};
+    SimSpan waited = now > timer->from ? now - timer->from : 0;
+    char text[32];
+    diagram_object(diagram, OBJECT_SHAPE, timer->host, "timer");
+    protocol_draw_ring(diagram, center, (float)waited / fmaxf((float)(timer->to - timer->from), 1),
+                       style.color);
+    snprintf(text, sizeof(text), "%.1f s", (double)waited / 1e9);
+    Rect label = {center.x + RING + 4, center.y - 14, diagram_text_width(diagram, style, text), 16};
+    if (!protocol_is_free(layer, label)) return;
+    diagram_text(diagram, (Point){label.x, rect_center(label).y}, style, text);
+    array_push(NULL, &layer->obstacles, rect_inset(label, -2, -2));
+}
+
+void protocol_draw_timers(ProtocolLayer *layer)
+{
+    const Model *model = layer->model;
+    uint32_t pings = 0;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        if (layer->places.items[host].h < NAMED_SIZE ||
+            !state_runs_node(&model->state.hosts.items[host]) ||
+            (layer->observer != HOST_NONE && layer->observer != host))
+            continue;
+        DrawnTimer timer = timer_of(model, (HostId)host);
+        if (timer.kind == DEADLINE_NONE) continue;
+        array_push(NULL, &layer->timers, timer);
+        draw_timer(layer, &timer);
+        for (uint32_t node = 0; node < model->state.nodes.count; node++)
+            pings += model_overdue_ping(model, (HostId)host, (NodeId)node) != SIM_TIME_NEVER;
+    }
+    for (uint32_t i = 0; i < layer->timers.count; i++) {
+        HostId host = layer->timers.items[i].host;
+        if (pings <= LINES_MAX || host == layer->ui->selected) draw_pings(layer, host);
+    }
+}
+
+/* --- lights --- */
+
+void protocol_draw_light(Diagram *diagram, SpreadKind kind, Point center, float radius)
+{
+    const Theme *colors = &diagram->colors;
+    bool is_large = radius >= RING;
+    Color fill = kind <= SPREAD_FAIL ? colors->danger_text : colors->text;
+    draw_disc(&diagram->list, center, radius, fill, stroke_solid(colors->stage, is_large ? 2 : 1));
+    if (is_large && kind > SPREAD_FAIL) symbol_tick(diagram, center, 5, colors->ink, 2.5F);
+    else if (is_large)
+        diagram_text(diagram, center,
+                     (TextStyle){TEXT_SIZE_DENSE, WEIGHT_BOLD, .align = ALIGN_CENTER,
+                                 .color = colors->ink, .on = fill},
+                     kind == SPREAD_FAIL ? "!" : "?");
+}
+
+void protocol_draw_lights(ProtocolLayer *layer)
+{
+    uint64_t timed[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < layer->timers.count; i++)
+        bitset_add(timed, layer->timers.items[i].host);
+    diagram_object(&layer->diagram, OBJECT_SHAPE, HOST_NONE, "lights");
+    for (uint32_t host = 0; host < layer->places.count; host++) {
+        Rect place = layer->places.items[host];
+        if (place.w <= 0 || !bitset_has(layer->progress.knows, host) || bitset_has(timed, host))
+            continue;
+        if (place.h >= 50)
+            protocol_draw_light(&layer->diagram, layer->progress.spread, corner_of(place), RING);
+        else if (place.h >= NAMED_SIZE)
+            protocol_draw_light(&layer->diagram, layer->progress.spread, corner_of(place), 5);
+        else
+            protocol_draw_light(&layer->diagram, layer->progress.spread, rect_center(place),
+                                fmaxf(place.h / 2.8F, 2));
+    }
+}
