@@ -51,31 +51,51 @@ static void write_scenario(uint32_t seed, Text *out)
                 place + 2);
 }
 
-static bool was_sent(const Trace *trace, const Transit *message)
+/* Returns the record in which the reference has sent this message, or 0. */
+static uint64_t find_sent(const Trace *trace, const Transit *message, TraceRecord *record)
+{
+    for (uint64_t seq = trace_last_at(trace, message->sent); seq > 0; seq--) {
+        trace_get(trace, seq, record);
+        if (record->time < message->sent) break;
+        if (record->type == TRACE_MSG_SENT && record->host == message->from &&
+            record->u.MSG_SENT.to == message->to && record->u.MSG_SENT.kind == message->kind &&
+            (record->u.MSG_SENT.due == message->due || record->u.MSG_SENT.due == 0))
+            return seq;
+    }
+    return 0;
+}
+
+static bool has_arrived(const Trace *trace, uint64_t sent)
 {
     TraceRecord record;
-    for (uint64_t seq = trace_last_at(trace, message->sent); seq > 0; seq--) {
+    for (uint64_t seq = sent + 1; seq <= trace_count(trace); seq++) {
         trace_get(trace, seq, &record);
-        if (record.time < message->sent) break;
-        if (record.type == TRACE_MSG_SENT && record.host == message->from &&
-            record.u.MSG_SENT.to == message->to && record.u.MSG_SENT.kind == message->kind &&
-            (record.u.MSG_SENT.due == message->due || message->purpose != PURPOSE_ROUTINE) &&
-            (record.u.MSG_SENT.due > 0 || message->due == 0 || message->kind <= MSG_PONG))
-            return true;
+        if (record.type == TRACE_MSG_RECEIVED && record.cause == sent) return true;
     }
     return false;
+}
+
+/* A message that ends at a wall has not arrived. A decisive one in flight has not arrived yet, and any other is on time. */
+static void check_fate(const Trace *trace, const DrawnMessage *drawn)
+{
+    TraceRecord sent;
+    uint64_t seq = find_sent(trace, &drawn->transit, &sent);
+    CU_ASSERT_FATAL(seq > 0);
+    bool is_decisive = drawn->transit.purpose != PURPOSE_ROUTINE;
+    CU_ASSERT(drawn->is_blocked ? sent.u.MSG_SENT.due == 0
+                                : is_decisive || sent.u.MSG_SENT.due > 0);
+    CU_ASSERT(!(drawn->is_blocked || is_decisive) || !has_arrived(trace, seq));
 }
 
 static void check_messages(const Sim *sim)
 {
     for (uint32_t i = 0; i < layer->messages.count; i++) {
         const Transit *message = &layer->messages.items[i].transit;
-        CU_ASSERT(was_sent(sim_trace(sim), message));
-        if (message->purpose != PURPOSE_ROUTINE) CU_ASSERT(app->time < transit_end(message));
+        check_fate(sim_trace(sim), &layer->messages.items[i]);
         checked.decisive += message->purpose != PURPOSE_ROUTINE;
         checked.heartbeats += message->purpose == PURPOSE_ROUTINE;
         checked.logged += (message->seq & MESSAGE_LOGGED) != 0;
-        checked.blocked += message->due == 0;
+        checked.blocked += layer->messages.items[i].is_blocked;
     }
     for (uint32_t i = 0; i < layer->requests.count; i++) {
         const DrawnRequest *request = &layer->requests.items[i];

@@ -6,7 +6,8 @@
 
 #include <string.h>
 
-#define UNDELIVERED_SPAN ((SimSpan)200 * SIM_US)
+#define TYPICAL_SPAN ((SimSpan)200 * SIM_US)
+#define CONNECT_SPAN ((SimSpan)50 * SIM_MS)
 #define PHASE_SPAN                                                                                 \
     ((SimSpan)3 * SIM_SEC) /* waves with one purpose within this time are one phase */
 #define FEW_HOSTS    26U /* with more hosts, only one wave of a phase slows playback, instead of two */
@@ -24,9 +25,11 @@ Transit transit_of(const TraceRecord *sent)
                      .kind = (uint8_t)sent->u.MSG_SENT.kind};
 }
 
-SimTime transit_end(const Transit *transit)
+Stretch transit_flight(const Transit *transit, SimTime now)
 {
-    return transit->due > transit->sent ? transit->due : transit->sent + UNDELIVERED_SPAN;
+    SimTime from =
+        transit->retried > 0 && now >= transit->retried ? transit->retried : transit->sent;
+    return (Stretch){from, transit->due > from ? transit->due : from + TYPICAL_SPAN};
 }
 
 const Transit *decisive_find(const DecisiveIndex *index, uint64_t seq)
@@ -39,22 +42,36 @@ const Transit *decisive_find(const DecisiveIndex *index, uint64_t seq)
 
 /* --- reading --- */
 
-/* The message begins a wave unless it joins one, or its phase has `most` already. */
+/* The message's latest flight begins a wave, unless it joins one, or its phase has `most` already. */
 static void add_to_wave(DecisiveIndex *index, const Transit *message, uint32_t most)
 {
     uint32_t earlier = 0;
-    SimTime end = transit_end(message);
+    Stretch flight = transit_flight(message, SIM_TIME_MAX);
     for (uint32_t i = index->waves.count; i-- > 0;) {
         Wave *wave = &index->waves.items[i];
-        if (wave->from + PHASE_SPAN < message->sent) break;
+        if (wave->from + PHASE_SPAN < flight.from) break;
         if (wave->purpose != message->purpose) continue;
         earlier++;
-        if (message->sent < wave->from || message->sent > wave->to) continue;
-        if (end > wave->to) wave->to = end;
+        if (flight.from < wave->from || flight.from > wave->to) continue;
+        if (flight.to > wave->to) wave->to = flight.to;
         return;
     }
     if (earlier < most)
-        array_push(NULL, &index->waves, ((Wave){message->sent, end, (Purpose)message->purpose}));
+        array_push(NULL, &index->waves,
+                   ((Wave){flight.from, flight.to, (Purpose)message->purpose}));
+}
+
+static uint32_t waves_of_phase(const Transit *message, uint32_t hosts)
+{
+    return hosts <= FEW_HOSTS && message->purpose != PURPOSE_ALIVE ? 2 : 1;
+}
+
+/* A message without a time of arrival has arrived: it has waited for its connection to open, or for a cut to heal. */
+static void note_arrival(Transit *message, SimTime time)
+{
+    if (message->due > 0) return;
+    if (time <= message->sent + CONNECT_SPAN) message->due = time;
+    else message->retried = time - TYPICAL_SPAN;
 }
 
 static void add_message(DecisiveIndex *index, Transit message, uint32_t hosts)
@@ -65,7 +82,7 @@ static void add_message(DecisiveIndex *index, Transit message, uint32_t hosts)
     Transit *place = &index->messages.items[at];
     memmove(place + 1, place, (index->messages.count - 1 - at) * sizeof(*place));
     *place = message;
-    add_to_wave(index, &message, hosts <= FEW_HOSTS && message.purpose != PURPOSE_ALIVE ? 2 : 1);
+    add_to_wave(index, &message, waves_of_phase(&message, hosts));
 }
 
 static TraceRecord cause_of(const Trace *trace, const TraceRecord *record)
@@ -109,8 +126,7 @@ static bool find_heartbeat(const Trace *trace, const TraceRecord *effect, Transi
     record = cause_of(trace, &record);
     if (record.type != TRACE_MSG_SENT) return false;
     *message = transit_of(&record);
-    message->due =
-        effect->time; /* a cut or a busy receiver has delayed it beyond the expected time */
+    note_arrival(message, effect->time);
     return message->kind == MSG_PING || message->kind == MSG_PONG;
 }
 
@@ -160,6 +176,12 @@ void decisive_add(DecisiveIndex *index, const Trace *trace, const TraceState *ou
         else if (message.kind == MSG_PING || message.kind == MSG_PONG)
             array_push(NULL, &index->heartbeats, record->seq);
         return;
+    }
+    const Transit *known =
+        record->type == TRACE_MSG_RECEIVED ? decisive_find(index, record->cause) : NULL;
+    if (known && known->due == 0) {
+        note_arrival(&index->messages.items[known - index->messages.items], record->time);
+        add_to_wave(index, known, waves_of_phase(known, outline->hosts.count));
     }
     if (record->cause == 0 || trace_header(trace)->level < 2) return;
     Purpose purpose = purpose_of_effect(outline, record, &subject);

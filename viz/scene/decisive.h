@@ -6,6 +6,7 @@
 #ifndef SCENE_DECISIVE_H
 #define SCENE_DECISIVE_H
 
+#include "sim/analysis/metrics/requests.h"
 #include "sim/trace/state/state.h"
 #include "viz/scene/record_lists.h"
 
@@ -27,7 +28,8 @@ typedef enum Purpose {
 /* A message of the cluster bus on its way. */
 typedef struct Transit {
     uint64_t seq;      /* its MSG_SENT record, or a key of message.h if the trace has none */
-    SimTime sent, due; /* `due` is the time of arrival; 0 if the network does not deliver it */
+    SimTime sent, due; /* `due` is the time of arrival; 0 if its link is cut or not connected */
+    SimTime retried;   /* when TCP has sent it again with success, after the link was cut; else 0 */
     HostId from, to;
     NodeId subject;  /* the node that a report or a FAIL is about; otherwise NODE_NONE */
     uint8_t kind;    /* a MsgKind */
@@ -52,8 +54,8 @@ void decisive_add(DecisiveIndex *index, const Trace *trace, const TraceState *ou
 void decisive_deinit(DecisiveIndex *index); /* leaves the index empty and usable */
 
 Transit transit_of(const TraceRecord *sent); /* `sent` is a MSG_SENT; the purpose is routine */
-/* Returns the time of arrival, or for a message that is not delivered a typical one. */
-SimTime transit_end(const Transit *transit);
+/* Returns the flight that is the latest at `now`: the first, or the retry. One that does not arrive has a typical length. */
+Stretch transit_flight(const Transit *transit, SimTime now);
 /* Returns the decisive message with this MSG_SENT record, or NULL. */
 const Transit *decisive_find(const DecisiveIndex *index, uint64_t seq);
 /* Playback would advance from `now` by `span` in `wall_ms`. Returns the part of `span` that leads up to the next wave, or

@@ -21,7 +21,7 @@ typedef struct LoggedGossip {
 } LoggedGossip;
 
 typedef struct LoggedHeartbeat {
-    SimTime sent, due; /* `due` is the time of arrival; 0 if the network does not deliver it */
+    SimTime sent, due; /* `due` is the time of arrival; 0 if its link is cut or not connected */
     uint64_t seq;      /* its MSG_SENT record; 0 if the trace has none */
     uint64_t current_epoch, config_epoch;
     uint32_t bytes;

@@ -23,7 +23,8 @@ static void add_fate(const Model *model, const MessageView *view, Content *conte
     DurationText took =
         duration_text(view->ended ? view->ended - view->sent : 0, DURATION_MEASURED);
     SimSpan delay;
-    if (view->outcome == MESSAGE_STOPPED) text_append(text, "The network does not deliver it.");
+    if (view->outcome == MESSAGE_STOPPED)
+        text_append(text, "It has not arrived: its link is cut, or not connected.");
     else if (view->outcome == MESSAGE_LOST) text_append(text, "It was lost after %s.", took.chars);
     else if (view->outcome == MESSAGE_ARRIVED && view->ended)
         text_append(text, "It arrived after %s.", took.chars);

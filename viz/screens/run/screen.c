@@ -157,6 +157,8 @@ static void draw_header(RunScreen *screen, RunLayout *layout)
     take_label(page, row, style, screen->is_paused_lesson ? "Lesson paused" : "");
     style.color = page->colors.text2;
     take_label(page, row, style, controls_step_title(screen).chars);
+    if (lesson->is_export && protocol_has_line(&screen->protocol))
+        protocol_draw_line(&screen->protocol, page, *row);
 }
 
 static void draw_play_and_speed(LessonScreen *surface, const UiState *ui, Point at, Rect speed)

@@ -13,7 +13,7 @@
 #define ARROWS_MAX   8U
 #define LISTED_MAX   24U
 #define LABEL_HEIGHT 26.0F
-#define HEAD         14.0F /* the length of an arrowhead */
+#define HEAD         12.0F /* the length of an arrowhead */
 #define FLIGHT_MAX   ((SimSpan)12 * SIM_SEC)
 /* An episode begins with the effect of a message, so the messages from this time before it belong to it too. */
 #define LEAD ((SimSpan)100 * SIM_MS)
@@ -40,11 +40,15 @@ static Color color_of(const Diagram *diagram, const Transit *message)
     return is_alarming ? diagram->colors.danger_text : diagram->colors.text;
 }
 
+static bool is_blocked(const ProtocolLayer *layer, const Transit *message)
+{
+    return protocol_fate(layer, message) == FATE_BLOCKED;
+}
+
 static bool is_visible(const ProtocolLayer *layer, const Transit *message)
 {
-    bool is_refused = message->due == 0 && figure_node_look(layer->model, message->to).is_down;
-    return !is_refused && protocol_has_host(layer, message->from) &&
-           protocol_has_host(layer, message->to) &&
+    return protocol_fate(layer, message) != FATE_UNKNOWN &&
+           protocol_has_host(layer, message->from) && protocol_has_host(layer, message->to) &&
            (layer->observer == HOST_NONE || layer->observer == message->from ||
             layer->observer == message->to);
 }
@@ -75,7 +79,8 @@ static bool draw_label(ProtocolLayer *layer, const Transit *message, const Route
         if (!protocol_is_free(layer, bounds)) continue;
         diagram_pill(diagram, look, at);
         array_push(NULL, &layer->obstacles, bounds);
-        array_push(NULL, &layer->messages, ((DrawnMessage){*message, bounds}));
+        array_push(NULL, &layer->messages,
+                   ((DrawnMessage){*message, bounds, is_blocked(layer, message)}));
         return true;
     }
     return false;
@@ -85,9 +90,10 @@ static bool draw_label(ProtocolLayer *layer, const Transit *message, const Route
 
 static float part_of(const ProtocolLayer *layer, const Transit *message)
 {
-    SimSpan span = transit_end(message) - message->sent;
+    Stretch flight = transit_flight(message, layer->model->time);
+    SimSpan span = flight.to - flight.from;
     if (layer->mode == PROTOCOL_TRAILING && span < 2 * layer->flight) span = 2 * layer->flight;
-    return (float)((double)(layer->model->time - message->sent) / (double)span);
+    return (float)((double)(layer->model->time - flight.from) / (double)span);
 }
 
 /* The lines of all messages are drawn first, so that none crosses a label. */
@@ -97,7 +103,7 @@ static void draw_flying(ProtocolLayer *layer, const Transit *const *flying, uint
     uint32_t labels = count > 2 * LABELS_MAX ? 2 : LABELS_MAX;
     for (uint32_t i = 0; i < 2 * count; i++) {
         const Transit *message = flying[i < count ? i : i - count];
-        Route route = route_between(layer, message->from, message->to, message->due == 0);
+        Route route = route_between(layer, message->from, message->to, is_blocked(layer, message));
         float part = part_of(layer, message);
         Color color = color_of(diagram, message);
         Point at = route_point(&route, part);
@@ -106,13 +112,15 @@ static void draw_flying(ProtocolLayer *layer, const Transit *const *flying, uint
             route_draw(
                 layer, &route, 0, part,
                 stroke_round(color_alpha(color, count > 12 ? 0.3F : 0.9F), count > 12 ? 1 : 2.5F));
-            if (message->due == 0 && part > 0.8F)
+            if (is_blocked(layer, message) && part > 0.8F)
                 symbol_cross(diagram, route_point(&route, 1), 8, diagram->colors.danger_text, 3);
         } else if (labels > 0 && draw_label(layer, message, &route, part, 0.25F, 0)) {
             labels--;
         } else if (protocol_is_free(layer, diagram_box(at, at, 5))) {
             draw_disc(&diagram->list, at, count > 12 ? 3.5F : 6, color, STROKE_NONE);
-            array_push(NULL, &layer->messages, ((DrawnMessage){*message, diagram_box(at, at, 6)}));
+            array_push(
+                NULL, &layer->messages,
+                ((DrawnMessage){*message, diagram_box(at, at, 6), is_blocked(layer, message)}));
         }
     }
 }
@@ -151,6 +159,13 @@ static unsigned choose_purposes(const ProtocolLayer *layer, uint32_t first, uint
                                             : purposes & ~(1U << PURPOSE_ALIVE);
 }
 
+static void draw_head(DrawList *list, Point base, Point tip, Color color)
+{
+    Point side = {(tip.y - base.y) * 0.45F, (base.x - tip.x) * 0.45F};
+    Point corners[] = {tip, {base.x + side.x, base.y + side.y}, {base.x - side.x, base.y - side.y}};
+    draw_polygon(list, corners, ARRAY_LENGTH(corners), color, STROKE_NONE);
+}
+
 /* The arrow ends at the last place where its head covers no text. */
 static void draw_arrow(ProtocolLayer *layer, const Transit *message, const Route *route)
 {
@@ -170,8 +185,9 @@ static void draw_arrow(ProtocolLayer *layer, const Transit *message, const Route
     }
     diagram_object(diagram, OBJECT_ARROW, message->from, msg_word((MsgKind)message->kind));
     route_draw(layer, route, 0, end - 0.01F, stroke_solid(style.color, style.width));
-    if (message->due == 0) symbol_cross(diagram, head[1], 5, diagram->colors.danger_text, 3);
-    else arrow_draw(&diagram->list, head, 2, style, 1);
+    if (is_blocked(layer, message))
+        symbol_cross(diagram, head[1], 5, diagram->colors.danger_text, 3);
+    else draw_head(&diagram->list, head[0], head[1], style.color);
 }
 
 /* Draws the latest messages of the episode. Those of one broadcast share a number and a label. */
@@ -188,17 +204,19 @@ static void draw_arrows(ProtocolLayer *layer)
     uint32_t numbers[ARROWS_MAX], labelled = 0, steps = 0;
     for (uint32_t i = count; i-- > 0;) {
         steps += i + 1 == count || chosen[i]->purpose != chosen[i + 1]->purpose ||
-                 chosen[i]->sent > transit_end(chosen[i + 1]);
+                 chosen[i]->sent > transit_flight(chosen[i + 1], 0).to;
         numbers[i] = steps;
     }
     for (uint32_t i = count; i-- > 0;) {
-        Route route = route_between(layer, chosen[i]->from, chosen[i]->to, chosen[i]->due == 0);
+        Route route =
+            route_between(layer, chosen[i]->from, chosen[i]->to, is_blocked(layer, chosen[i]));
         if (numbers[i] > labelled &&
             draw_label(layer, chosen[i], &route, 0.5F, 0.4F, steps > 1 ? numbers[i] : 0))
             labelled = numbers[i];
     }
     for (uint32_t i = count; i-- > 0;) {
-        Route route = route_between(layer, chosen[i]->from, chosen[i]->to, chosen[i]->due == 0);
+        Route route =
+            route_between(layer, chosen[i]->from, chosen[i]->to, is_blocked(layer, chosen[i]));
         draw_arrow(layer, chosen[i], &route);
     }
 }
@@ -218,7 +236,7 @@ void protocol_describe_decisive(const ProtocolLayer *layer, Text *out)
         text_append(out, "At %.4f s, %s sends \"%s\" to %s%s. ", (double)all[i].sent / 1e9,
                     panel_host(model, all[i].from), label_of(model, &all[i]).chars,
                     panel_host(model, all[i].to),
-                    all[i].due == 0 ? ", but the network does not deliver it" : "");
+                    is_blocked(layer, &all[i]) ? ", but the link is cut" : "");
     if (end > first + LISTED_MAX)
         text_append(out, "%s more messages follow.", count_text(end - first - LISTED_MAX).chars);
 }

@@ -22,7 +22,7 @@ void protocol_draw_disc(Diagram *diagram, Point center, MsgKind kind, Color colo
 /* Returns how much of its route the disc has covered. A PONG starts when the disc of its PING has arrived. */
 static float part_of(const ProtocolLayer *layer, const Transit *heartbeat)
 {
-    SimSpan real = transit_end(heartbeat) - heartbeat->sent;
+    SimSpan real = transit_flight(heartbeat, 0).to - heartbeat->sent;
     double span = (double)(real > layer->flight ? real : layer->flight);
     double wait =
         heartbeat->kind == MSG_PONG && real < layer->flight ? (double)(layer->flight - real) : 0;
@@ -35,6 +35,7 @@ static bool is_drawn(const ProtocolLayer *layer, const Transit *heartbeat, uint3
     HostId from = heartbeat->from, to = heartbeat->to;
     HostId chosen = layer->observer != HOST_NONE ? layer->observer : layer->ui->selected;
     if (!protocol_has_host(layer, from) || !protocol_has_host(layer, to) ||
+        protocol_fate(layer, heartbeat) == FATE_UNKNOWN ||
         !state_runs_node(&layer->model->state.hosts.items[from]))
         return false;
     if (from == chosen || to == chosen) return layer->messages.count < SELECTED_MAX;
@@ -76,7 +77,7 @@ static void draw_heartbeat(ProtocolLayer *layer, const Transit *heartbeat, uint3
     if (is_blocked && part >= 1)
         symbol_cross(diagram, at, RADIUS, diagram->colors.danger_text, 2.5F);
     else protocol_draw_disc(diagram, at, (MsgKind)heartbeat->kind, color);
-    array_push(NULL, &layer->messages, ((DrawnMessage){*heartbeat, bounds}));
+    array_push(NULL, &layer->messages, ((DrawnMessage){*heartbeat, bounds, is_blocked}));
 }
 
 static uint32_t thinning(uint64_t count)
@@ -115,6 +116,7 @@ static void draw_logged(ProtocolLayer *layer, SimTime from, float alpha)
         Transit heartbeat = {logged->seq ? logged->seq : MESSAGE_LOGGED | number,
                              logged->sent,
                              logged->due,
+                             0,
                              logged->from,
                              logged->to,
                              NODE_NONE,

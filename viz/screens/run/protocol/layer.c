@@ -22,6 +22,7 @@ static void find_places(ProtocolLayer *layer, const Diagram *before, const Diagr
 {
     array_clear(&layer->places);
     array_clear(&layer->obstacles);
+    array_clear(&layer->texts);
     array_clear(&layer->walls);
     for (uint32_t i = 0; i < layer->model->hosts.count; i++)
         array_push(NULL, &layer->places, (Rect){0});
@@ -37,10 +38,10 @@ static void find_places(ProtocolLayer *layer, const Diagram *before, const Diagr
     }
     for (uint32_t i = 0; i < still->list.items.count; i++) {
         const DrawItem *item = &still->list.items.items[i];
-        if (item->kind == DRAW_TEXT)
-            array_push(NULL, &layer->obstacles,
-                       rect_inset(diagram_item_bounds(&still->list, item, still->metrics),
-                                  -CLEARANCE, -CLEARANCE - 2));
+        if (item->kind != DRAW_TEXT) continue;
+        Rect text = diagram_item_bounds(&still->list, item, still->metrics);
+        array_push(NULL, &layer->texts, text);
+        array_push(NULL, &layer->obstacles, rect_inset(text, -CLEARANCE, -CLEARANCE - 2));
     }
 }
 
@@ -57,6 +58,14 @@ bool protocol_is_free(const ProtocolLayer *layer, Rect rect)
 }
 
 /* --- routes --- */
+
+Fate protocol_fate(const ProtocolLayer *layer, const Transit *message)
+{
+    if (message->due > 0 || (message->retried > 0 && layer->model->time >= message->retried))
+        return FATE_DELIVERED;
+    return state_reachable(&layer->model->state, message->from, message->to) ? FATE_UNKNOWN
+                                                                             : FATE_BLOCKED;
+}
 
 static Point curve_point(const Route *route, float t)
 {
@@ -193,5 +202,6 @@ void protocol_deinit(ProtocolLayer *layer)
     array_deinit(NULL, &layer->timers);
     array_deinit(NULL, &layer->places);
     array_deinit(NULL, &layer->obstacles);
+    array_deinit(NULL, &layer->texts);
     array_deinit(NULL, &layer->walls);
 }

@@ -25,6 +25,7 @@ typedef enum ProtocolMode {
 typedef struct DrawnMessage {
     Transit transit;
     Rect bounds; /* of its disc or label */
+    bool is_blocked;
 } DrawnMessage;
 
 typedef struct DrawnRequest {
@@ -82,6 +83,7 @@ typedef struct ProtocolLayer {
     bool has_column; /* the meters stand beside the figure; otherwise the screen draws one line */
     ARRAY_OF(Rect) places;    /* by host; empty if the figure does not draw it */
     ARRAY_OF(Rect) obstacles; /* the texts and named hosts of the figure */
+    ARRAY_OF(Rect) texts;     /* only its texts, without a margin */
     ARRAY_OF(Rect) walls;
     Rect frame;
 } ProtocolLayer;
@@ -111,6 +113,10 @@ typedef struct Route {
 } Route;
 
 bool protocol_has_host(const ProtocolLayer *layer, HostId host); /* the figure draws it */
+/* A message without a time of arrival is *blocked* while a cut is in its way. Otherwise its fate is not known yet, or its
+ * receiver is down, and it is not drawn. */
+typedef enum Fate { FATE_DELIVERED, FATE_BLOCKED, FATE_UNKNOWN } Fate;
+Fate protocol_fate(const ProtocolLayer *layer, const Transit *message);
 /* With `is_blocked`, the route ends at the wall of the partition, or else halfway. */
 Route route_between(const ProtocolLayer *layer, HostId from, HostId to, bool is_blocked);
 Point route_point(const Route *route, float part);

@@ -17,9 +17,17 @@ void protocol_draw_ring(Diagram *diagram, Point center, float part, Color color)
     draw_arc(&diagram->list, center, RING - 2, 0, 360 * fminf(part, 1), stroke_solid(color, 4));
 }
 
-static Point corner_of(Rect place)
+/* Finds a place for a disc at the upper right corner of a node, where it covers no text. Returns false if there is none. */
+static bool find_corner(const ProtocolLayer *layer, HostId host, float radius, Point *center)
 {
-    return (Point){rect_right(place) - 2, place.y + 2};
+    Rect place = layer->places.items[host];
+    for (int shift = -2; shift <= 6; shift += 2) {
+        *center = (Point){rect_right(place) + (float)shift, place.y - (float)shift};
+        if (!rect_meets_any(diagram_box(*center, *center, radius), layer->texts.items,
+                            layer->texts.count))
+            return true;
+    }
+    return false;
 }
 
 /* Returns the timer of the node's election, or else that of its oldest unanswered ping. */
@@ -55,11 +63,10 @@ static void draw_pings(ProtocolLayer *layer, HostId host)
     }
 }
 
-static void draw_timer(ProtocolLayer *layer, const DrawnTimer *timer)
+static void draw_timer(ProtocolLayer *layer, const DrawnTimer *timer, Point center)
 {
     Diagram *diagram = &layer->diagram;
     SimTime now = layer->model->time;
-    Point center = corner_of(layer->places.items[timer->host]);
     TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD,
                        .color = timer->kind == DEADLINE_PONG ? diagram->colors.danger_text
                                                              : diagram->colors.text};
@@ -85,9 +92,11 @@ void protocol_draw_timers(ProtocolLayer *layer)
             (layer->observer != HOST_NONE && layer->observer != host))
             continue;
         DrawnTimer timer = timer_of(model, (HostId)host);
-        if (timer.kind == DEADLINE_NONE) continue;
+        Point center;
+        if (timer.kind == DEADLINE_NONE || !find_corner(layer, (HostId)host, RING + 1, &center))
+            continue;
         array_push(NULL, &layer->timers, timer);
-        draw_timer(layer, &timer);
+        draw_timer(layer, &timer, center);
         for (uint32_t node = 0; node < model->state.nodes.count; node++)
             pings += model_overdue_ping(model, (HostId)host, (NodeId)node) != SIM_TIME_NEVER;
     }
@@ -121,14 +130,14 @@ void protocol_draw_lights(ProtocolLayer *layer)
     diagram_object(&layer->diagram, OBJECT_SHAPE, HOST_NONE, "lights");
     for (uint32_t host = 0; host < layer->places.count; host++) {
         Rect place = layer->places.items[host];
+        Point center = rect_center(place);
+        float radius = place.h >= 50 ? RING : place.h >= NAMED_SIZE ? 4 : fmaxf(place.h / 2.8F, 2);
         if (place.w <= 0 || !bitset_has(layer->progress.knows, host) || bitset_has(timed, host))
             continue;
-        if (place.h >= 50)
-            protocol_draw_light(&layer->diagram, layer->progress.spread, corner_of(place), RING);
-        else if (place.h >= NAMED_SIZE)
-            protocol_draw_light(&layer->diagram, layer->progress.spread, corner_of(place), 5);
-        else
-            protocol_draw_light(&layer->diagram, layer->progress.spread, rect_center(place),
-                                fmaxf(place.h / 2.8F, 2));
+        bool is_named =
+            place.h >= NAMED_SIZE || rect_meets_any(place, layer->texts.items, layer->texts.count);
+        if (is_named && place.h < NAMED_SIZE) radius = 3;
+        if (!is_named || find_corner(layer, (HostId)host, radius, &center))
+            protocol_draw_light(&layer->diagram, layer->progress.spread, center, radius);
     }
 }
