@@ -43,6 +43,18 @@ static uint32_t one_table(Reading *r, const Claim *c)
     return claim_if(r->facts.tables == 1);
 }
 
+static uint32_t opinions(Reading *r, const Claim *c)
+{
+    return claim_if(c->number[0] == r->facts.tables);
+}
+
+static uint32_t is_down(Reading *r, const Claim *c)
+{
+    HostId host = fact_host(&r->facts, c->word[0]); /* the subject may be no node */
+    return claim_if(host == HOST_NONE ||
+                    (fact_is_node(&r->facts, host) && !fact_runs(&r->facts, host)));
+}
+
 /* --- who serves what --- */
 
 static uint32_t primaries_refuse(Reading *r, const Claim *c)
@@ -53,6 +65,18 @@ static uint32_t primaries_refuse(Reading *r, const Claim *c)
         count += fact_runs(&r->facts, (HostId)i) && fact_is_primary(&r->facts, (HostId)i) &&
                  r->facts.state->hosts.items[i].state != STATE_OK;
     return count;
+}
+
+static uint32_t all_refuse(Reading *r, const Claim *c)
+{
+    (void)c;
+    return claim_if(fact_states(&r->facts, STATE_OK) == 0);
+}
+
+static uint32_t two_owners(Reading *r, const Claim *c)
+{
+    (void)c;
+    return claim_if(fact_contested(&r->facts) > 0);
 }
 
 /* The slots that both would take a write for. */
@@ -96,6 +120,29 @@ static uint32_t owner_is_down(Reading *r, const Claim *c)
     return legend_count(r, c, true);
 }
 
+static bool copies(const Reading *r, HostId host, HostId primary)
+{
+    NodeId node = r->facts.state->hosts.items[host].repl_primary;
+    return fact_runs(&r->facts, host) && !fact_is_primary(&r->facts, host) &&
+           node < r->facts.state->nodes.count && r->facts.state->nodes.items[node].host == primary;
+}
+
+/* The question above "no replica" in the election figure. */
+static uint32_t needs_successor(Reading *r, const Claim *c)
+{
+    r->owner = fact_host(&r->facts, c->word[0]);
+    return claim_if(r->owner != HOST_NONE);
+}
+
+static uint32_t no_replica(Reading *r, const Claim *c)
+{
+    (void)c;
+    for (uint32_t i = 0; i < r->facts.state->hosts.count; i++) {
+        if (copies(r, (HostId)i, r->owner)) return 0;
+    }
+    return CLAIM_MANY;
+}
+
 /* --- who reaches whom --- */
 
 /* The last suspicion falls on the tick after the moment that is told (protocol.md §5.6). */
@@ -123,13 +170,145 @@ static uint32_t lane_of_island(Reading *r, const Claim *c)
     return claim_if(r->facts.groups == 1 || fact_group(&r->facts, c->word[0]) >= 0);
 }
 
+/* Somebody on the island named last counts like that. */
+static bool is_counted_there(const Reading *r, uint64_t voters, uint64_t size)
+{
+    for (uint32_t i = 0; i < r->facts.state->hosts.count; i++) {
+        if (r->facts.group_of[i] != r->place || !fact_runs(&r->facts, (HostId)i)) continue;
+        QuorumFacts quorum = fact_quorum(&r->facts, (HostId)i);
+        if (quorum.voters == voters && quorum.size == size) return true;
+    }
+    return false;
+}
+
+/* Each side of the figure has its own caption. */
+static uint32_t islands_counting(Reading *r, uint64_t voters, uint64_t size)
+{
+    uint32_t count = 0;
+    int named = r->place;
+    for (r->place = 0; r->place < (int)r->facts.groups; r->place++)
+        count += is_counted_there(r, voters, size);
+    r->place = named;
+    return count;
+}
+
+static uint32_t island_majority(Reading *r, const Claim *c)
+{
+    bool is_one = c->number[0] > c->number[1] / 2;
+    return is_one ? islands_counting(r, c->number[0], c->number[1]) : 0;
+}
+
+static uint32_t island_minority(Reading *r, const Claim *c)
+{
+    bool is_one = c->number[0] > c->number[1] / 2;
+    return is_one ? 0 : islands_counting(r, c->number[0], c->number[1]);
+}
+
+static uint32_t zone_cut_off(Reading *r, const Claim *c)
+{
+    char name[64];
+    snprintf(name, sizeof(name), "zone %.40s", c->word[0]);
+    r->place = fact_group(&r->facts, name);
+    return claim_if(r->place >= 0);
+}
+
+/* Of a band: what the zone named last has, alone or with others of its island. Bands without a name are counted. */
+static uint32_t count_bands(const Reading *r, bool has_majority)
+{
+    uint32_t count = 0;
+    if (r->place >= 0)
+        return claim_if(fact_counts_majority(&r->facts, (uint16_t)r->place, has_majority));
+    for (uint32_t i = 0; i < r->facts.groups; i++)
+        count += fact_counts_majority(&r->facts, (uint16_t)i, has_majority);
+    return count;
+}
+
+static uint32_t a_majority(Reading *r, const Claim *c)
+{
+    (void)c;
+    return count_bands(r, true);
+}
+
+/* Counts the running primaries that refuse requests, and suspect at least half of the voters in their own tables. */
+static uint32_t count_outvoted(const Reading *r)
+{
+    const TraceState *state = r->facts.state;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        uint32_t size = 0;
+        uint32_t trusted = 0;
+        if (!fact_runs(&r->facts, (HostId)i) || state->hosts.items[i].state == STATE_OK) continue;
+        for (uint32_t node = 0; node < state->nodes.count; node++) {
+            const Belief *belief = state_belief(state, (HostId)i, (NodeId)node);
+            if (!belief->known || !(belief->flags & FLAG_PRIMARY) || belief->slots == SLOTS_EMPTY)
+                continue;
+            size++;
+            trusted += !(belief->flags & (FLAG_PFAIL | FLAG_FAIL));
+        }
+        count += fact_is_primary(&r->facts, (HostId)i) && trusted <= size / 2;
+    }
+    return count;
+}
+
+/* Of a band, or else the reason below a node that refuses requests. */
+static uint32_t no_majority(Reading *r, const Claim *c)
+{
+    (void)c;
+    uint32_t bands = count_bands(r, false);
+    return bands == CLAIM_MANY ? bands : bands + count_outvoted(r);
+}
+
+/* --- votes --- */
+
+static uint32_t votes_for(Reading *r, const Claim *c)
+{
+    r->candidate = fact_host(&r->facts, c->word[0]);
+    return claim_if(r->candidate != HOST_NONE);
+}
+
+/* The election figure counts the votes that have arrived. */
+static uint32_t votes_so_far(Reading *r, const Claim *c)
+{
+    if (r->candidate == HOST_NONE) return 0;
+    const HostState *host = &r->facts.state->hosts.items[r->candidate];
+    return claim_if(c->number[0] == host->votes && c->number[2] == host->size / 2u + 1);
+}
+
+static uint32_t wins(Reading *r, const Claim *c)
+{
+    HostId winner = fact_host(&r->facts, c->word[0]);
+    return claim_if(winner != HOST_NONE && c->number[0] > c->number[1] / 2 &&
+                    c->number[0] <= fact_votes(&r->facts, winner));
+}
+
+/* --- the sentences --- */
+
 const ClaimRow claim_rows[] = {
     {"refuses requests", primaries_refuse, false},
+    {"Every node refuses requests", all_refuse, false},
+    {"two owners", two_owners, false},
+    {"two owners, epoch #", two_owners, true},
+    {"$ is down", is_down, true},
+    {"The nodes have # different slot tables", opinions, false},
     {"$ and $ both accept writes.", contested_label, false},
     {"All running nodes agree on every slot.", one_table, false},
     {"# slots: both $ and $", contested_label, false},
     {"$: $ slots, down", owner_is_down, false},
     {"$: $ slots", owner_lives, false},
+    {"Majority: reaches # of # primaries", island_majority, false},
+    {"Majority: reaches # of #", island_majority, true},
+    {"Minority: reaches # of # primaries", island_minority, false},
+    {"Minority: reaches # of #", island_minority, true},
+    {"Half: reaches # of # primaries", island_minority, true},
+    {"Half: reaches # of #", island_minority, true},
+    {"Zone $, cut off", zone_cut_off, true},
+    {"a majority", a_majority, true},
+    {"no majority", no_majority, false},
+    {"Who can replace $?", needs_successor, false},
+    {"no replica", no_replica, false},
+    {"Who votes for $ in epoch #?", votes_for, false},
+    {"# of # so far. A quorum is #.", votes_so_far, false},
+    {"# of # is a quorum, so $ wins.", wins, false},
     {"Island #", no_such_island, true},
     {"island #", no_such_island, true},
     {"island # by some", no_such_island, true},
@@ -144,14 +323,17 @@ const uint32_t claim_row_count = sizeof(claim_rows) / sizeof(*claim_rows);
 
 void reading_begin(Reading *reading)
 {
+    reading->owner = reading->candidate = HOST_NONE;
+    reading->place = -1;
     reading->said_count = 0;
 }
 
-/* The name of a host or an island is no sentence. */
+/* The name of a host or an island is no sentence, but later sentences speak of that island. */
 static bool read_name(Reading *reading, const char *text)
 {
     HostId host = fact_host(&reading->facts, text);
     int place = fact_group(&reading->facts, text);
+    if (place >= 0) reading->place = place;
     return host != HOST_NONE || place >= 0;
 }
 

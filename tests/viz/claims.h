@@ -22,6 +22,9 @@ typedef struct Reading {
     Facts facts;
     HostId observer;   /* whose beliefs the frame shows; HOST_NONE: the truth */
     bool is_slots_tab; /* the texts are those of the Slots tab */
+    HostId owner;      /* the primary that needs a successor */
+    HostId candidate;  /* the node whose votes are counted */
+    int place;         /* the group of connected nodes that was named last; -1: none */
     char said[CLAIMS_SAID_MAX][CLAIM_WORDS_SIZE];
     uint32_t said_count;
 } Reading;

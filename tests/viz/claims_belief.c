@@ -23,7 +23,13 @@ static uint32_t flagged_pfail(Reading *r, const Claim *c)
     return count;
 }
 
+static uint32_t believes(Reading *r, const Claim *c)
+{
+    return claim_if(fact_host(&r->facts, c->word[0]) == r->observer);
+}
+
 const ClaimRow belief_rows[] = {
+    {"As $ sees it", believes, false},
     {"PFAIL", flagged_pfail, false},
 };
 const uint32_t belief_row_count = sizeof(belief_rows) / sizeof(*belief_rows);

@@ -225,6 +225,14 @@ SimTime fact_stops_at(const Facts *facts, HostId host, SimTime due)
     return SIM_TIME_NEVER;
 }
 
+uint32_t fact_states(const Facts *facts, ClusterState state)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < facts->state->hosts.count; i++)
+        count += fact_runs(facts, (HostId)i) && facts->state->hosts.items[i].state == state;
+    return count;
+}
+
 /* --- who reaches whom --- */
 
 static void spread(Facts *facts, HostId from)
@@ -303,51 +311,64 @@ int fact_group(const Facts *facts, const char *name)
     return -1;
 }
 
-/* --- votes --- */
-
-static void read_steps(Facts *facts, const TraceRecord *record)
+static uint32_t group_runs(const Facts *facts, uint16_t group)
 {
-    OperationStep step;
-    TraceRecord list;
-    if (record->type == TRACE_OPERATION_STEPS) {
-        if (facts->is_done) memset(facts->restarted, 0, sizeof(facts->restarted));
-        facts->steps_seq = record->seq;
-        facts->is_done = false;
-    }
-    if (record->type == TRACE_OPERATION_ENDED && facts->steps_seq > 0)
-        facts->is_done = record->u.OPERATION_ENDED.done;
-    if (record->type != TRACE_OPERATION_STEP) return;
-    facts->step = record->u.OPERATION_STEP.step;
-    trace_get(facts->trace, facts->steps_seq, &list);
-    for (uint32_t i = 1; i < facts->step; i++) {
-        if (steps_at(list.u.OPERATION_STEPS.steps, i, &step) && step.kind == STEP_RESTART)
-            bitset_add(facts->restarted, step.host);
-    }
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < facts->state->hosts.count; i++)
+        count += facts->group_of[i] == group && fact_runs(facts, (HostId)i);
+    return count;
 }
+
+QuorumFacts fact_quorum(const Facts *facts, HostId observer)
+{
+    QuorumFacts quorum = {0, 0};
+    for (uint32_t node = 0; node < facts->state->nodes.count; node++) {
+        const Belief *belief = state_belief(facts->state, observer, (NodeId)node);
+        if (!belief->known || !(belief->flags & FLAG_PRIMARY) || belief->slots == SLOTS_EMPTY)
+            continue;
+        HostId host = facts->state->nodes.items[node].host;
+        bool is_it = facts->state->hosts.items[host].node == node;
+        quorum.size++;
+        quorum.voters +=
+            is_it && fact_runs(facts, host) && facts->group_of[host] == facts->group_of[observer];
+    }
+    return quorum;
+}
+
+bool fact_counts_majority(const Facts *facts, uint16_t group, bool wanted)
+{
+    for (uint32_t i = 0; i < facts->state->hosts.count; i++) {
+        if (facts->group_of[i] != group || !fact_runs(facts, (HostId)i)) continue;
+        QuorumFacts quorum = fact_quorum(facts, (HostId)i);
+        if ((quorum.voters > quorum.size / 2) == wanted) return true;
+    }
+    return group_runs(facts, group) == 0 && !wanted;
+}
+
+/* --- votes --- */
 
 static void read_ballots(Facts *facts, const Trace *trace)
 {
     TraceRecord record;
     while (facts->seq < facts->state->seq) {
         trace_get(trace, ++facts->seq, &record);
-        if (record.type == TRACE_PROCESS_STARTED)
-            facts->node_of[record.host] = record.u.PROCESS_STARTED.node;
-        if (record.type == TRACE_IDENTIFIED) facts->node_of[record.host] = record.u.IDENTIFIED.node;
-        if (record.type == TRACE_ROLE_CHANGED) facts->changed[record.host] = record.seq;
-        if (record.type == TRACE_ELECTION_STARTED) facts->asked[record.host] = record.seq;
-        read_steps(facts, &record);
-        Ballot ballot = {.host = record.host, .candidate = NODE_NONE};
-        if (record.type == TRACE_ELECTION_STARTED) {
-            ballot.epoch = record.u.ELECTION_STARTED.epoch;
-        } else if (record.type == TRACE_VOTE_GRANTED) {
-            ballot.epoch = record.u.VOTE_GRANTED.epoch;
-            ballot.candidate = record.u.VOTE_GRANTED.candidate;
-        } else {
-            continue;
-        }
-        ballot.node = facts->node_of[record.host];
+        Ballot ballot = {.host = record.host, .candidate = HOST_NONE};
+        if (record.type == TRACE_VOTE_GRANTED)
+            ballot.candidate = facts->state->nodes.items[record.u.VOTE_GRANTED.candidate].host;
+        else if (record.type != TRACE_ELECTION_STARTED) continue;
         array_push(NULL, &facts->ballots, ballot);
     }
+}
+
+uint32_t fact_votes(const Facts *facts, HostId candidate)
+{
+    uint32_t count = 0;
+    for (uint32_t i = facts->ballots.count; i > 0; i--) {
+        const Ballot *ballot = &facts->ballots.items[i - 1];
+        if (ballot->candidate == HOST_NONE && ballot->host == candidate) break;
+        count += ballot->candidate == candidate;
+    }
+    return count;
 }
 
 void facts_free(Facts *facts)

@@ -6,15 +6,12 @@
 #define TESTS_FACTS_H
 
 #include "sim/trace/state/state.h"
-#include "sim/trace/narration/steps.h"
 
 #define FACT_NAME_SIZE 80
 
 typedef struct Ballot { /* a request for votes, or a vote */
-    uint64_t epoch;
     HostId host;
-    NodeId node;      /* the identity that the host had at that time */
-    NodeId candidate; /* NODE_NONE for a request for votes */
+    HostId candidate; /* HOST_NONE for a request for votes */
 } Ballot;
 
 typedef struct Facts {
@@ -22,12 +19,6 @@ typedef struct Facts {
     const TraceState *state;
     uint64_t seq; /* records read */
     ARRAY_OF(Ballot) ballots;
-    NodeId node_of[HOSTS_MAX];                     /* each host's identity at record `seq` */
-    uint64_t asked[HOSTS_MAX], changed[HOSTS_MAX]; /* seq of the last election and role change */
-    uint64_t steps_seq;                     /* seq of the last OPERATION_STEPS record; 0: none */
-    uint16_t step;                          /* the current step of the last operation */
-    bool is_done;                           /* the last operation has completed all its steps */
-    uint64_t restarted[BITSET_WORDS_HOSTS]; /* by the last operation and aborted ones before it */
     uint64_t apart[BITSET_WORDS_HOSTS]; /* nodes of another cluster than the first one with slots */
     uint32_t groups; /* the number of groups of nodes that reach each other, directly or not */
     uint16_t group_of[HOSTS_MAX];
@@ -59,10 +50,21 @@ SimTime fact_stops_at(const Facts *facts, HostId host, SimTime due);
 /* Counts the other running processes that flag this host's node FAIL (FLAG_FAIL), or PFAIL but not FAIL
  * (FLAG_PFAIL). */
 uint32_t fact_doubts(const Facts *facts, HostId host, uint16_t flag);
+uint32_t fact_states(const Facts *facts, ClusterState state); /* counts running nodes in `state` */
 
 /* Writes the name of a group of connected nodes: its zones if it consists of whole ones, else "n1's side". */
 void fact_group_name(const Facts *facts, uint16_t group, char out[FACT_NAME_SIZE]);
 /* Returns the group of connected nodes that has this name, or that contains the zone of this name; else -1. */
 int fact_group(const Facts *facts, const char *name);
+/* By one node's table: how many primaries have slots (`size`), and how many of them run on its side (`voters`). */
+typedef struct QuorumFacts {
+    uint32_t voters, size;
+} QuorumFacts;
+QuorumFacts fact_quorum(const Facts *facts, HostId observer);
+/* Returns whether a running node of the group sees a majority in it; if not `wanted`: one does not, or none runs. */
+bool fact_counts_majority(const Facts *facts, uint16_t group, bool wanted);
+
+/* Counts the votes that the candidate has been granted since its last request for votes. */
+uint32_t fact_votes(const Facts *facts, HostId candidate);
 
 #endif

@@ -1,7 +1,7 @@
 /* test_claims.c -- every sentence of the view about votes, agreement, reach, majorities, owners and
  * writers is true: it is read from the frame's draw list and worked out again (facts.h).
  *
- * Every lesson is looked at with and without a panel, at each keyframe and right after each
+ * Every lesson is looked at on the run screen and in the figures that only lessons choose, at each keyframe and right after each
  * record that can change such a sentence. CLAIMS_SEEDS=N tries N seeds, CLAIMS_FIRST=K begins at
  * seed K, CLAIMS_LESSON=02 looks at that lesson alone, CLAIMS_LARGE=1 adds clusters of 300 and 1,000
  * nodes. A new sentence of that kind gets
@@ -10,6 +10,8 @@
 #include "tests/support/depth.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/claims.h"
+#include "viz/figures/motion/figures.h"
+#include "viz/scene/panel.h"
 #include "viz/text/narrate.h"
 
 #include <CUnit/CUnit.h>
@@ -109,6 +111,24 @@ static void look_as_node(Claims *claims, HostId observer)
     claims->reading.observer = HOST_NONE;
 }
 
+/* Reads a figure as a lesson would show it at this moment, in each of its areas by turns. */
+static void look_at_figure(Claims *claims, FigureKind kind, const char *options)
+{
+    const Rect areas[] = {FIGURE_AREA, FIGURE_NARROW, FIGURE_PORTRAIT};
+    TextMetrics metrics = draw_metrics_plain();
+    Diagram still = {0};
+    FigureInput input = {.model = &claims->app.model,
+                         .index = &claims->app.index,
+                         .kind = kind,
+                         .rows = trace_text(options),
+                         .area = areas[claims->looks % ARRAY_LENGTH(areas)]};
+    figure_input_follow(&input, input.model->state.step_seq);
+    figure_draw(&still, &input, &metrics, THEME_DARK);
+    claims->reading.is_slots_tab = false;
+    read_list(claims, &still.list);
+    diagram_deinit(&still);
+}
+
 static void look(Claims *claims, SimTime time)
 {
     static const DockTab tabs[] = {DOCK_SLOTS, DOCK_AGREEMENT, DOCK_TIMELINE};
@@ -121,6 +141,11 @@ static void look(Claims *claims, SimTime time)
         app->ui.has_panel = has_panel;
         app_frame(app, &metrics);
         read_frame(claims);
+    }
+    if (panel_has_few_nodes(&app->model)) {
+        look_at_figure(claims, FIGURE_ELECTION, "");
+        look_at_figure(claims, FIGURE_CLUSTER, "show\tepochs\n");
+        look_at_figure(claims, FIGURE_GOSSIP, "show\tmesh\n");
     }
     HostId observer = (HostId)(claims->looks / BELIEF_STRIDE % app->model.hosts.count);
     if (claims->looks % BELIEF_STRIDE == 0 && fact_is_node(&claims->reading.facts, observer))
@@ -283,7 +308,6 @@ static void what_large_clusters_show_is_true(void)
 
 /* --- counters --- */
 
-/* The texts of the side panel, one a line. */
 /* Lists the rows of the open tab that have a number, each between two line breaks. */
 static void read_numbers(App *app, Text *out)
 {
