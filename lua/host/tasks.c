@@ -9,9 +9,8 @@
 
 #include <string.h>
 
-#define VISITS_MAX     100000u
-#define SLICE_SIM_WORK 200U  /* see sim_work */
-#define SLICE_WORK     2000u /* commands times hosts */
+#define VISITS_MAX 100000u
+#define SLICE_WORK 2000u /* commands times hosts */
 
 /* Counts instructions in a task; set again to every single one when the limit is passed, so that
  * pcall cannot hide it. */

@@ -32,9 +32,9 @@ SimTime runner_limit_time(RunLimit limit)
     return times[limit];
 }
 
-/* Returns whether the run has reached its limit of virtual time or of events. The number of events after the first hour
- * is estimated from the mean rate of the whole run, so that the result does not depend on earlier calls. */
-static bool is_at_limit(const Sim *sim, RunLimit limit)
+/* The number of events after the first hour is estimated from the mean rate of the whole run, so that the result does
+ * not depend on earlier calls. */
+bool runner_is_at_limit(const Sim *sim, RunLimit limit)
 {
     SimTime now = sim_now(sim);
     if (now >= runner_limit_time(limit)) return true;
@@ -50,7 +50,7 @@ RunStatus runner_advance(Script *script, const RunGoal *goal, Error *err)
     SimTime last = runner_limit_time(goal->limit);
     SimSpan step = goal->step > 0 ? goal->step : SIM_SEC;
     if (goal->until < last) last = goal->until;
-    if (is_at_limit(sim, goal->limit)) step = 0;
+    if (runner_is_at_limit(sim, goal->limit)) step = 0;
     do {
         SimTime next = sim_now(sim) + step;
         ScriptStatus status = script_run(script, next < last ? next : last, err);
@@ -58,7 +58,7 @@ RunStatus runner_advance(Script *script, const RunGoal *goal, Error *err)
         if (status == SCRIPT_FAILED) return RUN_FAILED;
         if (status == SCRIPT_FINISHED) return RUN_FINISHED;
         if (!goes_on || sim_now(sim) >= goal->until) return RUN_STOPPED;
-    } while (!is_at_limit(sim, goal->limit));
+    } while (!runner_is_at_limit(sim, goal->limit));
     runner_describe_limit(sim_now(sim), goal->remedy, err);
     return RUN_LIMITED;
 }

@@ -5,8 +5,9 @@
 
 #include "sim/world/sim.h"
 
-#define SLICE_EFFECTS 1000U /* a turn with more effects is split to let the window draw */
-#define SLICE_KEYS    2000U /* the most keys of a server that one slice saves, loads or frees */
+#define SLICE_SIM_WORK 200U  /* the work after which a slice ends; see sim_work */
+#define SLICE_EFFECTS  1000U /* a turn with more effects is split to let the window draw */
+#define SLICE_KEYS     2000U /* the most keys of a server that one slice saves, loads or frees */
 
 /* Returns the number of events run, effects carried out and keys handled in parts so far, as a measure of work. */
 uint64_t sim_work(const Sim *sim);

@@ -1,6 +1,7 @@
 /* test_run_changes.c -- changing a run on the run screen: cuts, going back, Undo, the setup, and what a lab forbids. */
 #include "tests/viz/live_bench.h"
 
+#include "sim/world/slices.h"
 #include "viz/screens/run/control/lab.h"
 #include "viz/screens/run/control/terminal.h"
 #include "viz/ui/rect.h"
@@ -547,6 +548,67 @@ static void the_terminal_changes_the_figure_only_with_its_first_command(void)
     bench_close(&bench);
 }
 
+/* --- large keyspaces --- */
+
+#define SHARD_KEYS 30000U
+
+/* Plays one frame, and raises *most to the number of keys that it has visited. */
+static void play_counting(uint64_t *most)
+{
+    const Sim *sim = script_sim(app->source.script);
+    uint64_t before = sim_key_visits(sim);
+    run_pass_time(app, 100, NULL);
+    frame(&bench);
+    if (sim_key_visits(sim) - before > *most) *most = sim_key_visits(sim) - before;
+}
+
+/* The replica is restarted and loads its keys; then it is killed, and that is undone, which replays the restart. */
+static void check_keys_in_slices(bool is_endless)
+{
+    static const ViewAction actions[] = {RUN_RESTART, RUN_CRASH, RUN_UNDO};
+    char script[200];
+    uint64_t most = 0;
+    snprintf(script, sizeof(script),
+             "cluster { primaries = 3, replicas = 1, keys = { n1 = %u, n2 = 1, n3 = 1 } }\n"
+             "wait '100ms'",
+             SHARD_KEYS);
+    bench_open_at(&bench, script, 100 * SIM_MS);
+    if (is_endless) run_continue(app);
+    for (size_t i = 0; i < ARRAY_LENGTH(actions); i++) {
+        uint64_t before = sim_key_visits(script_sim(app->source.script));
+        run_command(app, (RunCommand){actions[i], N4, 0});
+        if (actions[i] != RUN_UNDO)
+            CU_ASSERT(sim_key_visits(script_sim(app->source.script)) - before < SHARD_KEYS);
+        while (app->run.pending.action) play_counting(&most);
+        CU_ASSERT(actions[i] != RUN_CRASH || status(&bench, N4) == PROCESS_DEAD);
+        while (source_end(&app->source) < (i + 1) * 2 * SIM_SEC && actions[i] != RUN_UNDO)
+            play_counting(&most);
+        source_run(&app->source, source_end(&app->source));
+        go(&bench, source_end(&app->source));
+    }
+    CU_ASSERT(most > 0 && most < SHARD_KEYS);
+    CU_ASSERT_EQUAL(status(&bench, N4), PROCESS_RUNNING);
+    CU_ASSERT_EQUAL(app->source.by_hand.count,
+                    3); /* the kill, the start and their shell commands */
+    CU_ASSERT_PTR_NOT_NULL(strstr(app->source.by_hand.items[2].text, "pkill -9"));
+
+    uint64_t hash = trace_hash(app->source.trace);
+    Source whole;
+    uint32_t done = 0;
+    CU_ASSERT_TRUE_FATAL(source_copy(&whole, &app->source, SIM_TIME_MAX, NULL));
+    source_follow(&whole, source_end(&app->source), &done);
+    source_run(&whole, source_end(&app->source));
+    CU_ASSERT_EQUAL(trace_hash(whole.trace), hash);
+    source_close(&whole);
+    bench_close(&bench);
+}
+
+static void no_frame_visits_all_keys_of_a_node(void)
+{
+    check_keys_in_slices(false);
+    check_keys_in_slices(true);
+}
+
 void test_run_changes_suite(void)
 {
     CU_pSuite suite = CU_add_suite("changing a run", NULL, NULL);
@@ -567,4 +629,5 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, each_caption_of_a_failover_stands_for_seconds);
     CU_ADD_TEST(suite, a_crash_of_the_target_leaves_the_nodes_of_a_migration_in_place);
     CU_ADD_TEST(suite, the_terminal_changes_the_figure_only_with_its_first_command);
+    CU_ADD_TEST(suite, no_frame_visits_all_keys_of_a_node);
 }

@@ -63,9 +63,6 @@ static int view_run(App *app, const Options *options)
     if (options->has_fork || (options->wants_moment && lesson_is_available(app))) run_open(app);
     else if (!options->has_beat) app_present(app, 0);
     if (options->has_from && app->source.file) warnings_show_time(app, "--from", options->from);
-    if (options->has_from && options->from == SIM_TIME_MAX && options->port == 0 &&
-        !app->run.screen.is_endless && !app->run.opens_free_play)
-        source_reach(&app->source, SIM_TIME_MAX); /* a script may never end, and this has a limit */
     if (options->has_from) run_reach(app, options->from);
     app->run.may_be_lesson &= !options->wants_moment;
     if (options->has_fork && !branch_open(app, &options->fork, options->until, &err))

@@ -347,7 +347,8 @@ static void write_status(App *app)
     const char *work = app->source.script ? "Simulating" : "Reading the trace";
     double read = (double)run->read.time / 1e9;
     status[0] = '\0';
-    if (run->pending.action && run->pending_ms >= PATIENCE_MS)
+    if (run->pending.action && run->has_killed) snprintf(status, size, "Stopping the node");
+    else if (run->pending.action && run->pending_ms >= PATIENCE_MS)
         snprintf(status, size, "Replaying up to your change: %.0f%%",
                  100 * read / fmax((double)run->pending_at / 1e9, 1e-9));
     else if (run->screen.is_loading) write_loading(app, status, size);

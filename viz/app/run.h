@@ -39,9 +39,8 @@ typedef enum Gesture { GESTURE_NONE, GESTURE_SCRUB, GESTURE_CUT, GESTURE_SLOTS }
 
 typedef struct RunPlayer {
     RunScreen screen;
-    Moment read;    /* the trace has been divided into episodes up to this moment */
-    bool has_ended; /* the episodes have been read up to the end of the run */
-    SimSpan slice; /* the virtual time to simulate in the next slice of work; adapted to the load */
+    Moment read;          /* the trace has been divided into episodes up to this moment */
+    bool has_ended;       /* the episodes have been read up to the end of the run */
     bool opens_free_play; /* the run becomes endless when its script has ended */
     Moment origin;        /* where free play begins; the time bar leaves out the setup before it */
     bool may_be_lesson;   /* a trace is shown before it has been read, so beats may yet be found */
@@ -68,6 +67,7 @@ typedef struct RunPlayer {
     RunCommand pending; /* a user's command, held until the run is replayed up to its time */
     SimTime pending_at;
     uint32_t pending_ms; /* how long it has waited */
+    bool has_killed;     /* it has killed its node, and waits until the keys are freed */
     /* The Lua of a pending command that a replay would discard, with a NUL after each line, and its shell commands. */
     Text lines, shell_lines;
     Command message_fault;
@@ -147,7 +147,8 @@ void run_forget_replaced(App *app);
 bool run_prepare(App *app, RunCommand *command, SimTime *time);
 /* Would the command fail now, because slots would move to a node that is still joining the cluster? */
 bool run_must_wait(const App *app, RunCommand command);
-void run_act(App *app, RunCommand command); /* performs the action at the end of the run */
+/* Performs the action at the end of the run. If it returns false, call it again when the source is not suspended. */
+bool run_act(App *app, RunCommand command);
 /* Shows a message if an operation, such as redis-cli --cluster, has failed since the last call. */
 void run_report_warnings(App *app);
 

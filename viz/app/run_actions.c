@@ -334,11 +334,8 @@ static bool inject_fault(App *app, RunCommand command)
     uint64_t alone[BITSET_WORDS_HOSTS] = {0};
     bool is_frozen = user_action_is_in_force(RUN_FREEZE, &app->model, command.host);
     switch ((int)command.action) {
-    case RUN_CRASH: fault_process(app, CMD_KILL, command.host); break;
-    case RUN_RESTART:
-        if (!is_down(app, command.host)) fault_process(app, CMD_KILL, command.host);
-        fault_process(app, CMD_START, command.host);
-        break;
+    case RUN_CRASH: break; /* run_act has killed the node */
+    case RUN_RESTART: fault_process(app, CMD_START, command.host); break;
     case RUN_FREEZE: fault_process(app, is_frozen ? CMD_THAW : CMD_FREEZE, command.host); break;
     case RUN_SLOW: fault_slow(app, command.host); break;
     case RUN_FILL_DISK: fault_disk(app, command.host); break;
@@ -382,18 +379,26 @@ static void administer(App *app, RunCommand command)
     text_deinit(&line);
 }
 
-void run_act(App *app, RunCommand command)
+bool run_act(App *app, RunCommand command)
 {
+    RunPlayer *run = &app->run;
     bool has_host = user_action_needs_host(command.action);
-    if (has_host && command.host >= app->model.hosts.count) return;
+    if (has_host && command.host >= app->model.hosts.count) return true;
     if (has_host && app->model.state.hosts.items[command.host].status != PROCESS_NEVER)
-        app->run.screen.figure.subject = command.host;
+        run->screen.figure.subject = command.host;
     uint32_t earlier = app->source.by_hand.count;
-    bool was_down = has_host && is_down(app, command.host);
+    bool was_down = has_host && is_down(app, command.host) && !run->has_killed;
+    if (!run->has_killed &&
+        (command.action == RUN_CRASH || (command.action == RUN_RESTART && !was_down)))
+        run->has_killed = hand_act(app, &(Command){.kind = CMD_KILL, .host = command.host});
+    if (run->has_killed && app->source.is_interrupted) return false;
     if (command.action == RUN_ADD_NODE || command.action == RUN_REBALANCE)
         command.host = find_entry(app);
     if (!inject_fault(app, command)) administer(app, command);
-    if (app->source.by_hand.count > earlier) action_commands_print(app, command, was_down);
-    cut_clear(&app->run.screen.cut);
+    if (run->has_killed || app->source.by_hand.count > earlier)
+        action_commands_print(app, command, was_down);
+    run->has_killed = false;
+    cut_clear(&run->screen.cut);
     if (!app->ui.has_panel && app->ui.lens == LENS_TRUTH) app_select(app, HOST_NONE);
+    return true;
 }

@@ -11,8 +11,6 @@
 #define URGENT_WORK_MS 25U  /* the wall time per frame for simulating while the user waits for it */
 /* The most short bursts of simulation before the first frame, so that a small run has a picture at once. */
 #define OPENING_SLICES 16U
-#define SLICE_WORK     400U /* the number of events and records that a slice of work aims at */
-#define SLICE_MIN      ((SimSpan)50)
 /* This, divided by the number of hosts, is the most virtual time that one short burst of simulation covers. */
 #define SLICE_MAX     ((SimSpan)400 * SIM_MS)
 #define READ_RECORDS  1000U
@@ -43,7 +41,7 @@ static bool is_simulated(const App *app)
     const Source *source = &app->source;
     return (source->status != SCRIPT_RUNNING || source->limit.text[0]) && !app->ui.is_served &&
            !app->run.screen.is_endless && !app->run.opens_free_play && !app->run.pending.action &&
-           source_end(source) >= app->run.run_until;
+           source_end(source) >= app->run.run_until && !source->is_interrupted;
 }
 
 /* Opens the terminal if the script uses it, but without the focus, so that the keys keep working. */
@@ -115,11 +113,6 @@ void run_complete(App *app)
 
 /* --- simulating --- */
 
-static uint64_t work_done(const Source *source)
-{
-    return sim_event_count(script_sim(source->script)) + trace_count(source->trace);
-}
-
 static bool is_starting(const Source *source)
 {
     return source_end(source) == 0 && source_is_suspended(source);
@@ -153,26 +146,24 @@ bool run_can_simulate(const App *app)
            trace_count(source->trace) < app->model.state.seq + factor * AHEAD_RECORDS;
 }
 
-/* Simulates a short span of virtual time. Once the script has ended, the span is adapted to the work that the last one
- * took, since after a mass failure one microsecond holds thousands of events. */
+/* Simulates a short span of virtual time. A script may never end, so the way to its end has the limit of exports. */
 static void simulate_slice(App *app)
 {
     RunPlayer *run = &app->run;
     Source *source = &app->source;
-    SimSpan longest = SLICE_MAX / (app->index.facts->outline.hosts.count + 1);
-    SimTime until =
-        source_end(source) + (source->status == SCRIPT_RUNNING ? longest : SLICE_MIN + run->slice);
-    if (is_starting(source)) until = source_end(source);
-    uint64_t before = work_done(source);
-    if (run->pending.action)
-        source_follow_slice(source, until < run->pending_at ? until : run->pending_at,
-                            &run->replayed);
-    else if (source->status == SCRIPT_RUNNING) source_run_slice(source, until);
-    else if (run->opens_free_play) free_play_begin(app);
-    else source_run(source, until < run->run_until ? until : run->run_until);
-    uint64_t work = work_done(source) > before ? work_done(source) - before : 0;
-    run->slice = work > SLICE_WORK ? run->slice * SLICE_WORK / work : 2 * run->slice + SLICE_MIN;
-    if (run->slice > longest) run->slice = longest;
+    SimTime until = source_end(source), last = SIM_TIME_MAX;
+    bool is_running = source->status == SCRIPT_RUNNING;
+    bool seeks_end = is_running && run->wants_time && run->wanted_time == SIM_TIME_MAX;
+    if (!is_starting(source)) until += SLICE_MAX / (app->index.facts->outline.hosts.count + 1);
+    if (run->pending.action) last = run->pending_at;
+    else if (seeks_end) last = runner_limit_time(RUN_LIMIT_PICTURE);
+    else if (!is_running) last = run->run_until;
+    if (until > last) until = last;
+    if (run->pending.action) source_follow_slice(source, until, &run->replayed);
+    else if (seeks_end && runner_is_at_limit(script_sim(source->script), RUN_LIMIT_PICTURE))
+        source_reach(source, SIM_TIME_MAX);
+    else if (!is_running && run->opens_free_play) free_play_begin(app);
+    else source_run_slice(source, until);
 }
 
 /* --- between two frames --- */

@@ -51,8 +51,8 @@ void run_carry_out(App *app)
     else if (command.action == RUN_TERMINAL) enter_lines(app, was_paused);
     else if (command.action == RUN_UNDO)
         run_notify(app, "Your last action is undone. Press Play to continue.");
-    else run_act(app, command);
-    uint32_t count = source->by_hand.count;
+    else if (!run_act(app, command)) run->pending = command;
+    uint32_t count = run->replayed = source->by_hand.count;
     run->run_until = count > 0 ? source->by_hand.items[count - 1].time + AFTERMATH : 0;
 }
 
@@ -169,7 +169,7 @@ void run_command(App *app, RunCommand command)
     run->pending = command;
     run->pending_at = time;
     run->pending_ms = 0;
-    run->wants_time = false;
+    run->wants_time = run->has_killed = false;
     if (!is_present) run_seek(app, 0);
     else if (!run->screen.is_loading && !source_is_suspended(source)) run_carry_out(app);
 }

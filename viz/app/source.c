@@ -8,6 +8,7 @@
 #include "lua/syntax/source_text.h"
 #include "sim/base/text/duration.h"
 #include "sim/trace/file/file.h"
+#include "sim/world/slices.h"
 #include "viz/os/child.h"
 #include "viz/os/files.h"
 #include "viz/os/progress.h"
@@ -75,7 +76,7 @@ static bool start_script(Source *source, Error *err)
     source->script = script;
     source->trace = sim_trace(script_sim(script));
     source->status = SCRIPT_RUNNING;
-    source->has_begun = false;
+    source->has_begun = source->is_interrupted = false;
     source->limit = (Error){{0}};
     return true;
 }
@@ -183,7 +184,20 @@ void source_close(Source *source)
 
 bool source_is_suspended(const Source *source)
 {
-    return source->script && (!source->has_begun || script_is_suspended(source->script));
+    return source->script &&
+           (!source->has_begun || source->is_interrupted || script_is_suspended(source->script));
+}
+
+/* Continues the user's kill if it is incomplete, or else runs the events up to `time` without the script. */
+static void run_cluster(Source *source, SimTime time, bool is_slice)
+{
+    Sim *sim = script_sim(source->script);
+    bool is_killing = sim_has_incomplete_command(sim);
+    if (is_slice) sim_begin_slice(sim, sim_work(sim) + SLICE_SIM_WORK);
+    if (is_killing) sim_continue_command(sim);
+    else sim_run_until(sim, time);
+    source->is_interrupted = sim_end_slice(sim);
+    if (is_killing) source->is_interrupted = sim_has_incomplete_command(sim);
 }
 
 /* As far as the script goes: its end is the end of the run, unless somebody wants more. */
@@ -191,7 +205,9 @@ static void run_script(Source *source, SimTime time, bool is_slice)
 {
     Error failure;
     if (!source->script) return;
-    if (time <= source_end(source) && !source_is_suspended(source)) return;
+    if (source->is_interrupted) run_cluster(source, source_end(source), is_slice);
+    if (source->is_interrupted || (time <= source_end(source) && !source_is_suspended(source)))
+        return;
     source->has_begun = true;
     /* What was begun by hand goes on after the end of the script. */
     ScriptStatus status =
@@ -209,7 +225,10 @@ void source_run_script(Source *source, SimTime time)
 
 void source_run_slice(Source *source, SimTime time)
 {
+    bool has_ended = source->script && source->status != SCRIPT_RUNNING;
     run_script(source, time, true);
+    if (has_ended && !source_is_suspended(source) && source_end(source) < time)
+        run_cluster(source, time, true);
 }
 
 void source_run(Source *source, SimTime time)
@@ -217,8 +236,8 @@ void source_run(Source *source, SimTime time)
     source_run_script(source, time);
     if (!source->script) return;
     /* Without its script the cluster goes on by itself. */
-    Sim *sim = script_sim(source->script);
-    if (source->status != SCRIPT_RUNNING && sim_now(sim) < time) sim_run_until(sim, time);
+    if (source->status != SCRIPT_RUNNING && source_end(source) < time)
+        run_cluster(source, time, false);
 }
 
 typedef struct Reach {
@@ -243,6 +262,7 @@ static void advance(Source *source, SimTime time)
                               "--until T --trace FILE`",
                     .observe = show_progress,
                     .state = &reach};
+    if (source->is_interrupted) run_cluster(source, source_end(source), false);
     RunStatus status = runner_advance(source->script, &goal, &why);
     progress_clear(&reach.progress);
     source->has_begun = true;
@@ -299,17 +319,27 @@ static bool keep_text(HandCommand *hand, Error *err)
     return true;
 }
 
-static bool give_hand(const Source *source, const HandCommand *hand, Error *err)
+/* A kill frees the node's keys in slices, unless the simulator gets more input at once: that of real clients, or the
+ * note with which a lesson stops. */
+static bool give_hand(Source *source, const HandCommand *hand, Error *err)
 {
     if (hand->is_branch) return script_diverge(source->script, hand->text, err);
     if (hand->is_line) return script_do(source->script, hand->text, err);
-    return script_submit(source->script, &hand->command, NULL, err);
+    Sim *sim = script_sim(source->script);
+    if (hand->command.kind == CMD_KILL && source->options.real_port == 0 &&
+        !script_has_beats(source->script))
+        sim_begin_slice(sim, sim_work(sim) + SLICE_SIM_WORK);
+    bool is_accepted = script_submit(source->script, &hand->command, NULL, err);
+    sim_end_slice(sim);
+    source->is_interrupted = sim_has_incomplete_command(sim);
+    return is_accepted;
 }
 
 static bool add_hand(Source *source, HandCommand *hand, Error *err)
 {
     hand->time = source_end(source);
-    if (script_is_suspended(source->script)) source_run_script(source, hand->time);
+    if (source->is_interrupted || script_is_suspended(source->script))
+        source_run_script(source, hand->time);
     if (!keep_text(hand, err)) return false;
     if (!give_hand(source, hand, err)) {
         free(hand->text);
@@ -415,8 +445,11 @@ void source_follow(Source *source, SimTime time, uint32_t *done)
 
 void source_follow_slice(Source *source, SimTime time, uint32_t *done)
 {
-    if (*done < source->by_hand.count && source->by_hand.items[*done].time < time)
-        time = source->by_hand.items[*done].time;
-    if (source->status == SCRIPT_RUNNING) source_run_slice(source, time);
-    if (!source_is_suspended(source)) source_follow(source, time, done);
+    Error ignored = {{0}};
+    const HandCommand *hands = source->by_hand.items;
+    if (*done < source->by_hand.count && hands[*done].time < time) time = hands[*done].time;
+    source_run_slice(source, time);
+    while (*done < source->by_hand.count && hands[*done].time <= source_end(source) &&
+           !source_is_suspended(source))
+        give_hand(source, &hands[(*done)++], &ignored);
 }

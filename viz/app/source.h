@@ -41,8 +41,10 @@ typedef struct Source {
     ReplayGuard *guard; /* for a trace file: tries replays in a child process, as they may crash */
     ScriptStatus status;
     bool has_begun; /* the script has completed its work at time 0 */
-    Error failure;  /* the script's error if status is SCRIPT_FAILED; the cluster keeps running */
-    Error limit;    /* the reason if a limit stopped the run before its end; otherwise "" */
+    /* A slice has ended within a user's kill, or among the events that follow the end of the script. */
+    bool is_interrupted;
+    Error failure; /* the script's error if status is SCRIPT_FAILED; the cluster keeps running */
+    Error limit;   /* the reason if a limit stopped the run before its end; otherwise "" */
     char name[256];
     char *text; /* the Lua source, kept for the Source tab and to run the script again */
     size_t text_size;
@@ -67,7 +69,8 @@ void source_close(Source *source);
 void source_run(Source *source, SimTime time);
 /* Simulates a live run up to `time`, or to the end of its script if that comes first. */
 void source_run_script(Source *source, SimTime time);
-/* Runs the script towards `time`, but may stop early for the UI, even within one instant (lua/host/script_slice.h). */
+/* Simulates towards `time`, but may stop early for the UI, even within one instant (lua/host/script_slice.h). It also
+ * stops where the script ends; later calls continue without the script. */
 void source_run_slice(Source *source, SimTime time);
 /* Simulates up to a `time` from the command line, and returns it. For SIM_TIME_MAX, simulates until the run ends or
  * hits its limit, and returns that time. */
@@ -78,7 +81,8 @@ SimTime source_end(const Source *source); /* the latest time that can be shown n
 Error source_limit_label(const Source *source);
 /* Returns true and sets *warning if the script has not used options.settings[index], such as a value of --set. */
 bool source_ignores_setting(const Source *source, uint32_t index, Error *warning);
-/* Submits a command to the simulator now, and records it as a user action for replays. */
+/* Submits a command to the simulator now, and records it as a user action for replays. The kill of a node with many
+ * keys leaves the source suspended. */
 bool source_submit(Source *source, const Command *command, Error *err);
 /* Runs a line of Lua as a new task of the script (lua/host/user_action.c), and records it as a user action. */
 bool source_do(Source *source, const char *line, Error *err);
@@ -99,7 +103,7 @@ bool source_copy(Source *copy, const Source *source, SimTime time, Error *err);
 void source_follow(Source *source, SimTime time, uint32_t *done);
 /* Runs a copy of a run towards `time` with the user's actions, but does little work per call, for a responsive UI. */
 void source_follow_slice(Source *source, SimTime time, uint32_t *done);
-/* Does the script have more to do at the current virtual time? True before it begins, or if it was stopped midway. */
+/* Is there more to do at the current virtual time? True before the script begins, or if a slice has ended midway. */
 bool source_is_suspended(const Source *source);
 
 #endif

@@ -20,6 +20,7 @@ from typing import NamedTuple
 BUILD = Path(sys.argv[1]).resolve()
 OLD_TRACE = Path(__file__).resolve().parents[2] / "traces" / "format-1-split-brain.trace"
 TIMEOUT = 300  # seconds; only a failing test waits that long
+IDLE_SAMPLES = 15  # 10 ms apart
 
 START = """local c = cluster { primaries = 3, formed = true, node_timeout = setting("timeout", "1s"), profile = %s }
 local client = c:client { rate = 10 }
@@ -37,6 +38,7 @@ FILES = {
     "endless.lua": IDLE + 'while true do wait "1min" end',
     "long.lua": IDLE + 'wait "4200.5s"',
     "broken.lua": PLAIN + 'error "deliberate error"',
+    "late-error.lua": PLAIN + 'wait "19h" error "deliberate error"',
     "lesson.lua": PLAIN + 'beat "One." wait "1s" beat "Two."',
     "endless-lesson.lua": IDLE + 'beat "One." while true do wait "1min" end',
     "class.csv": "name,nodes\nAda,3\n",
@@ -99,14 +101,17 @@ UNUSED_OPTIONS = [
 ]
 
 
-def close_window(process: subprocess.Popen[str]) -> None:
-    """SDL turns SIGTERM into a request to quit, once it catches that signal."""
+def close_window(process: subprocess.Popen[str], awaits_end: bool) -> None:
+    """SDL turns SIGTERM into a request to quit, once it catches that signal. A window that simulates never sleeps."""
     if not Path("/proc/self/status").exists():
         raise unittest.SkipTest("closing a window needs /proc")
     deadline = time.monotonic() + TIMEOUT
+    idle_samples = 0
     while process.poll() is None and time.monotonic() < deadline:
-        caught = Path(f"/proc/{process.pid}/status").read_text().split("SigCgt:")[1].split()[0]
-        if int(caught, 16) >> (signal.SIGTERM - 1) & 1:
+        status = Path(f"/proc/{process.pid}/status").read_text()
+        is_open = int(status.split("SigCgt:")[1].split()[0], 16) >> (signal.SIGTERM - 1) & 1
+        idle_samples = idle_samples + 1 if is_open and "(sleeping)" in status else 0
+        if is_open and (not awaits_end or idle_samples >= IDLE_SAMPLES):
             break
         time.sleep(0.01)
     process.terminate()
@@ -120,7 +125,7 @@ def call(line: str) -> subprocess.CompletedProcess[str]:
     with subprocess.Popen(words, stdin=pipe, stdout=pipe, stderr=pipe, text=True, env=environment) as process:
         try:
             if line.startswith("view"):
-                close_window(process)
+                close_window(process, "--from end" in line)
             out, err = process.communicate(timeout=TIMEOUT)
         finally:
             process.kill()
@@ -168,6 +173,11 @@ class RunEndings(unittest.TestCase):
         self.check("run plain.lua --profile valkey-9.1", 0)
         self.check("run default.lua --profile valkey-9.1", 0)
         self.check("run fixed.lua --profile redis-8.6", 0)
+
+    def test_the_window_opens_before_the_run_is_simulated(self) -> None:
+        """It is closed as soon as it is open, which is long before the scenario fails."""
+        for start in ["--from=end", "--from=20h"]:
+            self.check(f"view late-error.lua {start} --size 640x360", 0)
 
     def test_a_limit_is_reported(self) -> None:
         for command in COMMANDS:
