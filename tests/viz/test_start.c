@@ -380,6 +380,11 @@ static void a_lesson_without_beats_is_done_at_its_end(void)
     key(KEY_END);
     pass(20);
     CU_ASSERT_TRUE(progress_file_read(desktop.progress).is_done[5]);
+    shell_frame(&desktop.shell);
+    CU_ASSERT_PTR_NOT_NULL(hit_find(&desktop.start.run->lesson.screen.hits, LESSON_NEXT, 0));
+    CU_ASSERT_PTR_NOT_NULL(hit_find(&desktop.start.run->lesson.screen.hits, LESSON_PLAY, 0));
+    CU_ASSERT_TRUE(key(KEY_PAGE_DOWN));
+    CU_ASSERT_EQUAL(chosen_lesson(), course_next(5));
     CU_ASSERT_FALSE(key(KEY_ESCAPE));
     key('q');
     CU_ASSERT_TRUE(desktop.shell.wants_quit);

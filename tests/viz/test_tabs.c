@@ -404,7 +404,7 @@ static void any_message_can_be_dropped(void)
         TraceRecord sent = first_of(&bench, TRACE_MSG_SENT, i % 2 ? MSG_REPL : MSG_PONG, after);
         bench.app.ui.chosen_message = sent.seq;
 
-        act(&bench, RUN_MESSAGE_FAULT, 0);
+        press(&bench, KEY_DELETE);
         finish_command(&bench);
 
         go(&bench, 8 * SIM_SEC);

@@ -106,6 +106,12 @@ static void add_cut_buttons(const RunScreen *screen, Content *content)
         is_ready ? CONTENT_PRIMARY : CONTENT_UNMARKED;
 }
 
+bool run_screen_offers_next_lesson(const RunScreen *screen)
+{
+    return run_screen_is_end(screen) && !screen->is_paused_lesson &&
+           screen->lesson->course.next_title[0] != '\0';
+}
+
 void controls_add_actions(const RunScreen *screen, Content *content)
 {
     const Model *model = model_of(screen);
@@ -121,6 +127,8 @@ void controls_add_actions(const RunScreen *screen, Content *content)
         content_add_button(content, user_action_label(action, model, HOST_NONE),
                            is_enabled ? (int)action : 0, 0);
     }
+    if (run_screen_offers_next_lesson(screen))
+        content_add_button(content, "Play with this cluster", LESSON_PLAY, 0);
     if (!has_meter_line(screen) || !screen->ui->has_panel)
         content_add_button(content, "Undo", screen->can_undo ? RUN_UNDO : 0, 0);
     add_menu(content, "More", MENU_CLUSTER);
@@ -153,7 +161,9 @@ void controls_add_steps(const RunScreen *screen, Content *content)
                                   LESSON_ALL_LESSONS, 0);
     } else if (run_screen_is_end(screen)) {
         content_add_button(content, "Replay", RUN_REPLAY, 0)->kind = CONTENT_BACK;
-        next = content_add_button(content, "Play with this cluster", LESSON_PLAY, 0);
+        next = run_screen_offers_next_lesson(screen)
+                   ? content_add_button(content, "Next lesson", LESSON_NEXT, 0)
+                   : content_add_button(content, "Play with this cluster", LESSON_PLAY, 0);
     } else if (!screen->is_endless && !screen->setup[0]) {
         if (screen->step > 0)
             content_add_button(content, "Back", LESSON_BACK, 0)->kind = CONTENT_BACK;

@@ -89,6 +89,7 @@ void run_screen_content(RunScreen *screen, Content *content);
 void run_screen_deinit(RunScreen *screen);
 /* Returns the transform from the coordinates of the figure to those of the window. */
 Transform run_screen_figure_transform(const RunScreen *screen);
+bool run_screen_offers_next_lesson(const RunScreen *screen); /* on the end card, in a course */
 bool run_screen_has_terminal(const RunScreen *screen);
 
 const Episode *run_screen_episode(const RunScreen *screen);

@@ -47,6 +47,8 @@ static const Binding keys[] = {
     {{'n'}, RUN_TOGGLE_MESSAGES, 0, "Turn messages off or on"},
     {{'z'}, RUN_ZOOM, 0, "Zoom in or out"},
     {{KEY_CTRL | 'z'}, RUN_UNDO, 0, "Undo your last action"},
+    {{KEY_DELETE}, RUN_MESSAGE_FAULT, 0, "Drop the selected message"},
+    {{KEY_SHIFT | KEY_DELETE}, RUN_MESSAGE_FAULT, (int32_t)SIM_SEC, "Delay it by 1 s"},
     {{'s'}, RUN_TOGGLE_SCRIPT, 0, "Open or close the script"},
     {{KEY_SHIFT | 'd'}, DOCK_ACTION_NEXT_TAB, 0, "Next tab of Details"},
     {{KEY_SHIFT | KEY_DOWN}, DOCK_ACTION_SCROLL, 1, "Scroll the side panel down"},
@@ -80,7 +82,11 @@ static bool move_in_time(App *app, Hit hit)
     int64_t nudged = (int64_t)app->time + hit.argument * (int64_t)SIM_MS;
     switch (hit.action) {
     case RUN_TOGGLE_PAUSE: toggle_pause(app); break;
-    case LESSON_NEXT: run_go_to(app, step + 1, false); break;
+    case LESSON_NEXT:
+        if (run_screen_offers_next_lesson(&app->run.screen))
+            app->lesson.request = REQUEST_NEXT_LESSON;
+        else run_go_to(app, step + 1, false);
+        break;
     case LESSON_BACK: run_go_to(app, step - (step > 0), false); break;
     case LESSON_GO_TO: run_go_to(app, (uint32_t)hit.argument, false); break;
     case RUN_REPLAY: run_play_step(app, 0); break;
