@@ -51,16 +51,19 @@ static void write_scenario(uint32_t seed, Text *out)
                 place + 2);
 }
 
-/* Returns the record in which the reference has sent this message, or 0. */
+/* Returns the record in which the reference has sent this message, or 0. A decisive message that waits for its
+ * connection has no time of arrival in that record. */
 static uint64_t find_sent(const Trace *trace, const Transit *message, TraceRecord *record)
 {
-    for (uint64_t seq = trace_last_at(trace, message->sent); seq > 0; seq--) {
-        trace_get(trace, seq, record);
-        if (record->time < message->sent) break;
-        if (record->type == TRACE_MSG_SENT && record->host == message->from &&
-            record->u.MSG_SENT.to == message->to && record->u.MSG_SENT.kind == message->kind &&
-            (record->u.MSG_SENT.due == message->due || record->u.MSG_SENT.due == 0))
-            return seq;
+    for (int is_waiting = 0; is_waiting <= (message->purpose != PURPOSE_ROUTINE); is_waiting++) {
+        for (uint64_t seq = trace_last_at(trace, message->sent); seq > 0; seq--) {
+            trace_get(trace, seq, record);
+            if (record->time < message->sent) break;
+            if (record->type == TRACE_MSG_SENT && record->host == message->from &&
+                record->u.MSG_SENT.to == message->to && record->u.MSG_SENT.kind == message->kind &&
+                record->u.MSG_SENT.due == (is_waiting ? 0 : message->due))
+                return seq;
+        }
     }
     return 0;
 }
@@ -132,6 +135,11 @@ static void check_meters(Sim *sim)
 {
     const ProtocolProgress *progress = &layer->progress;
     const Failover *failover = &progress->failover;
+    for (HostId host = 0; host < app->model.hosts.count && layer->mode != PROTOCOL_OFF; host++) {
+        uint16_t shard = app->model.hosts.items[host].shard;
+        if (status(&bench, host) == PROCESS_DEAD && app->model.shards.items[shard].owner == host)
+            CU_ASSERT(progress->meter_count > 0);
+    }
     if (progress->meter_count == 0) return;
     NodeId subject = app->model.state.hosts.items[failover->subject].node;
     if (!failover->failed.seq && failover->observer != HOST_NONE) {
@@ -173,12 +181,25 @@ static void check_cause_came_first(TraceType type, const RecordNumbers *drawn)
     if (record.type == TRACE_MSG_SENT) CU_ASSERT(was_drawn);
 }
 
+/* The run that has been watched has the records of one without a view and without a bus log. */
+static void check_same_run(const Text *text, uint32_t seed)
+{
+    Error err = {{0}};
+    TraceDifference difference;
+    Script *plain = runner_open("random.lua", (Slice){text->chars, text->size}, RUN_RECORDED,
+                                (ScriptOptions){.seed = seed}, &err);
+    CU_ASSERT_EQUAL(runner_advance_to(plain, SIM_TIME_MAX, &err), RUN_FINISHED);
+    CU_ASSERT_PTR_NULL(sim_bus_log(script_sim(plain)));
+    CU_ASSERT_FALSE(
+        trace_difference(app->source.trace, sim_trace(script_sim(plain)), 2, &difference));
+    script_destroy(plain);
+}
+
 static void check_run(uint32_t seed)
 {
     Text text = {0};
     Error err = {{0}};
     RecordNumbers drawn = {0};
-    TraceDifference difference;
     write_scenario(seed, &text);
     AppOptions options = {.source.seed = seed};
     bench = (Bench){0};
@@ -210,8 +231,7 @@ static void check_run(uint32_t seed)
     check_cause_came_first(TRACE_VOTE_GRANTED, &drawn);
     check_cause_came_first(TRACE_VOTE_COUNTED, &drawn);
     if (trace_header(app->source.trace)->level == 2) check_cause_came_first(TRACE_FAILED, &drawn);
-    CU_ASSERT_FALSE(
-        trace_difference(app->source.trace, sim_trace(script_sim(reference)), 1, &difference));
+    check_same_run(&text, seed);
     script_destroy(reference);
     app_close(app);
     array_deinit(NULL, &drawn);

@@ -116,7 +116,7 @@ static void draw_flying(ProtocolLayer *layer, const Transit *const *flying, uint
                 symbol_cross(diagram, route_point(&route, 1), 8, diagram->colors.danger_text, 3);
         } else if (labels > 0 && draw_label(layer, message, &route, part, 0.25F, 0)) {
             labels--;
-        } else if (protocol_is_free(layer, diagram_box(at, at, 5))) {
+        } else {
             draw_disc(&diagram->list, at, count > 12 ? 3.5F : 6, color, STROKE_NONE);
             array_push(
                 NULL, &layer->messages,

@@ -40,7 +40,7 @@ static void find_places(ProtocolLayer *layer, const Diagram *before, const Diagr
         const DrawItem *item = &still->list.items.items[i];
         if (item->kind != DRAW_TEXT) continue;
         Rect text = diagram_item_bounds(&still->list, item, still->metrics);
-        array_push(NULL, &layer->texts, text);
+        array_push(NULL, &layer->texts, rect_inset(text, -1, -CLEARANCE));
         array_push(NULL, &layer->obstacles, rect_inset(text, -CLEARANCE, -CLEARANCE - 2));
     }
 }

@@ -11,10 +11,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#define PADDING     14.0F
-#define LINE        21.0F
-#define SYMBOL_ROOM 32.0F
-#define BAR_WIDTH   70.0F
+#define PADDING       14.0F
+#define LINE          21.0F
+#define SYMBOL_ROOM   32.0F
+#define QUESTION_ROOM 360.0F /* for the question and the bar of a meter */
+#define BAR_WIDTH     70.0F
 
 static TextStyle answer_style(const Diagram *diagram, const Voters *meter)
 {
@@ -109,7 +110,7 @@ void protocol_draw_column(ProtocolLayer *layer, Rect column)
     for (uint32_t i = 0; i < progress->meter_count; i++)
         take_meter(layer, &progress->meters[i], &room);
     Point center = {room.x + 11, room.y + 11};
-    if (progress->informed > 0 &&
+    if (progress->informed > 0 && !progress->is_settled &&
         take_lines(diagram, &room, SYMBOL_ROOM,
                    (TextStyle){TEXT_SIZE_DENSE, .color = diagram->colors.text2},
                    progress->counter.chars)) {
@@ -137,8 +138,13 @@ static bool take_text(Diagram *page, Rect *row, float indent, TextStyle style, c
     return true;
 }
 
+/* Draws a meter as a bar with its answer, which follows the question if there is room for both. */
 static void take_bar(Diagram *page, const Voters *meter, Rect *row)
 {
+    if (meter->counts_votes &&
+        diagram_text_width(page, answer_style(page, meter), meter->answer) + QUESTION_ROOM < row->w)
+        take_text(page, row, 0, (TextStyle){TEXT_SIZE_DENSE, .weight = WEIGHT_BOLD},
+                  meter->question);
     Rect bar = {row->x, rect_center(*row).y - 5, BAR_WIDTH, 10};
     float size = fmaxf((float)meter->size, 1),
           x = bar.x + bar.w * fminf((float)voters_quorum(meter) / size, 1);
@@ -184,6 +190,7 @@ void protocol_draw_line(const ProtocolLayer *layer, Diagram *page, Rect row)
     }
     if (progress->meter_count > 0)
         take_bar(page, &progress->meters[progress->meter_count - 1], &row);
+    if (progress->is_settled) return;
     Point center = {row.x + 5, rect_center(row).y};
     if (!take_text(page, &row, 16, (TextStyle){TEXT_SIZE_DENSE, .color = page->colors.text2},
                    progress->counter.chars))

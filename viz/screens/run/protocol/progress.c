@@ -4,10 +4,12 @@
 #include "sim/trace/record.h"
 #include "viz/scene/panel.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
-#define RESULT_SPAN ((SimSpan)2 * SIM_SEC)  /* how long the meters stay after a promotion */
+#define RESULT_SPAN ((SimSpan)2 * SIM_SEC) /* how long the meters stay after a promotion */
+#define SETTLE_SPAN ((SimSpan)1200 * SIM_MS)
 #define JOIN_SPAN   ((SimSpan)30 * SIM_SEC) /* how long a node counts as new */
 
 /* Returns the primary that has been replaced just now in the shard of `host`, or HOST_NONE. */
@@ -36,17 +38,25 @@ static HostId subject_for(const ProtocolLayer *layer, HostId host)
                : replaced_in(layer, owner);
 }
 
-/* The selected shard comes first, then those that the caption names, and then any other. */
+/* The selected shard comes first. Then a primary that is marked FAIL comes before one that is only silent, and among
+ * equals, one that the caption names. */
 static HostId choose_subject(const ProtocolLayer *layer, const Caption *caption)
 {
-    HostId subject = subject_for(layer, layer->ui->selected);
-    uint32_t count = layer->model->hosts.count;
-    for (uint32_t host = 0; host < count && subject == HOST_NONE; host++) {
-        if (bitset_has(caption->named.words, host)) subject = subject_for(layer, (HostId)host);
+    const Model *model = layer->model;
+    HostId best = subject_for(layer, layer->ui->selected);
+    int best_rank = best == HOST_NONE ? 0 : INT_MAX;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        bool is_named = bitset_has(caption->named.words, host);
+        if (!is_named && model->hosts.items[host].slot_count == 0) continue;
+        HostId subject = subject_for(layer, (HostId)host);
+        int rank = subject == HOST_NONE
+                       ? 0
+                       : 1 + is_named + 2 * (model->hosts.items[subject].worst_flag == FLAG_FAIL);
+        if (rank <= best_rank) continue;
+        best = subject;
+        best_rank = rank;
     }
-    for (uint32_t i = 0; i < layer->model->shards.count && subject == HOST_NONE; i++)
-        subject = subject_for(layer, layer->model->shards.items[i].owner);
-    return subject;
+    return best;
 }
 
 static void read_failover(ProtocolLayer *layer, HostId subject)
@@ -54,13 +64,13 @@ static void read_failover(ProtocolLayer *layer, HostId subject)
     ProtocolProgress *progress = &layer->progress;
     Failover *failover = &progress->failover;
     Text rows = {0};
-    text_append(&rows, "subject\t%s\n", layer->model->state.hosts.items[subject].name);
+    text_append(&rows, "subject\t%u\n", subject);
     FigureInput input = {.model = layer->model,
                          .index = layer->index,
                          .kind = FIGURE_ELECTION,
                          .rows = {text_chars(&rows), rows.size}};
     *failover = failover_find(&input);
-    if (failover->subject == subject && !failover->recovered.seq && failover->begin.seq) {
+    if (!failover->recovered.seq && failover->begin.seq) {
         progress->meters[progress->meter_count++] = voters_of_suspicions(&input, failover);
         if (failover->failed.seq || failover->asked.seq)
             progress->meters[progress->meter_count++] = voters_of_votes(&input, failover);
@@ -113,6 +123,9 @@ static void count_informed(ProtocolLayer *layer)
         bitset_add(progress->knows, host);
         progress->informed++;
     }
+    progress->is_settled = progress->spread == SPREAD_FAIL &&
+                           progress->informed == progress->listeners &&
+                           model->time > progress->failover.failed.time + SETTLE_SPAN;
     snprintf(progress->counter.chars, sizeof(progress->counter.chars),
              "%.5s of %.5s nodes %s %.23s%s", count_text(progress->informed).chars,
              count_text(progress->listeners).chars, phrases[progress->spread][0],

@@ -60,6 +60,8 @@ typedef struct ProtocolProgress {
     HostId subject;
     uint64_t knows[BITSET_WORDS_HOSTS];
     uint32_t informed, listeners;
+    bool
+        is_settled; /* all nodes have known for a while, so the lights and the counter are left out */
     FigureText counter; /* such as "31 of 99 nodes suspect n25" */
 } ProtocolProgress;
 
@@ -83,7 +85,7 @@ typedef struct ProtocolLayer {
     bool has_column; /* the meters stand beside the figure; otherwise the screen draws one line */
     ARRAY_OF(Rect) places;    /* by host; empty if the figure does not draw it */
     ARRAY_OF(Rect) obstacles; /* the texts and named hosts of the figure */
-    ARRAY_OF(Rect) texts;     /* only its texts, without a margin */
+    ARRAY_OF(Rect) texts;     /* only its texts */
     ARRAY_OF(Rect) walls;
     Rect frame;
 } ProtocolLayer;

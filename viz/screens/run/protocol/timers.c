@@ -127,6 +127,7 @@ void protocol_draw_lights(ProtocolLayer *layer)
     uint64_t timed[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < layer->timers.count; i++)
         bitset_add(timed, layer->timers.items[i].host);
+    if (layer->progress.is_settled) return;
     diagram_object(&layer->diagram, OBJECT_SHAPE, HOST_NONE, "lights");
     for (uint32_t host = 0; host < layer->places.count; host++) {
         Rect place = layer->places.items[host];
