@@ -108,9 +108,9 @@ static bool is_usual(const App *app, uint32_t row)
 
 void free_play_append_settings(const App *app, Text *out)
 {
-    for (uint32_t row = 0; row < SETUP_ROWS; row++) {
-        if (!is_usual(app, row)) text_append(out, "%s=%s\n", rows[row].setting, app->setup[row]);
-    }
+    for (uint32_t row = 0; row < SETUP_ROWS; row++)
+        text_append(out, "%s%s=%s\n", is_usual(app, row) ? "#" : "", rows[row].setting,
+                    app->setup[row]);
 }
 
 uint32_t free_play_settings(const App *app, ScriptSetting settings[SETUP_ROWS])

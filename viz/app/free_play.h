@@ -20,7 +20,7 @@ void free_play_begin(App *app); /* call when the script has ended: restores the 
 void free_play_read_setup(App *app); /* sets the choices of the setup to those of the run */
 void free_play_add_setup(const App *app, Content *content);
 void free_play_choose(App *app, uint32_t choice); /* handles RUN_SETUP_CHOICE */
-/* Appends the chosen settings that differ from the defaults, as lines of name=value. */
+/* Appends the chosen settings as lines of name=value. A line with the default value begins with #. */
 void free_play_append_settings(const App *app, Text *out);
 /* Gets the run's settings that are choices of the setup other than the default, and returns their number. Their texts
  * outlive the run. */

@@ -11,11 +11,16 @@ static bool is_for_window(uint32_t action)
            action == SHELL_QUIT || action == SHELL_BLANK || action == LESSON_HANDS;
 }
 
-/* Whether the C code is editing a text: a note, the filter of the Events tab, or the line of a branch. */
+/* Whether the C code is editing a note or the filter of the Events tab. */
+EXPORT bool page_edits_text(void)
+{
+    return web_app()->ui.remark || web_app()->tabs.ui.events.has_focus;
+}
+
+/* Whether the C code takes every key: for such a text, or for a screen that it draws as in the window. */
 EXPORT bool page_is_typing(void)
 {
-    const App *app = web_app();
-    return app->ui.remark || app->tabs.ui.events.has_focus || web_draws_screen();
+    return page_edits_text() || web_draws_screen();
 }
 
 static bool is_for_browser(const Input *input)

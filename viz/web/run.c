@@ -118,7 +118,7 @@ EXPORT void page_toggle_pause(void)
 
 /* --- the setup of free play --- */
 
-/* Returns the chosen settings, as lines of name=value. */
+/* Returns the chosen settings, as free_play_append_settings writes them. */
 EXPORT const char *page_setup(void)
 {
     static Text settings;

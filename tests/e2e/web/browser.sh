@@ -62,6 +62,7 @@ END
 "$out/slotscope" run "$work/failover.lua" --quiet --until 20s --trace "$work/run.trace" >/dev/null
 "$out/slotscope" page "$work/run.trace" -o "$work/trace.html" >/dev/null
 "$out/slotscope" page free-play -o "$work/free-play.html" >/dev/null
+"$out/slotscope" page free-play --set primaries=5 -o "$work/five-shards.html" >/dev/null
 cp scenarios/examples/nodes.txt "$work"
 lessons="09-anatomy-of-a-failover 13-a-slot-moves"
 [ -z "${THOROUGH:-}" ] || lessons=$(basename -s .lua scenarios/lessons/*.lua scenarios/incidents/*.lua)

@@ -112,12 +112,12 @@ async function checkGestures(tab: Tab): Promise<void> {
   const map = (await page.locator(".panel canvas").boundingBox())!;
   await nextFrames(page);
   await drag(page, [
-    { x: map.x + 60, y: map.y + 30 },
-    { x: map.x + 100, y: map.y + 36 },
+    { x: map.x + 60, y: map.y + 70 },
+    { x: map.x + 100, y: map.y + 76 },
   ]);
   await page.mouse.up();
   await shows(page, ".content", "Drag them onto a primary");
-  await drag(page, [{ x: map.x + 80, y: map.y + 33 }, await centerOf(page, "n3")]);
+  await drag(page, [{ x: map.x + 80, y: map.y + 73 }, await centerOf(page, "n3")]);
   await page.mouse.up();
   await page.getByRole("button", { name: "Undo", disabled: false }).waitFor();
   await shows(page, ".chapters", /move|migrat|reshard/i);
@@ -144,6 +144,12 @@ async function checkSetup(tab: Tab): Promise<void> {
   assert.doesNotMatch(page.url(), /set=/);
   await page.waitForFunction((at) => window.slotscope._page_time() > at + 3, await time(page));
   assert.equal(await page.getByLabel("Actions for n7").count(), 0, "the earlier actions are replayed");
+
+  // The default replaces a setting that the page was made with.
+  await tab.open("five-shards");
+  await start("3");
+  await page.reload();
+  await shows(page, ".setup", "3 shards");
 }
 
 async function checkDetails(tab: Tab): Promise<void> {
@@ -235,6 +241,17 @@ async function checkPhone(setup: Setup): Promise<void> {
   await page.locator(".cutting").waitFor();
   await draw();
   await canHeal(page, true);
+
+  // A note focuses a field, so that the keyboard opens. That keyboard edits the field, and sends no keys but Enter.
+  await page.getByRole("button", { name: "More" }).tap();
+  await page.locator(".run-menu").getByRole("button", { name: "Add a note" }).tap();
+  await shows(page, ".sentence", "Note:");
+  for (const text of ["teh", "the cut"]) await page.locator("input:focus").fill(text);
+  await shows(page, ".sentence", "Note: the cut");
+  await page.keyboard.press("Enter");
+  await page.locator("input:focus").waitFor({ state: "detached" });
+  assert.equal(await page.evaluate(() => window.slotscope._page_edits_text()), 0);
+
   await page.getByRole("button", { name: "Details" }).tap();
   const [sheet, stage] = [await page.locator(".panel").boundingBox(), await page.locator(".figure").boundingBox()];
   assert.ok(sheet!.y >= stage!.y + stage!.height, "Details is not below the stage");

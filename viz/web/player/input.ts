@@ -69,6 +69,14 @@ export function sendPaste(slotscope: Slotscope, text: string): void {
   send(slotscope, Kind.Key, KEY_PASTE, 0, 0, text);
 }
 
+/** Sends the change from one text to another as keys, because an on-screen keyboard reports no keys of its own. */
+export function sendEdit(slotscope: Slotscope, before: string[], after: string[]): void {
+  let kept = 0;
+  while (kept < before.length && before[kept] === after[kept]) kept++;
+  for (let i = kept; i < before.length; i++) send(slotscope, Kind.Key, keys.get("Backspace")!, 0, 0, "");
+  for (const character of after.slice(kept)) send(slotscope, Kind.Text, 0, 0, 0, character);
+}
+
 /** Sends the events of a mouse or a finger to the C code, which makes clicks, cuts and moves of slots of them. */
 export class Pointer {
   isEnabled = false;

@@ -1,5 +1,6 @@
 // lesson_input.ts -- passes keys and swipes to the C code, except for keys that an HTML control needs.
-import { sendKey, sendPaste } from "./input";
+import { element } from "./dom";
+import { sendEdit, sendKey, sendPaste } from "./input";
 import type { Slotscope } from "./module";
 
 const SWIPE_PX = 48;
@@ -47,16 +48,38 @@ export function listenToKeys(
     const field = root.querySelector<HTMLInputElement>(".field input");
     if (field && !event.metaKey && !event.ctrlKey && !event.altKey && /^(\S|Backspace)$/u.test(event.key))
       return typeInto(field);
-    const primary =
-      event.key === "Enter" ? root.querySelector<HTMLElement>(":scope > :is(.content, nav) .button.primary") : null;
+    const isEnter = event.key === "Enter" && !slotscope._page_edits_text(),
+      primary = isEnter ? root.querySelector<HTMLElement>(":scope > :is(.content, nav) .button.primary") : null;
     if (primary) primary.click();
-    else if (event.key === "Enter" && (event.target as Element).matches("input")) return;
+    else if (isEnter && (event.target as Element).matches("input")) return;
     else if (!moveInPopup(event) && !(event.key === "Escape" && closeMenu()) && !sendKey(slotscope, event)) return;
     event.preventDefault();
   });
   document.addEventListener("paste", (event) => {
-    if (slotscope._page_is_typing() && !isInField(event))
-      sendPaste(slotscope, event.clipboardData?.getData("text") ?? "");
+    if (!slotscope._page_is_typing() || isInField(event)) return;
+    sendPaste(slotscope, event.clipboardData?.getData("text") ?? "");
+    event.preventDefault();
+  });
+  addKeyboardField(slotscope, root);
+}
+
+/** A touch screen shows its keyboard only for a field that a tap has focused. This one stands in for the C code's. */
+function addKeyboardField(slotscope: Slotscope, root: HTMLElement): void {
+  const field = Object.assign(element("input", "unseen"), { ariaLabel: "Text", autocapitalize: "off" });
+  let sent: string[] = [];
+  field.style.fontSize = "16px"; // a phone zooms in on a field with smaller text
+  field.addEventListener("input", () => {
+    sendEdit(slotscope, sent, [...field.value]);
+    sent = [...field.value];
+  });
+  field.addEventListener("blur", () => setTimeout(() => document.activeElement === field || field.remove()));
+  field.addEventListener("keyup", () => slotscope._page_edits_text() || root.focus({ preventScroll: true }));
+  root.addEventListener("click", () => {
+    if (!slotscope._page_edits_text() || !matchMedia("(any-pointer: coarse)").matches) return;
+    field.value = "";
+    sent = [];
+    root.append(field);
+    field.focus({ preventScroll: true });
   });
 }
 

@@ -61,6 +61,7 @@ export interface Slotscope {
   _page_panel(x: number, y: number, width: number, height: number, scale: number): number;
   _page_setup(): number;
   _page_restart_free_play(): void;
+  _page_edits_text(): number;
   _page_is_typing(): number;
   _page_wants_keys(): number;
   _page_keys(): number;

@@ -249,8 +249,11 @@ export class Player {
   private startSetup(): void {
     const { session } = this,
       { slotscope } = session,
-      lines = slotscope.UTF8ToString(slotscope._page_setup()).matchAll(/^(\w+)=(.*)$/gm),
-      settings = new Map([...lines].map(([, name = "", value = ""]) => [name, value]));
+      lines = slotscope.UTF8ToString(slotscope._page_setup()).matchAll(/^(#?)(\w+)=(.*)$/gm),
+      settings = new Map(session.original.settings);
+    // An address adds to the page's own settings, so it must name a default that replaces one of them.
+    for (const [, isDefault, name = "", value = ""] of lines)
+      if (!isDefault || settings.has(name)) settings.set(name, value);
     const problem = session.open({ ...session.run, settings });
     this.announce(problem);
     if (problem !== "") return;
