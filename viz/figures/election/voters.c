@@ -233,6 +233,7 @@ static void explain_refusal(Voters *meter, const FigureInput *input, const Failo
                  name_of(input, failover->subject));
     else if (reason < VOTE_COUNT && reasons[reason])
         SET_TEXT(meter->answer, "%s refuses: %s.", voter, reasons[reason]);
+    meter->is_split = reason == VOTE_ALREADY_CAST;
     meter->is_harm = true;
 }
 

@@ -25,7 +25,8 @@ typedef struct Voters {
     uint32_t counted;
     bool counts_reports;
     bool counts_votes;
-    bool is_harm; /* the outcome is bad, so its text is drawn in the danger colour */
+    bool is_split; /* a voter has refused because it had voted for another candidate */
+    bool is_harm;  /* the outcome is bad, so its text is drawn in the danger colour */
 } Voters;
 
 static inline uint32_t voters_quorum(const Voters *meter)

@@ -11,11 +11,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define PADDING       14.0F
-#define LINE          21.0F
-#define SYMBOL_ROOM   32.0F
-#define QUESTION_ROOM 360.0F /* for the question and the bar of a meter */
-#define BAR_WIDTH     70.0F
+#define PADDING     14.0F
+#define LINE        21.0F
+#define SYMBOL_ROOM 32.0F
+#define BAR_WIDTH   70.0F
 
 static TextStyle answer_style(const Diagram *diagram, const Voters *meter)
 {
@@ -70,8 +69,7 @@ static void describe_timer(const Model *model, const DrawnTimer *timer, Text *ou
                     span.chars);
     else if (timer->kind == DEADLINE_VOTES)
         text_append(out, "The election of %s expires after %s", name, span.chars);
-    else
-        text_append(out, "%s delays its election by %s, so that FAIL can spread", name, span.chars);
+    else text_append(out, "%s delays its election by %s", name, span.chars);
 }
 
 /* Explains one ring: that of an election if there is one. */
@@ -138,21 +136,26 @@ static bool take_text(Diagram *page, Rect *row, float indent, TextStyle style, c
     return true;
 }
 
-/* Draws a meter as a bar with its answer, which follows the question if there is room for both. */
+/* Draws a meter as a bar, with its question and the sentences of its answer as far as there is room. */
 static void take_bar(Diagram *page, const Voters *meter, Rect *row)
 {
-    if (meter->counts_votes &&
-        diagram_text_width(page, answer_style(page, meter), meter->answer) + QUESTION_ROOM < row->w)
-        take_text(page, row, 0, (TextStyle){TEXT_SIZE_DENSE, .weight = WEIGHT_BOLD},
-                  meter->question);
+    TextStyle style = answer_style(page, meter), bold = {TEXT_SIZE_DENSE, .weight = WEIGHT_BOLD};
+    char answer[VOTERS_TEXT_SIZE];
+    memcpy(answer, meter->answer, sizeof(answer));
+    for (char *space;
+         diagram_text_width(page, style, answer) > row->w && (space = strrchr(answer, ' '));) {
+        while (space > answer && !(space[0] == ' ' && space[-1] == '.')) space--;
+        *space = '\0';
+    }
+    float spare = row->w - diagram_text_width(page, style, answer) - BAR_WIDTH - 8;
+    if (meter->counts_votes && diagram_text_width(page, bold, meter->question) + 14 <= spare)
+        take_text(page, row, 0, bold, meter->question);
     Rect bar = {row->x, rect_center(*row).y - 5, BAR_WIDTH, 10};
+    bool has_bar = !meter->placeholder && spare >= 0;
+    if (!answer[0] || !take_text(page, row, has_bar ? BAR_WIDTH + 8 : 0, style, answer) || !has_bar)
+        return;
     float size = fmaxf((float)meter->size, 1),
           x = bar.x + bar.w * fminf((float)voters_quorum(meter) / size, 1);
-    if (meter->placeholder ||
-        !take_text(page, row, BAR_WIDTH + 8, answer_style(page, meter), meter->answer)) {
-        take_text(page, row, 0, answer_style(page, meter), meter->answer);
-        return;
-    }
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, meter->name);
     draw_rect(&page->list, bar, 3, page->colors.line2, STROKE_NONE);
     bar.w *= fminf((float)meter->counted / size, 1);
@@ -207,7 +210,8 @@ void protocol_content(const ProtocolLayer *layer, Content *content)
     Text text = {0};
     if (layer->mode == PROTOCOL_OFF) return;
     for (uint32_t i = 0; i < progress->meter_count; i++)
-        text_append(&text, "%s %s ", progress->meters[i].question, progress->meters[i].answer);
+        text_append(&text, "%s%s %s ", progress->meters[i].question,
+                    progress->meters[i].counts_reports ? ":" : "", progress->meters[i].answer);
     if (progress->spread != SPREAD_NONE) {
         text_append(&text, "%s.", progress->counter.chars);
         markup_escape(text_chars(&text),

@@ -8,9 +8,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#define RESULT_SPAN ((SimSpan)2 * SIM_SEC) /* how long the meters stay after a promotion */
-#define SETTLE_SPAN ((SimSpan)1200 * SIM_MS)
-#define JOIN_SPAN   ((SimSpan)30 * SIM_SEC) /* how long a node counts as new */
+#define RESULT_SPAN   ((SimSpan)2 * SIM_SEC) /* how long the meters stay after a promotion */
+#define SETTLE_SPAN   ((SimSpan)1200 * SIM_MS)
+#define ELECTION_SPAN ((SimSpan)30 * SIM_MS)
+#define JOIN_SPAN     ((SimSpan)30 * SIM_SEC) /* how long a node counts as new */
 
 /* Returns the primary that has been replaced just now in the shard of `host`, or HOST_NONE. */
 static HostId replaced_in(const ProtocolLayer *layer, HostId host)
@@ -38,8 +39,20 @@ static HostId subject_for(const ProtocolLayer *layer, HostId host)
                : replaced_in(layer, owner);
 }
 
-/* The selected shard comes first. Then a primary that is marked FAIL comes before one that is only silent, and among
- * equals, one that the caption names. */
+/* Whether the shard of `subject` has begun or won the latest election a moment ago, so that its messages are in flight. */
+static bool is_electing(const ProtocolLayer *layer, HostId subject)
+{
+    const Model *model = layer->model;
+    const Promotion *last =
+        failovers_last(&layer->index->facts->failovers, model->state.seq, HOST_NONE);
+    if (model->election.active && model->time < model->election.asked_at + ELECTION_SPAN)
+        return model->hosts.items[model->election.candidate].shard ==
+               model->hosts.items[subject].shard;
+    return last && last->replaced == subject && model->time < last->time + ELECTION_SPAN;
+}
+
+/* The selected shard comes first, and then one that is electing. A primary that is marked FAIL comes before one that is only
+ * silent, and among equals, one that the caption names. */
 static HostId choose_subject(const ProtocolLayer *layer, const Caption *caption)
 {
     const Model *model = layer->model;
@@ -51,12 +64,38 @@ static HostId choose_subject(const ProtocolLayer *layer, const Caption *caption)
         HostId subject = subject_for(layer, (HostId)host);
         int rank = subject == HOST_NONE
                        ? 0
-                       : 1 + is_named + 2 * (model->hosts.items[subject].worst_flag == FLAG_FAIL);
+                       : 1 + is_named + 2 * (model->hosts.items[subject].worst_flag == FLAG_FAIL) +
+                             4 * is_electing(layer, subject);
         if (rank <= best_rank) continue;
         best = subject;
         best_rank = rank;
     }
     return best;
+}
+
+/* Appends a sentence to a meter's answer, if it fits. */
+static void add_reason(Voters *meter, const char *sentence)
+{
+    size_t size = strlen(meter->answer);
+    if (size + 1 + strlen(sentence) < sizeof(meter->answer))
+        snprintf(meter->answer + size, sizeof(meter->answer) - size, " %s", sentence);
+}
+
+/* In a lesson, the text of the beat gives the rules and says whose count a meter is. Here the meters must. */
+static void explain_meters(const Model *model, ProtocolProgress *progress)
+{
+    const Failover *failover = &progress->failover;
+    Voters *reports = &progress->meters[0], *votes = &progress->meters[1];
+    if (failover->observer != HOST_NONE)
+        snprintf(reports->question, sizeof(reports->question), "Reports on %s that %s has",
+                 panel_host(model, failover->subject), panel_host(model, failover->observer));
+    if (!failover->failed.seq && reports->size > 0 && reports->counted >= voters_quorum(reports))
+        add_reason(reports, "It decides when it suspects the node itself and a report arrives.");
+    if (progress->meter_count < 2 || failover->candidate == HOST_NONE) return;
+    if (!failover->asked.seq &&
+        model->hosts.items[failover->candidate].deadline == DEADLINE_ELECTION)
+        add_reason(votes, "FAIL needs time to spread.");
+    if (votes->is_split) add_reason(votes, "A primary has one vote in an epoch.");
 }
 
 static void read_failover(ProtocolLayer *layer, HostId subject)
@@ -74,6 +113,7 @@ static void read_failover(ProtocolLayer *layer, HostId subject)
         progress->meters[progress->meter_count++] = voters_of_suspicions(&input, failover);
         if (failover->failed.seq || failover->asked.seq)
             progress->meters[progress->meter_count++] = voters_of_votes(&input, failover);
+        explain_meters(layer->model, progress);
         progress->spread = failover->promoted.seq ? SPREAD_OWNER
                            : failover->failed.seq ? SPREAD_FAIL
                                                   : SPREAD_SUSPICION;

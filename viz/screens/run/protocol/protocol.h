@@ -40,6 +40,7 @@ typedef struct DrawnTimer {
         kind;    /* an unanswered ping, the delay before an election, or the time for its votes */
     NodeId peer; /* the node that has not answered; otherwise NODE_NONE */
     SimTime from, to;
+    Point center;
 } DrawnTimer;
 
 /* The fact whose spread is shown. */

@@ -34,15 +34,19 @@ static bool find_corner(const ProtocolLayer *layer, HostId host, float radius, P
 static DrawnTimer timer_of(const Model *model, HostId host)
 {
     const HostModel *facts = &model->hosts.items[host];
-    DrawnTimer timer = {host, DEADLINE_NONE, NODE_NONE, SIM_TIME_NEVER, 0};
+    DrawnTimer timer = {host, DEADLINE_NONE, NODE_NONE, SIM_TIME_NEVER, 0, {0, 0}};
     if (facts->deadline == DEADLINE_ELECTION || facts->deadline == DEADLINE_VOTES)
-        return (DrawnTimer){host, facts->deadline, NODE_NONE, facts->deadline_from,
-                            facts->deadline_at};
+        return (DrawnTimer){
+            host, facts->deadline, NODE_NONE, facts->deadline_from, facts->deadline_at, {0, 0}};
     for (uint32_t node = 0; node < model->state.nodes.count; node++) {
         SimTime sent = model_overdue_ping(model, host, (NodeId)node);
         if (sent < timer.from)
-            timer = (DrawnTimer){host, DEADLINE_PONG, (NodeId)node, sent,
-                                 sent + model->state.hosts.items[host].node_timeout_ms * SIM_MS};
+            timer = (DrawnTimer){host,
+                                 DEADLINE_PONG,
+                                 (NodeId)node,
+                                 sent,
+                                 sent + model->state.hosts.items[host].node_timeout_ms * SIM_MS,
+                                 {0, 0}};
     }
     return timer;
 }
@@ -63,23 +67,38 @@ static void draw_pings(ProtocolLayer *layer, HostId host)
     }
 }
 
-static void draw_timer(ProtocolLayer *layer, const DrawnTimer *timer, Point center)
+static Color color_of(const Diagram *diagram, const DrawnTimer *timer)
+{
+    return timer->kind == DEADLINE_PONG ? diagram->colors.danger_text : diagram->colors.text;
+}
+
+static SimSpan waited(const ProtocolLayer *layer, const DrawnTimer *timer)
+{
+    return layer->model->time > timer->from ? layer->model->time - timer->from : 0;
+}
+
+static void draw_timer(ProtocolLayer *layer, const DrawnTimer *timer)
 {
     Diagram *diagram = &layer->diagram;
-    SimTime now = layer->model->time;
-    TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD,
-                       .color = timer->kind == DEADLINE_PONG ? diagram->colors.danger_text
-                                                             : diagram->colors.text};
-    SimSpan waited = now > timer->from ? now - timer->from : 0;
-    char text[32];
     diagram_object(diagram, OBJECT_SHAPE, timer->host, "timer");
-    protocol_draw_ring(diagram, center, (float)waited / fmaxf((float)(timer->to - timer->from), 1),
-                       style.color);
-    snprintf(text, sizeof(text), "%.1f s", (double)waited / 1e9);
-    Rect label = {center.x + RING + 4, center.y - 14, diagram_text_width(diagram, style, text), 16};
+    protocol_draw_ring(diagram, timer->center,
+                       (float)waited(layer, timer) / fmaxf((float)(timer->to - timer->from), 1),
+                       color_of(diagram, timer));
+    array_push(NULL, &layer->obstacles, diagram_box(timer->center, timer->center, RING + 2));
+}
+
+static void draw_seconds(ProtocolLayer *layer, const DrawnTimer *timer)
+{
+    Diagram *diagram = &layer->diagram;
+    TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .color = color_of(diagram, timer)};
+    char text[32];
+    snprintf(text, sizeof(text), "%.1f s", (double)waited(layer, timer) / 1e9);
+    Rect label = {timer->center.x + RING + 4, timer->center.y - 14,
+                  diagram_text_width(diagram, style, text), 16};
     if (!protocol_is_free(layer, label)) return;
-    diagram_text(diagram, (Point){label.x, rect_center(label).y}, style, text);
-    array_push(NULL, &layer->obstacles, rect_inset(label, -2, -2));
+    diagram_label(diagram, (Point){label.x, rect_center(label).y}, style, "%s", text);
+    array_push(NULL, &layer->obstacles, rect_inset(label, -3, -3));
+    array_push(NULL, &layer->texts, label);
 }
 
 void protocol_draw_timers(ProtocolLayer *layer)
@@ -92,14 +111,15 @@ void protocol_draw_timers(ProtocolLayer *layer)
             (layer->observer != HOST_NONE && layer->observer != host))
             continue;
         DrawnTimer timer = timer_of(model, (HostId)host);
-        Point center;
-        if (timer.kind == DEADLINE_NONE || !find_corner(layer, (HostId)host, RING + 1, &center))
+        if (timer.kind == DEADLINE_NONE ||
+            !find_corner(layer, (HostId)host, RING + 1, &timer.center))
             continue;
         array_push(NULL, &layer->timers, timer);
-        draw_timer(layer, &timer, center);
+        draw_timer(layer, &timer);
         for (uint32_t node = 0; node < model->state.nodes.count; node++)
             pings += model_overdue_ping(model, (HostId)host, (NodeId)node) != SIM_TIME_NEVER;
     }
+    for (uint32_t i = 0; i < layer->timers.count; i++) draw_seconds(layer, &layer->timers.items[i]);
     for (uint32_t i = 0; i < layer->timers.count; i++) {
         HostId host = layer->timers.items[i].host;
         if (pings <= LINES_MAX || host == layer->ui->selected) draw_pings(layer, host);
