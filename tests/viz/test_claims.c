@@ -1,8 +1,8 @@
 /* test_claims.c -- every sentence of the view about votes, agreement, reach, majorities, owners and
  * writers is true: it is read from the frame's draw list and worked out again (facts.h).
  *
- * Every lesson is looked at on the run screen and in the figures that only lessons choose, at each keyframe and right after each
- * record that can change such a sentence. CLAIMS_SEEDS=N tries N seeds, CLAIMS_FIRST=K begins at
+ * Every lesson is looked at on the run screen and in the figures that only lessons choose, at each keyframe and right
+ * after each record that can change such a sentence. CLAIMS_SEEDS=N tries N seeds, CLAIMS_FIRST=K begins at
  * seed K, CLAIMS_LESSON=02 looks at that lesson alone, CLAIMS_LARGE=1 adds clusters of 300 and 1,000
  * nodes. A new sentence of that kind gets
  * a row in claims.c; a row whose sentence never occurs fails, so none can fall asleep. */
