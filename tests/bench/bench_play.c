@@ -128,7 +128,7 @@ static void play(Player *player)
     for (SimTime next = SECTION; !app->ui.paused;) {
         if (app->ui.question_open) play_pass_over(app);
         double took = frame(player, &wall, parts);
-        if (took < FRAME_GAP_MS) player->waited_ms += FRAME_MS - took;
+        if (took < FRAME_GAP_MS) player->waited_ms += FRAME_GAP_MS - took;
         for (uint32_t part = 0; part < PART_COUNT; part++) {
             array_push(NULL, &player->section.of[part], parts[part]);
             array_push(NULL, &player->all.of[part], parts[part]);

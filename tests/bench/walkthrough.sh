@@ -1,5 +1,6 @@
 #!/bin/sh
-# The walkthrough at 300 nodes, and with a second argument at 2,000: its frames, its first picture and its keys.
+# The run screen at 300 nodes, and with a second argument at 2,000: its frames, its first picture and its keys.
+# Then its frames with 3 million keys.
 # Usage: walkthrough.sh BUILD_FOLDER [long]
 set -eu
 work=$(mktemp -d)
@@ -8,8 +9,10 @@ trap 'rm -rf "$work"' EXIT
 for scenario in tests/scenarios/plain/zone-cut-300.lua ${2:+tests/bench/workloads/two-thousand.lua}; do
     "$1/slotscope" run "$scenario" --quiet --trace "$work/stored.trace"
     for input in "$scenario" "$work/stored.trace"; do
-        printf '\n== the walkthrough of %s\n' "${input##*/}"
+        printf '\n== the run screen with %s\n' "${input##*/}"
         "$1/bench_play" "$input" --walkthrough
         "$1/bench_play" "$input" --keys
     done
 done
+printf '\n== the run screen with 3 million keys\n'
+"$1/bench_play" tests/bench/workloads/keys.lua --walkthrough

@@ -12,11 +12,14 @@ import signal
 import subprocess
 import sys
 import tempfile
+import time
 from dataclasses import dataclass
 from pathlib import Path
 
 SCENARIOS = Path(__file__).resolve().parent / "workloads"
 RDB_KEYS = 250_000
+IDLE_SECONDS = 2
+IDLE_SHARE = 0.04  # of a core; a window without a display polls for input
 
 
 @dataclass(frozen=True)
@@ -53,6 +56,8 @@ WORKLOADS = [
     Workload("mass-failure", "63 of 128 primaries crash", "run mass-failure.lua --quiet"),
     Workload("idle-1000", "1,000 idle nodes, 60 s", "run idle.lua --quiet", is_long=True),
     Workload("partition", "1,000 nodes split 40/60 for 30 s, and heal", "run partition.lua --quiet", is_long=True),
+    Workload("split", "1,000 nodes split 40/60 for 20 s", "run split.lua --quiet", is_long=True),
+    Workload("watch", "The same in a window, played to its end", "view split.lua --size 1920x1080", is_long=True),
     Workload("two-thousand", "2,000 nodes; 330 primaries crash", "run two-thousand.lua --quiet", is_long=True),
     Workload(
         "store-2000",
@@ -99,6 +104,22 @@ def write_rdb(path: Path) -> None:
         out.write(b"\xff" + bytes(8))
 
 
+def close_when_idle(timer: int) -> None:
+    """Ends the window that the process `timer` has started, once playback has paused at the end of the run."""
+    last_ticks = -sys.maxsize
+    while True:
+        time.sleep(IDLE_SECONDS)
+        windows = Path(f"/proc/{timer}/task/{timer}/children").read_text().split()
+        if not windows:
+            return
+        user, system = Path(f"/proc/{windows[0]}/stat").read_text().rsplit(")", 1)[1].split()[11:13]
+        ticks = int(user) + int(system)
+        if ticks - last_ticks < IDLE_SHARE * IDLE_SECONDS * os.sysconf("SC_CLK_TCK"):
+            os.kill(int(windows[0]), signal.SIGTERM)
+            return
+        last_ticks = ticks
+
+
 def measure(program: Path, workload: Workload, folder: Path, limit: int) -> Usage:
     """GNU time measures the memory, because a child of Python starts with Python's peak."""
     words = [str(SCENARIOS / word) if word.endswith(".lua") else word for word in workload.command.split()]
@@ -106,11 +127,14 @@ def measure(program: Path, workload: Workload, folder: Path, limit: int) -> Usag
         child = subprocess.Popen(
             ["time", "--format=%M", "--output=memory", str(program), *words],
             cwd=folder,
+            env={**os.environ, "SDL_VIDEODRIVER": "dummy", "XDG_STATE_HOME": str(folder)},
             stdin=subprocess.DEVNULL,
             stdout=output,
             stderr=output,
             preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (limit, limit)),
         )
+        if words[0] == "view":
+            close_when_idle(child.pid)
         _, wait_status, used = os.wait4(child.pid, 0)
     child.returncode = os.waitstatus_to_exitcode(wait_status)
     seconds = used.ru_utime + used.ru_stime
