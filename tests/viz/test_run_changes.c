@@ -573,21 +573,28 @@ static void check_keys_in_slices(bool is_endless)
              "wait '100ms'",
              SHARD_KEYS);
     bench_open_at(&bench, script, 100 * SIM_MS);
+    HostId replica = N4;
+    while (state_own_entry(&app->model.state, replica)->primary !=
+           app->model.state.hosts.items[N1].node)
+        replica++;
     if (is_endless) run_continue(app);
     for (size_t i = 0; i < ARRAY_LENGTH(actions); i++) {
         uint64_t before = sim_key_visits(script_sim(app->source.script));
-        run_command(app, (RunCommand){actions[i], N4, 0});
+        run_command(app, (RunCommand){actions[i], replica, 0});
         if (actions[i] != RUN_UNDO)
             CU_ASSERT(sim_key_visits(script_sim(app->source.script)) - before < SHARD_KEYS);
         while (app->run.pending.action) play_counting(&most);
-        CU_ASSERT(actions[i] != RUN_CRASH || status(&bench, N4) == PROCESS_DEAD);
+        /* The node had its keys, also after the restart. */
+        if (actions[i] != RUN_UNDO)
+            CU_ASSERT(sim_key_visits(script_sim(app->source.script)) - before >= SHARD_KEYS);
+        CU_ASSERT(actions[i] != RUN_CRASH || status(&bench, replica) == PROCESS_DEAD);
         while (source_end(&app->source) < (i + 1) * 2 * SIM_SEC && actions[i] != RUN_UNDO)
             play_counting(&most);
         source_run(&app->source, source_end(&app->source));
         go(&bench, source_end(&app->source));
     }
-    CU_ASSERT(most > 0 && most < SHARD_KEYS);
-    CU_ASSERT_EQUAL(status(&bench, N4), PROCESS_RUNNING);
+    CU_ASSERT(most >= SLICE_KEYS && most < SHARD_KEYS);
+    CU_ASSERT_EQUAL(status(&bench, replica), PROCESS_RUNNING);
     CU_ASSERT_EQUAL(app->source.by_hand.count,
                     3); /* the kill, the start and their shell commands */
     CU_ASSERT_PTR_NOT_NULL(strstr(app->source.by_hand.items[2].text, "pkill -9"));
