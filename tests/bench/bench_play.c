@@ -1,6 +1,6 @@
 /* bench_play.c -- plays a scenario or a trace on the run screen, from start to end, and times every frame.
  *
- *     build/bench_play [FILE] [--small] [--walkthrough] [--keys] [NAME=VALUE ...]
+ *     build/bench_play [FILE] [--small] [--walkthrough] [--keys] [--messages] [NAME=VALUE ...]
  *
  * Without a file, a third of the primaries crash at once; nodes=N sets the size of the cluster (default 400).
  *
@@ -12,7 +12,9 @@
  * With --walkthrough, at the speed Auto and without a panel. Input waits for at most the slowest frame. The window also
  * works ahead instead of waiting for the next frame (Wall.spare_ms), so it needs fewer frames for a simulated run.
  *
- * With --keys it does not play the run, but presses the keys that cause the most work. */
+ * With --keys it does not play the run, but presses the keys that cause the most work.
+ *
+ * With --messages it draws moments from all over the run with and without messages, and compares the median frames. */
 #include "tests/bench/measure.h"
 #include "viz/app/app.h"
 #include "viz/app/shell/bindings.h"
@@ -144,6 +146,30 @@ static void play(Player *player)
     figure("peak memory, MiB", (double)usage.ru_maxrss / 1024, 0);
 }
 
+/* --- messages --- */
+
+static void compare_messages(Player *player)
+{
+    enum { MOMENTS = 60 };
+    App *app = &player->app;
+    TextMetrics metrics = painter_metrics(player->painter);
+    double ms[2][MOMENTS];
+    run_complete(app);
+    for (uint32_t i = 0; i < 2 * MOMENTS; i++) {
+        bool hides = app->shell->hides_messages =
+            (i + i / 2) % 2 == 1; /* each comes first equally often */
+        run_seek(app, source_end(&app->source) * (i / 2 + 1) / (MOMENTS + 1));
+        double start = cpu_ms();
+        app_frame(app, &metrics);
+        painter_paint(player->painter, &app->list, theme_get(app->ui.theme)->stage);
+        ms[hides][i / 2] = cpu_ms() - start;
+    }
+    for (uint32_t i = 0; i < 2; i++) qsort(ms[i], MOMENTS, sizeof(double), by_size);
+    figure("ms of the median frame with messages", ms[0][MOMENTS / 2], 0);
+    figure("ms of the median frame without", ms[1][MOMENTS / 2], 0);
+    figure("ratio", ms[0][MOMENTS / 2] / ms[1][MOMENTS / 2], 0);
+}
+
 /* --- keys --- */
 
 /* Presses a key, and prints the slowest frame that follows. The first frame includes the handling of the key. */
@@ -180,7 +206,7 @@ static void press_keys(Player *player)
 
 typedef struct Arguments {
     const char *file; /* NULL: the built-in script mass_failure */
-    bool is_small, is_walkthrough, presses_keys;
+    bool is_small, is_walkthrough, presses_keys, compares_messages;
     AppOptions options;
 } Arguments;
 
@@ -195,6 +221,8 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
             arguments->is_walkthrough = source->reads_lazily = true;
         } else if (strcmp(argv[i], "--keys") == 0) {
             arguments->presses_keys = arguments->is_walkthrough = source->reads_lazily = true;
+        } else if (strcmp(argv[i], "--messages") == 0) {
+            arguments->compares_messages = arguments->is_walkthrough = true;
         } else if (value && source->setting_count < SCRIPT_SETTINGS_MAX) {
             *value = '\0';
             source->settings[source->setting_count++] = (ScriptSetting){argv[i], value + 1};
@@ -203,7 +231,7 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
         } else {
             return error_set(err,
                              "%s is not expected; the arguments are [FILE] [--small] "
-                             "[--walkthrough] [--keys] [NAME=VALUE ...]",
+                             "[--walkthrough] [--keys] [--messages] [NAME=VALUE ...]",
                              argv[i]);
         }
     }
@@ -241,6 +269,7 @@ int main(int argc, char **argv)
         return 2;
     }
     if (arguments.presses_keys) press_keys(&player);
+    else if (arguments.compares_messages) compare_messages(&player);
     else play(&player);
     app_close(&player.app);
     painter_destroy(player.painter);

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The run screen at 300 nodes, and with a second argument at 2,000: its frames, its first picture and its keys.
-# Then its frames with 3 million keys.
+# Then its frames with 3 million keys, and the cost of messages from 6 nodes on.
 # Usage: walkthrough.sh BUILD_FOLDER [long]
 set -eu
 work=$(mktemp -d)
@@ -16,3 +16,8 @@ for scenario in tests/scenarios/plain/zone-cut-300.lua ${2:+tests/bench/workload
 done
 printf '\n== the run screen with 3 million keys\n'
 "$1/bench_play" tests/bench/workloads/keys.lua --walkthrough
+for scenario in tests/scenarios/plain/one-way-6.lua tests/scenarios/plain/split-100.lua tests/scenarios/plain/zone-cut-300.lua \
+    ${2:+tests/bench/workloads/two-thousand.lua}; do
+    printf '\n== messages on the run screen with %s\n' "${scenario##*/}"
+    "$1/bench_play" "$scenario" --messages
+done
