@@ -1,7 +1,8 @@
 /* test_protocol.c -- the messages, timers and meters of the run screen are those of the run.
  *
- * Random runs are played frame by frame. A second simulator runs the same scenario in step, at trace level 2 and without
- * a bus log. Its trace and the memory of its nodes are the reference. PROTOCOL_SEEDS sets the number of runs. */
+ * Random runs are played frame by frame. A second simulator runs the same scenario in step, at trace level 2 and
+ * without a bus log. Its trace and the memory of its nodes are the reference. PROTOCOL_SEEDS sets the number of
+ * runs. */
 #include "tests/viz/live_bench.h"
 
 #include "sim/trace/record.h"
@@ -78,7 +79,8 @@ static bool has_arrived(const Trace *trace, uint64_t sent)
     return false;
 }
 
-/* A message that ends at a wall has not arrived. A decisive one in flight has not arrived yet, and any other is on time. */
+/* A message that ends at a wall has not arrived. A decisive one in flight has not arrived yet, and any other is on
+ * time. */
 static void check_fate(const Trace *trace, const DrawnMessage *drawn)
 {
     TraceRecord sent;

@@ -157,7 +157,8 @@ void run_command(App *app, RunCommand command)
     SimTime time = app->time;
     bool is_undo = command.action == RUN_UNDO;
     if (run->pending.action || learner_is_replaying(app)) return;
-    /* A picture that waits for its caption or a message is a frame behind the simulation, which is no reason to replay the run. */
+    /* A picture that waits for its caption or a message is a frame behind the simulation, which is no reason to
+     * replay the run. */
     if (run->screen.is_endless && !app->ui.paused && app->ui.speed_permille == 0 &&
         source_end(source) <= time + RUN_TRAIL_MAX)
         time = source_end(source);

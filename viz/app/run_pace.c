@@ -1,5 +1,5 @@
-/* run_pace.c -- decides how fast the run screen plays: the usual speed of a step, slow motion for decisive messages, and
- * the time for which a caption stands; see run.h. */
+/* run_pace.c -- decides how fast the run screen plays: the usual speed of a step, slow motion for decisive messages,
+ * and the time for which a caption stands; see run.h. */
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"

@@ -54,12 +54,13 @@ void decisive_add(DecisiveIndex *index, const Trace *trace, const TraceState *ou
 void decisive_deinit(DecisiveIndex *index); /* leaves the index empty and usable */
 
 Transit transit_of(const TraceRecord *sent); /* `sent` is a MSG_SENT; the purpose is routine */
-/* Returns the flight that is the latest at `now`: the first, or the retry. One that does not arrive has a typical length. */
+/* Returns the flight that is the latest at `now`: the first, or the retry. One that does not arrive has a typical
+ * length. */
 Stretch transit_flight(const Transit *transit, SimTime now);
 /* Returns the decisive message with this MSG_SENT record, or NULL. */
 const Transit *decisive_find(const DecisiveIndex *index, uint64_t seq);
-/* Playback would advance from `now` by `span` in `wall_ms`. Returns the part of `span` that leads up to the next wave, or
- * the shorter time by which it advances within a wave. */
+/* Playback would advance from `now` by `span` in `wall_ms`. Returns the part of `span` that leads up to the next
+ * wave, or the shorter time by which it advances within a wave. */
 SimSpan decisive_slow(const DecisiveIndex *index, SimTime now, SimSpan span, uint32_t wall_ms);
 bool decisive_is_in_wave(const DecisiveIndex *index, SimTime now);
 

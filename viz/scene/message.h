@@ -1,6 +1,6 @@
 /* message.h -- These functions describe one message between nodes for the panels: its type, its contents, and whether
- * it arrived. The key of a message is the number of its MSG_SENT record or, if the trace has none, MESSAGE_LOGGED plus its
- * number in the BusLog. */
+ * it arrived. The key of a message is the number of its MSG_SENT record or, if the trace has none, MESSAGE_LOGGED
+ * plus its number in the BusLog. */
 #ifndef SCENE_MESSAGE_H
 #define SCENE_MESSAGE_H
 

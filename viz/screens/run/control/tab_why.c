@@ -157,7 +157,8 @@ bool tab_why_has_work(const App *app)
 {
     if (app->ui.question_open || !tabs_is_shown(app, DOCK_WHY)) return false;
     const Why *why = app->tabs.why;
-    /* A slow diagnosis is repeated during playback only when the caption has changed, since it might contradict that. */
+    /* A slow diagnosis is repeated during playback only when the caption has changed, since it might contradict
+     * that. */
     if (!is_current(app))
         return app->ui.paused || !why || !app->tabs.ui.why.is_slow ||
                why->caption != app->run.caption_begin;

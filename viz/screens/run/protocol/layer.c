@@ -91,8 +91,8 @@ static bool is_across_wall(const ProtocolLayer *layer, float from_y, float to_y)
     return false;
 }
 
-/* Between nodes of one row, a route bends towards the middle of the figure but away from a wall, to pass the nodes between
- * them. Between nodes of one column, it bends to the left of their replication link. */
+/* Between nodes of one row, a route bends towards the middle of the figure but away from a wall, to pass the nodes
+ * between them. Between nodes of one column, it bends to the left of their replication link. */
 static Point bend_of(const ProtocolLayer *layer, Rect a, Rect b)
 {
     Point from = rect_center(a), to = rect_center(b),

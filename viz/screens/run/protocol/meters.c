@@ -1,4 +1,5 @@
-/* meters.c -- draws the quorum meters and the key of the layer's symbols, as a column or as one line; see protocol.h. */
+/* meters.c -- draws the quorum meters and the key of the layer's symbols, as a column or as one line; see
+ * protocol.h. */
 #include "viz/screens/run/protocol/protocol.h"
 
 #include "sim/base/text/duration.h"
@@ -24,7 +25,8 @@ static TextStyle answer_style(const Diagram *diagram, const Voters *meter)
 
 /* --- the column --- */
 
-/* Draws a text in as many lines as it needs, at the top of *room. Returns false and draws nothing if it does not fit. */
+/* Draws a text in as many lines as it needs, at the top of *room. Returns false and draws nothing if it does not
+ * fit. */
 static bool take_lines(Diagram *diagram, Rect *room, float indent, TextStyle style,
                        const char *text)
 {

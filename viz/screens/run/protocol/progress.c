@@ -39,7 +39,8 @@ static HostId subject_for(const ProtocolLayer *layer, HostId host)
                : replaced_in(layer, owner);
 }
 
-/* Whether the shard of `subject` has begun or won the latest election a moment ago, so that its messages are in flight. */
+/* Whether the shard of `subject` has begun or won the latest election a moment ago, so that its messages are in
+ * flight. */
 static bool is_electing(const ProtocolLayer *layer, HostId subject)
 {
     const Model *model = layer->model;
@@ -51,8 +52,8 @@ static bool is_electing(const ProtocolLayer *layer, HostId subject)
     return last && last->replaced == subject && model->time < last->time + ELECTION_SPAN;
 }
 
-/* The selected shard comes first, and then one that is electing. A primary that is marked FAIL comes before one that is only
- * silent, and among equals, one that the caption names. */
+/* The selected shard comes first, and then one that is electing. A primary that is marked FAIL comes before one that
+ * is only silent, and among equals, one that the caption names. */
 static HostId choose_subject(const ProtocolLayer *layer, const Caption *caption)
 {
     const Model *model = layer->model;

@@ -98,7 +98,8 @@ void protocol_draw_over(ProtocolLayer *layer, const Diagram *before, const Diagr
                         float part, Rect frame);
 void protocol_draw_column(ProtocolLayer *layer,
                           Rect column); /* adds the meters to layer->diagram */
-/* Draws one line in `row`: the meter and the counter if the layer has no column, and otherwise the key of the symbols. */
+/* Draws one line in `row`: the meter and the counter if the layer has no column, and otherwise the key of the
+ * symbols. */
 void protocol_draw_line(const ProtocolLayer *layer, Diagram *page, Rect row);
 bool protocol_has_line(const ProtocolLayer *layer); /* the line has a meter or a counter */
 /* Lists what the layer shows as text: the meters, and the episode's decisive messages in order of time. */
@@ -116,8 +117,8 @@ typedef struct Route {
 } Route;
 
 bool protocol_has_host(const ProtocolLayer *layer, HostId host); /* the figure draws it */
-/* A message without a time of arrival is *blocked* while a cut is in its way. Otherwise its fate is not known yet, or its
- * receiver is down, and it is not drawn. */
+/* A message without a time of arrival is *blocked* while a cut is in its way. Otherwise its fate is not known yet, or
+ * its receiver is down, and it is not drawn. */
 typedef enum Fate { FATE_DELIVERED, FATE_BLOCKED, FATE_UNKNOWN } Fate;
 Fate protocol_fate(const ProtocolLayer *layer, const Transit *message);
 /* With `is_blocked`, the route ends at the wall of the partition, or else halfway. */

@@ -19,7 +19,8 @@ static uint32_t thinning(uint32_t first, uint32_t end)
     return one_in;
 }
 
-/* A request runs along the lower edge of its client, and then straight to the node. Returns false while it is hidden. */
+/* A request runs along the lower edge of its client, and then straight to the node. Returns false while it is
+ * hidden. */
 static bool find_point(const ProtocolLayer *layer, HostId client, HostId node, float part,
                        Point *at)
 {

@@ -17,7 +17,8 @@ void protocol_draw_ring(Diagram *diagram, Point center, float part, Color color)
     draw_arc(&diagram->list, center, RING - 2, 0, 360 * fminf(part, 1), stroke_solid(color, 4));
 }
 
-/* Finds a place for a disc at the upper right corner of a node, where it covers no text. Returns false if there is none. */
+/* Finds a place for a disc at the upper right corner of a node, where it covers no text. Returns false if there is
+ * none. */
 static bool find_corner(const ProtocolLayer *layer, HostId host, float radius, Point *center)
 {
     Rect place = layer->places.items[host];
