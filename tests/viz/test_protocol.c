@@ -40,7 +40,7 @@ static void write_scenario(uint32_t seed, Text *out)
     static const uint32_t sizes[] = {3, 4, 3, 14};
     uint32_t primaries = sizes[seed % ARRAY_LENGTH(sizes)], mix = seed * 2654435761U >> 8;
     char victim[16];
-    snprintf(victim, sizeof(victim), "c.n%u", mix % 2 == 0 ? 1 : 3);
+    snprintf(victim, sizeof(victim), "c.n%u", mix % 2 == 0 ? 1U : 3U);
     text_append(out,
                 "profile '%s'\nlocal c = cluster { primaries = %u, replicas = %u, node_timeout = "
                 "'2s', formed = true }\n"
@@ -56,7 +56,8 @@ static void write_scenario(uint32_t seed, Text *out)
  * connection has no time of arrival in that record. */
 static uint64_t find_sent(const Trace *trace, const Transit *message, TraceRecord *record)
 {
-    for (int is_waiting = 0; is_waiting <= (message->purpose != PURPOSE_ROUTINE); is_waiting++) {
+    for (int is_waiting = 0; is_waiting < (message->purpose == PURPOSE_ROUTINE ? 1 : 2);
+         is_waiting++) {
         for (uint64_t seq = trace_last_at(trace, message->sent); seq > 0; seq--) {
             trace_get(trace, seq, record);
             if (record->time < message->sent) break;
@@ -83,7 +84,7 @@ static bool has_arrived(const Trace *trace, uint64_t sent)
  * time. */
 static void check_fate(const Trace *trace, const DrawnMessage *drawn)
 {
-    TraceRecord sent;
+    TraceRecord sent = {0};
     uint64_t seq = find_sent(trace, &drawn->transit, &sent);
     CU_ASSERT_FATAL(seq > 0);
     bool is_decisive = drawn->transit.purpose != PURPOSE_ROUTINE;

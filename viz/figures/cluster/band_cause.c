@@ -143,10 +143,10 @@ FigureText bands_cause_text(const Bands *self, const Member *member)
     /* The cause counts only primaries, but the node's mark can come from a replica. */
     if (cause->form == RECORDED_UNSUSPECTED && member->flag) return (FigureText){""};
     uint32_t voters = hosts_count(&cause->data.other);
-    if (cause->form == RECORDED_VOTE_REFUSED && hosts_has(&cause->data.who, member->look.host))
-        return member->look.role == NODE_OWNS_SLOTS /* it has won a later election */
-                   ? (FigureText){""}
-                   : bands_text("%s vote%s refused", count_text(voters).chars, plural_s(voters));
+    if (cause->form == RECORDED_VOTE_REFUSED && hosts_has(&cause->data.who, member->look.host)) {
+        if (member->look.role == NODE_OWNS_SLOTS) return (FigureText){""}; /* it has won since */
+        return bands_text("%s vote%s refused", count_text(voters).chars, plural_s(voters));
+    }
     if (!hosts_has(party_hosts(self, look->noted), member->look.host)) return (FigureText){""};
     if (look->note[strlen(look->note) - 1] != ' ') return bands_text("%s", look->note);
     const Member *other =

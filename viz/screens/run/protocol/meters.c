@@ -174,7 +174,7 @@ static void draw_key(const ProtocolLayer *layer, Diagram *page, Rect row)
         take_text(page, &row, 0, style, "This trace has no heartbeats.");
         return;
     }
-    for (MsgKind kind = MSG_PING; kind <= MSG_PONG && row.w >= (kind == MSG_PING ? 170 : 0);
+    for (MsgKind kind = MSG_PING; kind <= MSG_PONG && row.w >= (kind == MSG_PING ? 170.0F : 0.0F);
          kind++) {
         diagram_object(page, OBJECT_SHAPE, HOST_NONE, "legend");
         protocol_draw_disc(page, (Point){row.x + 7, rect_center(row).y}, kind, page->colors.text);
