@@ -232,14 +232,10 @@ SENTENCE_HOLDS(COMPLETED)
     return false;
 }
 
-/* clang-format off */
-SENTENCE_HOLDS(FOR_REPLACE) { return find_running(claim, "replace"); }
-SENTENCE_HOLDS(FOR_ZONES) { return find_running(claim, "spread_zones"); }
-SENTENCE_HOLDS(FOR_LOAD)  { return find_running(claim, "rebalance_by_operations"); }
-SENTENCE_HOLDS(FOR_DATA)  { return find_running(claim, "rebalance_by_keys") ||
-                                   find_running(claim, "rebalance_by_bytes"); }
-SENTENCE_HOLDS(RULE_FIX)  { return find_running(claim, "fix"); }
-/* clang-format on */
+SENTENCE_HOLDS(RULE_FIX)
+{
+    return find_running(claim, "fix");
+}
 
 VERB_HOLDS(FIX)
 {

@@ -121,30 +121,12 @@ static bool needs_fix(const TraceState *outline)
     return slots != SLOT_COUNT;
 }
 
-static void take_purpose(Episodes *self, const TraceRecord *record)
-{
-    static const struct {
-        const char *name;
-        Sentence purpose;
-    } rows[] = {{"replace", SENTENCE_FOR_REPLACE},
-                {"spread_zones", SENTENCE_FOR_ZONES},
-                {"rebalance_by_operations", SENTENCE_FOR_LOAD},
-                {"rebalance_by_keys", SENTENCE_FOR_DATA},
-                {"rebalance_by_bytes", SENTENCE_FOR_DATA}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        if (!trace_text_equal(record->u.OPERATION_BEGUN.name, trace_text(rows[i].name))) continue;
-        self->operation = record->seq;
-        self->purpose = rows[i].purpose;
-    }
-}
-
 /* Adds the events for an operation's record. A cluster creation that no event precedes is part of the first episode. */
 static void take_operation(Episodes *self, const TraceRecord *record)
 {
     if (record->type == TRACE_OPERATION_STEP) self->operation_end = (Moment){0};
     if (record->type == TRACE_OPERATION_BEGUN) {
         TraceText name = record->u.OPERATION_BEGUN.name;
-        take_purpose(self, record);
         if (trace_text_equal(name, trace_text("fix")))
             groups_add(self, VERB_FIX, HOST_NONE, HOST_NONE, 0)->rule =
                 needs_fix(&self->facts->outline) ? SENTENCE_NONE : SENTENCE_NONE_OPEN;
@@ -154,7 +136,6 @@ static void take_operation(Episodes *self, const TraceRecord *record)
         self->operation_end = self->now;
         const RunEvent *last = &self->events.items[self->events.count - 1];
         if (record->u.OPERATION_ENDED.operation == self->creation) self->creation = 0;
-        if (record->u.OPERATION_ENDED.operation == self->operation) self->purpose = SENTENCE_NONE;
         if (!record->u.OPERATION_ENDED.done &&
             (last->verb != VERB_INTERRUPT || last->at.time != record->time))
             groups_add(self, VERB_ERROR, HOST_NONE, HOST_NONE, record->u.OPERATION_ENDED.operation);

@@ -115,11 +115,6 @@ RunEvent *groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint6
                       .since = self->now.time};
     if (self->groups.count == 0 || !joins_last_group(self, &event)) {
         EventGroup group = {.first = self->events.count, .instant = self->instant};
-        EpisodeKind kind = template_verb(verb)->kind;
-        if (kind == EPISODE_JOIN || kind == EPISODE_HANDOVER || kind == EPISODE_MIGRATION) {
-            group.purpose = self->purpose;
-            self->purpose = SENTENCE_NONE;
-        }
         array_push(NULL, &self->groups, group);
     }
     groups_last(self)->verbs |= VERB_BIT(verb);

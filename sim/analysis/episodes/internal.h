@@ -53,7 +53,6 @@ typedef struct EventGroup {
     uint64_t verbs;   /* a bit for each kind of event (Verb) in the group */
     uint64_t instant; /* the last record with an earlier time than the group's first event */
     Moment handover;  /* the group's first promotion by CLUSTER FAILOVER; seq is 0 if none */
-    Sentence purpose; /* the goal of the administrative operation that begins with this group */
 } EventGroup;
 
 typedef struct IndexRange {
@@ -154,8 +153,6 @@ struct Episodes {
     uint32_t migration_count;
     ARRAY_OF(uint32_t) migrating;
 
-    uint64_t operation; /* the first record of the operation that `purpose` describes, or 0 */
-    Sentence purpose;   /* the running operation's goal, until it is stored with its first events */
     Moment operation_end; /* of the last operation; seq is 0 if another has taken a step since */
 
     ClientParts client_parts;

@@ -1,4 +1,4 @@
-/* reason_admin.c -- This file writes the caption line that explains a migration or other administrative operation. */
+/* reason_admin.c -- This file writes the caption line that explains a migration. */
 #include "sim/analysis/episodes/caption.h"
 
 #include "sim/base/text/scan.h"
@@ -50,10 +50,6 @@ static bool say_interruption(const Captioning *self)
 
 bool reason_text_operation(const Captioning *self, Verb verb)
 {
-    Sentence purpose = self->episodes->groups.items[self->groups.first].purpose;
     if (verb == VERB_INTERRUPT) return say_interruption(self);
-    if (purpose != SENTENCE_NONE)
-        return captioning_say(self, purpose, (Clause){0}, &self->out->reason);
-    return (verb == VERB_MIGRATE || verb == VERB_MIGRATED) &&
-           say_migration(self, migration_of(self, verb));
+    return say_migration(self, migration_of(self, verb));
 }
