@@ -328,6 +328,18 @@ static bool is_undone(const Claim *claim, const LoggedMove *move, Moment at)
            !bitpool_has(claim->log->sim->slots, target->slots, move->slot);
 }
 
+/* An import takes a slot from its owner, even if the plan names a primary that has been replaced. */
+static HostMask actual_sources(const Claim *claim, const AtomicCall *call, HostMask sources)
+{
+    ClusterSample then = cluster_at(claim->log, (Moment){UINT64_MAX, call->time}, true);
+    HostId owners[SLOT_COUNT];
+    cluster_owners(&then, owners);
+    HostMask owner = mask_of(owners[call->slot]), replaced = 0;
+    for (EACH_HOST(host, sources))
+        replaced |= mask_of(then.hosts[host]->primary) & owner ? mask_of(host) : 0;
+    return replaced && !(sources & owner) ? (sources & ~replaced) | owner : sources;
+}
+
 /* Counts the moves until the operation ends or plans again. One with steps may move other slots than it has planned. */
 static Progress progress_of(const Claim *claim, const LoggedInput *input)
 {
@@ -360,7 +372,9 @@ static Progress progress_of(const Claim *claim, const LoggedInput *input)
     for (EACH_HOST(host, plan.sources)) owned += then.hosts[host]->slot_count;
     for (uint32_t i = 0; i < claim->log->atomic_calls.count; i++) {
         const AtomicCall *call = &claim->log->atomic_calls.items[i];
-        plan.is_atomic |= call->time >= from && call->time <= to && bitset_has(planned, call->slot);
+        if (call->time < from || call->time > to || !bitset_has(planned, call->slot)) continue;
+        plan.is_atomic = true;
+        if (call->is_import) plan.sources = actual_sources(claim, call, plan.sources);
     }
     plan.drains = owned == plan.planned;
     plan.written = count_writes(claim, moved, from, to);

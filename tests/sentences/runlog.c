@@ -223,7 +223,7 @@ static bool is_in_force(const Sim *sim, const LoggedFault *fault)
 static void log_atomic_call(Replay *self, Slice command)
 {
     Text line = {0};
-    AtomicCall call = {.time = self->sim->now};
+    AtomicCall call = {.time = self->sim->now, .is_import = scan_has(command, "IMPORT")};
     text_append_bytes(&line, command.chars, command.size);
     char *at = line.chars + strcspn(text_chars(&line), "0123456789");
     while (*at >= '0' && *at <= '9') {

@@ -165,6 +165,7 @@ typedef struct AtomicCall {
     SimTime time;
     uint16_t slot;
     uint32_t count;
+    bool is_import; /* the command goes to the target, which finds the source itself */
 } AtomicCall;
 
 /* A command with which an operation reports its progress, or a real client sends a request to `host`. */

@@ -52,11 +52,16 @@ static void balance_pairs(MigrationProgress *progress, bool keeps_target)
 static void add_moves(const SlotMigration *migration, uint64_t seq, MigrationProgress *progress)
 {
     uint16_t planned_pair[SLOT_COUNT] = {0}; /* by slot: 1 + its index in progress->pairs, or 0 */
+    HostId found[HOSTS_MAX] = {
+        0}; /* by planned source: 1 + that of its first atomic migration, or 0 */
     uint32_t cursor = 0, kept = 0;
+    for (uint32_t i = array_until(&migration->atomic, seq); i-- > 0;)
+        found[migration->atomic.items[i].planned_source] =
+            (HostId)(migration->atomic.items[i].source + 1);
     for (uint32_t i = 0; i < migration->plan.count; i++) {
         const PlannedRange *range = &migration->plan.items[i];
-        need_pair(progress, &cursor, range->from, range->to)->planned +=
-            range->last - range->first + 1U;
+        HostId from = found[range->from] > 0 ? (HostId)(found[range->from] - 1) : range->from;
+        need_pair(progress, &cursor, from, range->to)->planned += range->last - range->first + 1U;
         for (uint32_t slot = range->first; slot <= range->last; slot++)
             planned_pair[slot] = (uint16_t)(cursor + 1);
     }

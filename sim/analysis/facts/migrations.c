@@ -442,6 +442,10 @@ static void take_atomic(Migrations *migrations, const TraceState *outline,
         migration = begin(migrations, NULL, record);
         plan_atomic(migration, &event, slots);
     }
+    event.planned_source = event.source;
+    for (uint32_t i = 0; i < migration->plan.count; i++)
+        if (bitset_has(slots, migration->plan.items[i].first))
+            event.planned_source = migration->plan.items[i].from;
     array_push(NULL, &migration->atomic, event);
     if (event.is_target && event.step == ATOMIC_DONE) move_atomic(migration, &event, slots);
     if (migration->operation == 0 && atomic_step_is_final(event.step))

@@ -55,6 +55,7 @@ typedef struct AtomicEvent {
     AtomicStep step;
     SlotsId slots;
     uint32_t keys;
+    HostId planned_source; /* the plan can name a primary that `source` has replaced */
 } AtomicEvent;
 
 /* One migration. Its lists are in the order of the trace, and contain only valid host and slot numbers. */
