@@ -197,6 +197,7 @@ static void log_requests(Replay *self, const WorkloadHost *client)
                                         request->is_read, false}));
         }
         if (*index == UINT32_MAX || request->state != REQUEST_FREE) continue;
+        SIM_ASSERT(self->log->requests.items != NULL);
         log_end(self, workload, request, &self->log->requests.items[*index]);
         *index = UINT32_MAX;
         cursor->progress++;
@@ -328,7 +329,8 @@ static bool step(Replay *self, SimTime until)
         return false; /* with a later limit, a fast path could run two events */
     bool has_records = trace_count(sim->trace) > self->stamp.last.seq;
     bool is_sample = time >= due && sim->observer.sample_due != due;
-    if (is_sample) array_push(NULL, &self->log->sample_times, time);
+    if (is_sample)
+        array_push(NULL, &self->log->sample_times, ((Moment){trace_count(sim->trace), time}));
     self->wants_census |= is_sample;
     stamp(self);
     look(self, has_records || is_sample, 0);

@@ -206,8 +206,8 @@ typedef struct RunLog {
     ARRAY_OF(LoggedMove) moves;
     ARRAY_OF(LoggedInput) inputs;
     ARRAY_OF(AtomicCall) atomic_calls;
-    ARRAY_OF(SimTime)
-    sample_times; /* when the simulator has sampled the waits and the writes at risk */
+    /* The last record of each of the simulator's samples of the waits and the writes at risk. */
+    ARRAY_OF(Moment) sample_times;
     ARRAY_OF(KeyCensus) censuses;
     KeyCensus keys;      /* the present state of all keys */
     uint32_t *key_index; /* a hash table of indexes into `keys`, plus 1 */

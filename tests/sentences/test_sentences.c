@@ -143,13 +143,15 @@ static void write_captions(const Trace *trace, Episodes *episodes, ShownList *li
 /* --- the check --- */
 
 /* Returns the time of the simulator's last sample, if it has taken one for this tenth of a second or the last. */
-static SimTime last_sample(const RunLog *log, SimTime time)
+static SimTime last_sample(const RunLog *log, Moment end)
 {
+    const Moment *samples = log->sample_times.items;
     uint32_t at;
-    array_search(at, 0, log->sample_times.count, log->sample_times.items[at] <= time);
-    return at > 0 && log->sample_times.items[at - 1] + 2 * SAMPLE_SPACING > time
-               ? log->sample_times.items[at - 1]
-               : time;
+    array_search(at, 0, log->sample_times.count,
+                 samples[at].time < end.time ||
+                     (samples[at].time == end.time && samples[at].seq <= end.seq));
+    return at > 0 && samples[at - 1].time + 2 * SAMPLE_SPACING > end.time ? samples[at - 1].time
+                                                                          : end.time;
 }
 
 /* Waits are measured at the simulator's last sample, or exactly. If the period ends within an event, the state may be
@@ -165,7 +167,7 @@ static bool check_part(const RunLog *log, const Shown *shown, const Text *part, 
     bool holds = false;
     for (uint32_t variant = 0; variant < 4 && !holds; variant++) {
         scope.now = cluster_at(log, end, variant < 2);
-        if (variant % 2 == 0) scope.now.sampled = last_sample(log, end.time);
+        if (variant % 2 == 0) scope.now.sampled = last_sample(log, end);
         holds = shown->use == USE_LABEL
                     ? sentences_label_holds(&scope, text_chars(part))
                     : sentences_hold(&scope, text_chars(part), variant == 0 ? &why : NULL);
@@ -324,10 +326,11 @@ static void random_runs_print_only_true_sentences(void)
  * concurrent operations on the same slots, and faults during a handover. */
 static void rare_runs_print_only_true_sentences(void)
 {
-    static const uint64_t seeds[] = {
-        289,   343,   392,   1341,  2585,  2648,  3042,  3066,  3384,  3733,  3855,  4125,  4491,
-        4506,  4775,  4967,  10567, 10644, 10660, 10791, 10849, 10858, 12092, 12188, 12587, 12748,
-        13186, 13189, 13332, 13389, 14178, 14444, 14605, 14664, 14809, 14885, 21007, 21623, 24827};
+    static const uint64_t seeds[] = {289,   343,   392,   1341,  2585,  2648,  3042,  3066,
+                                     3384,  3733,  3855,  4125,  4491,  4506,  4775,  4967,
+                                     10567, 10644, 10660, 10791, 10849, 10858, 12092, 12188,
+                                     12587, 12748, 13186, 13189, 13332, 13389, 14178, 14444,
+                                     14605, 14664, 14809, 14885, 21007, 21623, 22318, 24827};
     for (size_t i = 0; i < ARRAY_LENGTH(seeds); i++) {
         ScriptRun run = stories_play_random(seeds[i]);
         if (!check_run(script_sim(run.script), false))
