@@ -468,7 +468,7 @@ static void a_replica_migration_is_reported(void)
 
     for (int i = 0; i < 160; i++) run_pass_time(&bench.app, 100, NULL);
 
-    CU_ASSERT(bench_says(&bench, "migrates to n3, which had no working replica."));
+    CU_ASSERT(bench_says(&bench, "migrates to n3, for which it knew no working replica."));
     app_close(&bench.app);
 }
 
