@@ -2,6 +2,8 @@
  * words (recorded.h). */
 #include "sim/analysis/diagnosis/recorded/recorded_internal.h"
 
+#define EPOCH_MASK 0xFFFFFFFU /* the bits of an epoch that rank a witness */
+
 const FormRow *recorded_row(CauseForm form)
 {
     static const FormRow rows[RECORDED_COUNT] = {
@@ -29,7 +31,8 @@ CauseQuery recorded_query(const TraceState *state, const struct RunFacts *facts)
     return query;
 }
 
-/* The witness should be in the cluster of the first subject, reach a majority, and know of the latest election. */
+/* The witness should be in the cluster of the first subject, reach a majority, and know of the latest election.
+ * Among equals, the highest config epoch decides: a winner knows of its promotion before its voters do. */
 void recorded_set_subjects(CauseQuery *query, const HostBits *subjects)
 {
     const TraceState *state = query->state;
@@ -48,9 +51,10 @@ void recorded_set_subjects(CauseQuery *query, const HostBits *subjects)
             continue;
         bool knows = node < state->nodes.count && state_belief(state, (HostId)i, node)->known;
         uint64_t score = (uint64_t)knows << 63 | (uint64_t)hosts_has(&query->majority, i) << 62 |
-                         (host->current_epoch & UINT32_MAX) << 3 |
-                         (uint64_t)!hosts_has(subjects, i) << 2 |
-                         (uint64_t)(service_claim(state, (HostId)i) != SLOTS_EMPTY) << 1 | 1U;
+                         (host->current_epoch & EPOCH_MASK) << 32 |
+                         (uint64_t)!hosts_has(subjects, i) << 31 |
+                         (uint64_t)(service_claim(state, (HostId)i) != SLOTS_EMPTY) << 30 |
+                         (own->epoch & EPOCH_MASK) << 1 | 1U;
         if (score <= best) continue;
         best = score;
         query->witness = (HostId)i;
