@@ -5,7 +5,8 @@
 #include "sim/world/query/rest.h"
 
 /* With ten node timeouts, this covers a MIGRATE that times out, then repl-timeout, and repeated elections. */
-#define HORIZON (130 * SIM_SEC)
+#define HORIZON      (130 * SIM_SEC)
+#define CLIENT_SHARE 3 /* during an outage, clients go on for this fraction of the budget */
 
 typedef struct BranchWatch {
     NodeId primaries[NODES_MAX]; /* 1 + each node's primary at the last sample, or 0 */
@@ -90,7 +91,10 @@ static void run_branch(Future *future, Trial *trial)
     SimTime limit = future->start + HORIZON + 10 * trial->node_timeout + 2 * last->recovers_in;
     SimTime changed_at = future->start;
     uint64_t fingerprint = sim_fingerprint(sim, trial->hosts);
+    uint64_t reserve = trial->budget - trial->budget / CLIENT_SHARE;
     while (future->is_known && !future->has_settled && sim_now(sim) < limit) {
+        /* Without its clients, the branch has other random delays than the run, which can decide an election. */
+        if (!future->is_served && trial->budget > reserve) trial_keep_clients(trial);
         bool has_budget = trial_run_until(trial, sim_now(sim) + STEP_GAP);
         uint64_t before = fingerprint;
         fingerprint = sim_fingerprint(sim, trial->hosts);

@@ -124,6 +124,8 @@ typedef struct Trial {
 bool trial_open(Trial *trial, Sim *sim, const uint64_t *hosts, uint64_t budget);
 void trial_close(Trial *trial); /* restores the simulator to its state before the repairs */
 void trial_rewind(Trial *trial, TrialClients clients);
+/* Postpones the moment at which the run's clients stop, unless they have stopped. */
+void trial_keep_clients(Trial *trial);
 /* Returns whether the workload uses the cluster that is being repaired. */
 bool trial_has_client(const Trial *trial, uint32_t workload);
 void trial_submit(Trial *trial, const Command *command, uint32_t *number);

@@ -87,6 +87,11 @@ void trial_rewind(Trial *trial, TrialClients clients)
     }
 }
 
+void trial_keep_clients(Trial *trial)
+{
+    if (trial->stop_event > 0) trial->stop_event = sim_event_count(trial->sim) + CLIENT_EVENTS;
+}
+
 /* Deducts the events since the count `before` from the budget for testing repairs. Stops the run's clients when due. */
 static void count_events(Trial *trial, uint64_t before)
 {
