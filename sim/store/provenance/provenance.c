@@ -327,6 +327,20 @@ WriteRun *provenance_find(const Provenance *provenance, WriteRef ref)
     return history ? find_run(history, ref) : NULL;
 }
 
+WriteRun *provenance_find_first_attempt(const Provenance *provenance, WriteRef ref)
+{
+    WriteRun *retry = provenance_find(provenance, ref);
+    const KeyHistory *history = provenance_find_key(provenance, ref);
+    if (!retry || !history || retry->digest == 0) return retry;
+    for (WriteRun *run = history->runs; run < retry; run++)
+        if (run->unacked > 0 && run->digest == retry->digest &&
+            provenance_writer(provenance, run->last) ==
+                provenance_writer(provenance, retry->last) &&
+            provenance_contains(provenance, retry->last, run->last))
+            return run;
+    return retry;
+}
+
 WriteRun *provenance_find_unacked(const Provenance *provenance, Lineage copy, Slice name,
                                   uint8_t program)
 {

@@ -150,6 +150,9 @@ const KeyHistory *provenance_find_name(const Provenance *provenance, HostId serv
                                        uint32_t database, Slice name);
 /* Returns the series of writes that contains this write, or NULL if the write can no longer be lost. */
 WriteRun *provenance_find(const Provenance *provenance, WriteRef ref);
+/* The same for a retry. If its server had stored the same value before, without an acknowledgement, returns that write:
+ * a copy that has it has the effect of the request. */
+WriteRun *provenance_find_first_attempt(const Provenance *provenance, WriteRef ref);
 /* Finds the latest entry for writes to this key that the data `copy` contains and that the client `program` has not had
  * acknowledged. Returns NULL if there is none. */
 WriteRun *provenance_find_unacked(const Provenance *provenance, Lineage copy, Slice name,

@@ -51,8 +51,9 @@ void observe_compact(Sim *sim);
 void observe_real_writes(Sim *sim, const WriteRefs *writes);
 /* Counts one more write of `run`, a series of writes to one key, as acknowledged; it stands for `weight` writes. */
 void observe_ack(Sim *sim, WriteRun *run, uint32_t weight);
-/* Counts the writes behind the reply that a workload has just accepted as acknowledged, each `weight` times. */
-void observe_ack_reply(Sim *sim, uint32_t weight);
+/* Counts the writes behind the reply that a workload has just accepted as acknowledged, each `weight` times.
+ * `is_retry` says that the request was sent more than once. */
+void observe_ack_reply(Sim *sim, uint32_t weight, bool is_retry);
 
 /* Records the acknowledged writes that are newly lost, and changes in the number of those that may still be lost. */
 void observe_losses(Sim *sim);

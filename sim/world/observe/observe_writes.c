@@ -58,13 +58,14 @@ void observe_ack(Sim *sim, WriteRun *run, uint32_t weight)
     observe_want_sample(sim);
 }
 
-void observe_ack_reply(Sim *sim, uint32_t weight)
+void observe_ack_reply(Sim *sim, uint32_t weight, bool is_retry)
 {
     Slice refs = blob_slice(sim->observer.reply_writes);
     for (size_t at = 0; at < refs.size; at += sizeof(WriteRef)) {
         WriteRef ref;
         memcpy(&ref, refs.chars + at, sizeof(ref));
-        WriteRun *run = provenance_find(sim->observer.provenance, ref);
+        WriteRun *run = is_retry ? provenance_find_first_attempt(sim->observer.provenance, ref)
+                                 : provenance_find(sim->observer.provenance, ref);
         if (run) observe_ack(sim, run, weight);
     }
     blob_free(sim->mem, &sim->observer.reply_writes);

@@ -353,7 +353,7 @@ uint32_t command_call_on(Sim *sim, const Command *command)
 
 static void answer(Sim *sim, uint32_t number, const RespValues *values, Slice bytes)
 {
-    observe_ack_reply(sim, 1);
+    observe_ack_reply(sim, 1, false);
     Call *call = call_at(sim, number);
     resp_plain_text(values, &call->reply);
     text_append_bytes(&call->resp, bytes.chars, bytes.size);

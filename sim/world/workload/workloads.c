@@ -69,7 +69,8 @@ static void note_write(Sim *sim, uint32_t number, const WorkloadEffect *effect, 
     record.u.WRITE_ENDED.key = (TraceText){key.chars, key.size};
     record.u.WRITE_ENDED.value = effect->value;
     record.u.WRITE_ENDED.took = effect->took;
-    if (effect->node != NODE_UNKNOWN) observe_ack_reply(sim, workload_weight(on->workload));
+    if (effect->node != NODE_UNKNOWN)
+        observe_ack_reply(sim, workload_weight(on->workload), effect->end == WRITE_REPEATED);
     world_note(sim, on->host, &record);
 }
 
