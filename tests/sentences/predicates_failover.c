@@ -693,6 +693,23 @@ SENTENCE_HOLDS(RULE_PROMOTE)
     return false;
 }
 
+/* A winner has asked in an earlier epoch to replace the same primary, and has waited in vain for a quorum. */
+SENTENCE_HOLDS(NEXT_ROUND)
+{
+    Changes changes = claim_find(claim, is_elected);
+    for (uint32_t i = 0; i < changes.samples.count; i++) {
+        const HostSample *won = changes.samples.items[i]->before;
+        for (const HostSample *later = won, *host = won->before; host && !host->is_primary;
+             later = host, host = host->before)
+            if (host->primary == won->primary && host->election.sent &&
+                (!later->election.sent || later->election.epoch > host->election.epoch) &&
+                host->election.epoch < won->election.epoch &&
+                host->election.votes < quorum_of_voters(host->table.voters))
+                return true;
+    }
+    return false;
+}
+
 SENTENCE_HOLDS(TWO_WINNERS)
 {
     Claim any = *claim;

@@ -386,6 +386,10 @@ static void take_promotion(Episodes *self, const Promotion *promotion)
         uint32_t voters = self->facts->outline.hosts.items[promotion->host].size;
         RunEvent *event = groups_add(self, verb, promotion->host, old, voters);
         if (promotion->began != SIM_TIME_NEVER) event->since = promotion->began;
+        for (RunEvent *lost = event; lost > self->events.items && lost->at.time >= event->since;
+             lost--)
+            if (lost->verb == VERB_DEFEAT && lost->host == event->host && lost->other == old)
+                event->rule = SENTENCE_NEXT_ROUND;
         for (RunEvent *rival = self->events.items + groups_last(self)->first; rival < event;
              rival++)
             if (rival->verb == VERB_PROMOTE && rival->other == old && rival->host != event->host &&

@@ -185,12 +185,32 @@ static void offer_refusal(const CauseQuery *query, Reason refusal, RecordedCause
     if (data.text) recorded_offer(best, RECORDED_VOTE_REFUSED, &data);
 }
 
+/* Offers a refusal of a vote in the replica's last election, if there was one. */
+static void offer_own_refusal(const CauseQuery *query, HostId replica, RecordedCause *best)
+{
+    const HostState *candidate = query_host(query, replica);
+    for (uint32_t i = 0; i < query->state->hosts.count && best->form != RECORDED_VOTE_REFUSED;
+         i++) {
+        Reason refusal = query_host(query, (HostId)i)->observed.reasons[DECISION_VOTE];
+        if (refusal.id != REASON_NONE && refusal.peer == candidate->node &&
+            refusal.number == candidate->auth_epoch)
+            offer_refusal(query, refusal, best);
+    }
+}
+
 /* A refusal in the election that its candidate has won explains nothing, so it is skipped. So is that of a rival, if
- * the subjects are many shards. */
+ * the subjects are many shards. Their elections compete with all others, so a replica that lacks votes is named. */
 void recorded_refused_vote(const CauseQuery *query, RecordedCause *best)
 {
     const TraceState *state = query->state;
     bool has_rivals = hosts_count(&query->subjects) <= FEW_SUBJECTS;
+    for (uint32_t i = 0; i < state->hosts.count && !has_rivals && best->form == RECORDED_NONE;
+         i++) {
+        Reason reason = query_host(query, (HostId)i)->observed.reasons[DECISION_ELECTION];
+        if (hosts_has(&query->majority, i) &&
+            (reason.id == REASON_AWAITING_VOTES || reason.id == REASON_ELECTION_LOST))
+            offer_own_refusal(query, (HostId)i, best);
+    }
     for (uint32_t i = 0; i < state->hosts.count && best->form == RECORDED_NONE; i++) {
         Reason refusal = query_host(query, (HostId)i)->observed.reasons[DECISION_VOTE];
         HostId candidate = host_of(query, refusal.peer);
@@ -245,19 +265,6 @@ void recorded_election(const CauseQuery *query, RecordedCause *best)
         Reason reason = election_reason(query, i);
         if (reason.id == REASON_ELECTION_DELAY || reason.id == REASON_AWAITING_VOTES)
             offer_candidate(query, (HostId)i, reason, best);
-    }
-}
-
-/* Offers a refusal of a vote in the replica's last election, if there was one. */
-static void offer_own_refusal(const CauseQuery *query, HostId replica, RecordedCause *best)
-{
-    const HostState *candidate = query_host(query, replica);
-    for (uint32_t i = 0; i < query->state->hosts.count && best->form != RECORDED_VOTE_REFUSED;
-         i++) {
-        Reason refusal = query_host(query, (HostId)i)->observed.reasons[DECISION_VOTE];
-        if (refusal.id != REASON_NONE && refusal.peer == candidate->node &&
-            refusal.number == candidate->auth_epoch)
-            offer_refusal(query, refusal, best);
     }
 }
 
