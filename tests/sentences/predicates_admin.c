@@ -67,16 +67,6 @@ VERB_HOLDS(ADOPT)          { return claim_has_followed(claim, has_adopted); }
 SENTENCE_HOLDS(RULE_ADOPT) { return claim_has_followed(claim, has_adopted); }
 /* clang-format on */
 
-SENTENCE_HOLDS(FOLLOW_EACH)
-{
-    Changes changes = claim_find(claim, has_new_primary);
-    HostMask primaries = 0;
-    for (uint32_t i = 0; i < changes.samples.count; i++)
-        primaries |= mask_of(changes.samples.items[i]->primary);
-    return count_is(claim->text.n, changes.samples.count) &&
-           count_is(claim->text.n, mask_count(primaries));
-}
-
 /* No new replica has become connected to its primary without a full copy. */
 SENTENCE_HOLDS(RULE_FOLLOW)
 {
@@ -160,8 +150,6 @@ VERB_HOLDS(ROLL)
 
 /* clang-format off */
 SENTENCE_HOLDS(ROLL_VERSION)      { return verb_holds_ROLL(claim); }
-SENTENCE_HOLDS(ROLL_REST)         { return verb_holds_ROLL(claim); }
-SENTENCE_HOLDS(ROLL_REST_VERSION) { return verb_holds_ROLL(claim); }
 /* clang-format on */
 
 /* --- operations --- */
@@ -222,16 +210,6 @@ VERB_HOLDS(ERROR)
     return false;
 }
 
-SENTENCE_HOLDS(COMPLETED)
-{
-    for (EACH_INPUT(input, claim))
-        if (is_news(input, OPERATION_ENDS) && input->command.u.operation.done &&
-            time_is(claim->text.t, input->at.last.time, 0) &&
-            text_is(claim->text.text, "%s", related(claim, input, OPERATION_BEGINS)->text))
-            return true;
-    return false;
-}
-
 SENTENCE_HOLDS(RULE_FIX)
 {
     return find_running(claim, "fix");
@@ -278,7 +256,7 @@ typedef struct Progress {
     HostMask sources, targets;
     uint64_t most_keys,
         written; /* the keys in the moved slots, and the writes of clients to those meanwhile */
-    bool drains, is_atomic, has_stopped, is_running;
+    bool is_atomic, has_stopped, is_running;
     SimTime begin, last_move, end;
 } Progress;
 
@@ -367,16 +345,12 @@ static Progress progress_of(const Claim *claim, const LoggedInput *input)
         plan.sources |= has_steps ? mask_of(move->from) : 0;
         plan.last_move = move->at.last.time;
     }
-    ClusterSample then = cluster_at(claim->log, input->at.last, true);
-    uint32_t owned = 0;
-    for (EACH_HOST(host, plan.sources)) owned += then.hosts[host]->slot_count;
     for (uint32_t i = 0; i < claim->log->atomic_calls.count; i++) {
         const AtomicCall *call = &claim->log->atomic_calls.items[i];
         if (call->time < from || call->time > to || !bitset_has(planned, call->slot)) continue;
         plan.is_atomic = true;
         if (call->is_import) plan.sources = actual_sources(claim, call, plan.sources);
     }
-    plan.drains = owned == plan.planned;
     plan.written = count_writes(claim, moved, from, to);
     plan.begin = from;
     plan.end = to;
@@ -404,7 +378,7 @@ static bool has_event(const Claim *claim, const LoggedInput *input, const Progre
 
 static Progress sum_plans(Claim *claim, PlanEvent event)
 {
-    Progress sum = {.drains = true};
+    Progress sum = {0};
     for (EACH_INPUT(input, claim)) {
         if (!is_news(input, OPERATION_PLANS) || moment_is_after(input->at.first, claim->end) ||
             !*input->text)
@@ -423,7 +397,6 @@ static Progress sum_plans(Claim *claim, PlanEvent event)
         if (sum.plans == 1) sum.begin = plan.begin;
         if (plan.last_move > sum.last_move) sum.last_move = plan.last_move;
         if (plan.end > sum.end) sum.end = plan.end;
-        sum.drains &= plan.drains;
         sum.is_atomic |= plan.is_atomic;
         sum.is_running |= plan.is_running;
     }
@@ -482,10 +455,7 @@ VERB_HOLDS(MIGRATE)
 
 /* clang-format off */
 SENTENCE_HOLDS(MIGRATE_SEVERAL) { return verb_holds_MIGRATE(claim); }
-SENTENCE_HOLDS(MIGRATE_BALANCE) { return find_running(claim, "rebalance") && verb_holds_MIGRATE(claim); }
 SENTENCE_HOLDS(MIGRATE_ATOMIC)  { return sum_plans(claim, PLAN_RUNS).is_atomic && verb_holds_MIGRATE(claim); }
-SENTENCE_HOLDS(DRAIN)           { return sum_plans(claim, PLAN_BEGINS).drains && verb_holds_MIGRATE(claim); }
-SENTENCE_HOLDS(DRAIN_ATOMIC)    { return sentence_holds_DRAIN(claim) && sentence_holds_MIGRATE_ATOMIC(claim); }
 SENTENCE_HOLDS(MIGRATE_LABEL)   { return verb_holds_MIGRATE(claim) || sentence_holds_MIGRATE_UNPLANNED(claim); }
 SENTENCE_HOLDS(BY_SNAPSHOT)     { return sum_plans(claim, PLAN_RUNS).is_atomic; }
 SENTENCE_HOLDS(STILL_MOVING)    { return sum_plans(claim, PLAN_RUNS).is_running; }

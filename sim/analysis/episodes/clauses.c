@@ -76,12 +76,8 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
         moved += progress.moved;
         if (verb == VERB_MIGRATED && strcmp(migration->name, "fix") == 0)
             use(clause, SENTENCE_FIX_ASSIGNS);
-        if (verb == VERB_MIGRATE && strcmp(migration->name, "rebalance") == 0)
-            clause->full = template_text(SENTENCE_MIGRATE_BALANCE);
         if (verb == VERB_MIGRATE && progress.is_atomic)
-            clause->full =
-                template_text(event->drains ? SENTENCE_DRAIN_ATOMIC : SENTENCE_MIGRATE_ATOMIC);
-        else if (event->drains) clause->full = template_text(SENTENCE_DRAIN);
+            clause->full = template_text(SENTENCE_MIGRATE_ATOMIC);
         if (verb == VERB_MIGRATE && migration->status == MIGRATION_STOPPED)
             clause->label = template_text(SENTENCE_MIGRATE_LABEL);
         keys += progress.keys;
@@ -274,11 +270,6 @@ static void describe_restarts(const Episodes *self, IndexRange events, Moment at
                               EventClause *clause)
 {
     Profile target = PROFILE_COUNT;
-    uint32_t group = groups_find(self, self->events.items[events.first].at);
-    bool is_rest = group > 0 && groups_opener(self, group - 1)->verb == VERB_ROLL &&
-                   clause->values.n > CLAUSE_NAMES_MAX && clause->values.is_paired &&
-                   groups_find(self, self->events.items[events.end - 1].at) > group;
-    if (is_rest) use(clause, SENTENCE_ROLL_REST);
     for (const RunEvent *event = self->events.items + events.first;
          event < self->events.items + events.end; event++) {
         if (event->verb != VERB_ROLL ||
@@ -292,7 +283,7 @@ static void describe_restarts(const Episodes *self, IndexRange events, Moment at
     }
     if (target == PROFILE_COUNT) return;
     clause->values.state = profile_name(target);
-    use(clause, is_rest ? SENTENCE_ROLL_REST_VERSION : SENTENCE_ROLL_VERSION);
+    use(clause, SENTENCE_ROLL_VERSION);
 }
 
 /* Describes a planned failover (CLUSTER FAILOVER). Until the replica is promoted, it is worded as a request. */
@@ -356,8 +347,6 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Ev
     case VERB_FORGET: break;
     default:
         if (verb == VERB_ROLL) describe_restarts(self, events, at, clause);
-        if (verb == VERB_FOLLOW && clause->values.is_paired && clause->values.n > CLAUSE_NAMES_MAX)
-            use(clause, SENTENCE_FOLLOW_EACH);
         if (last->host != HOST_NONE && clause->values.n > hosts_count(&clause->values.who))
             clause->times = (uint32_t)clause->values.n;
         break;

@@ -76,19 +76,6 @@ static void take_membership(Episodes *self, const TraceRecord *record)
 
 /* --- operations --- */
 
-static bool drains_sources(const Episodes *self, const SlotMigration *migration)
-{
-    HostBits sources = {{0}};
-    uint32_t owned = 0;
-    for (uint32_t i = 0; i < migration->plan.count; i++) {
-        HostId from = migration->plan.items[i].from;
-        if (!bitset_has(sources.words, from))
-            owned += bitpool_members(self->facts->outline.slots, self->hosts.items[from].claim);
-        bitset_add(sources.words, from);
-    }
-    return owned == migration->planned;
-}
-
 static void follow_migrations(Episodes *self)
 {
     const Migrations *migrations = &self->facts->migrations;
@@ -103,10 +90,8 @@ static void follow_migrations(Episodes *self)
     for (; self->migration_count < migrations->list.count; self->migration_count++) {
         array_push(NULL, &self->migrating, self->migration_count);
         const SlotMigration *migration = &migrations->list.items[self->migration_count];
-        if (strcmp(migration->name, "fix") == 0) continue;
-        RunEvent *event =
+        if (strcmp(migration->name, "fix") != 0)
             groups_add(self, VERB_MIGRATE, HOST_NONE, HOST_NONE, self->migration_count);
-        event->drains = drains_sources(self, migration);
     }
 }
 
@@ -124,7 +109,6 @@ static bool needs_fix(const TraceState *outline)
 /* Adds the events for an operation's record. A cluster creation that no event precedes is part of the first episode. */
 static void take_operation(Episodes *self, const TraceRecord *record)
 {
-    if (record->type == TRACE_OPERATION_STEP) self->operation_end = (Moment){0};
     if (record->type == TRACE_OPERATION_BEGUN) {
         TraceText name = record->u.OPERATION_BEGUN.name;
         if (trace_text_equal(name, trace_text("fix")))
@@ -133,7 +117,6 @@ static void take_operation(Episodes *self, const TraceRecord *record)
         if (trace_text_equal(name, trace_text("create")) && self->groups.count == 1)
             self->creation = record->seq;
     } else if (record->type == TRACE_OPERATION_ENDED) {
-        self->operation_end = self->now;
         const RunEvent *last = &self->events.items[self->events.count - 1];
         if (record->u.OPERATION_ENDED.operation == self->creation) self->creation = 0;
         if (!record->u.OPERATION_ENDED.done &&

@@ -42,7 +42,6 @@ typedef struct RunEvent {
     Verb verb;
     HostId host, other;
     uint64_t number; /* a count, a duration, or the index of a fault, migration or explanation */
-    bool drains;     /* for VERB_MIGRATE: the sources give away all their slots */
     Sentence rule;   /* the third line that follows from the event's record, if any */
     uint64_t done;   /* for VERB_HANDOVER: the record of its promotion in the same group, or 0 */
     SimTime since;   /* when the failure, the request or the outage began that the event ends */
@@ -152,8 +151,6 @@ struct Episodes {
     uint64_t creation;   /* the first record of the initial cluster creation while it runs, or 0 */
     uint32_t migration_count;
     ARRAY_OF(uint32_t) migrating;
-
-    Moment operation_end; /* of the last operation; seq is 0 if another has taken a step since */
 
     ClientParts client_parts;
 };

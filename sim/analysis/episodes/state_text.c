@@ -218,27 +218,6 @@ static void say_critical_zone(const Captioning *self, Text *out)
     }
 }
 
-/* Says when the last administrative operation completed, if it has succeeded and an episode describes it. */
-static void say_completion(const Episodes *self, Text *out)
-{
-    TraceRecord record;
-    Moment end = self->operation_end;
-    if (end.seq == 0 || template_length(out) > LINE_LENGTH) return;
-    trace_get(self->trace, end.seq, &record);
-    if (!record.u.OPERATION_ENDED.done) return;
-    uint64_t begun = record.u.OPERATION_ENDED.operation;
-    const RunEvent *last = groups_opener(self, groups_find(self, end));
-    if (begun == 0 || last->at.seq <= begun) return;
-    trace_get(self->trace, begun, &record);
-    if (record.type != TRACE_OPERATION_BEGUN) return;
-    Text name = {0};
-    text_append_bytes(&name, record.u.OPERATION_BEGUN.name.chars,
-                      record.u.OPERATION_BEGUN.name.size);
-    template_sentence(self, 0, template_text(SENTENCE_COMPLETED),
-                      &(Clause){.text = text_chars(&name), .t = end.time}, out);
-    text_deinit(&name);
-}
-
 /* Appends the first line for a run that ends in an outage, and returns true if it does. */
 static bool say_outage(const Captioning *self, Text *out)
 {
@@ -280,7 +259,6 @@ void state_text_end(Captioning *self, const RunResult *result)
         say_critical_zone(self, &out->reason);
         if (out->reason.size == 0 && has_fault) state_text_exposed(self, &rest);
         state_text_say_list(self, &rest, &out->reason);
-        say_completion(episodes, &out->reason);
     }
     text_deinit(&rest);
 }
