@@ -52,7 +52,7 @@ static void add_range(SlotMigration *migration, PlannedRange range)
 }
 
 /* Returns the last migration that plans to move the slot to the host `to`, or NULL. Concurrent plans can overlap, so it
- * prefers a running one that has come to this slot. */
+ * prefers a running one that has reported the slot before this one. */
 static SlotMigration *find_planned(const Migrations *migrations, uint32_t slot, HostId to)
 {
     SlotMigration *last = NULL;
@@ -62,7 +62,10 @@ static SlotMigration *find_planned(const Migrations *migrations, uint32_t slot, 
         for (uint32_t k = 0, before = 0; k < migration->plan.count; k++) {
             const PlannedRange *range = &migration->plan.items[k];
             if (range->to == to && range->first <= slot && slot <= range->last) {
-                bool is_next = before + slot - range->first == migration->moves.count;
+                uint32_t moved = migration->moves.count;
+                bool is_next =
+                    before + slot - range->first == moved &&
+                    (moved == 0 || migration->moves.items[moved - 1].reported != UINT64_MAX);
                 if (is_next && migration->status == MIGRATION_RUNNING) return migration;
                 if (!last) last = migration;
             }
