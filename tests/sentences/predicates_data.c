@@ -116,6 +116,19 @@ static bool is_missing_write(const Claim *claim, const CountedKey *key)
     return key->writer != HOST_NONE && (!(key->appliers & key->servers) || key->is_repeated);
 }
 
+/* The old primary can keep slots that its successor did not know, and the successor lacks their writes too. */
+static bool is_missing_on_successor(const Claim *claim, const CountedKey *key)
+{
+    if (is_missing_write(claim, key)) return true;
+    for (EACH_HOST(host, claim->now.nodes & ~key->appliers)) {
+        const HostSample *won = claim_find_last(claim, host, claim->end.time, change_is_promotion);
+        if (won && key->writer != HOST_NONE && won->before->primary == key->writer &&
+            key->owner == key->writer && claim->now.hosts[host]->slot_count > 0)
+            return true;
+    }
+    return false;
+}
+
 static bool counts_writes_at_risk(const Claim *claim, KeyTest *test)
 {
     return claim->text.n.value > 0 && claim->text.n.value <= total_of(claim, COUNTER(at_risk)) &&
@@ -134,7 +147,7 @@ SENTENCE_HOLDS(AT_RISK)
 }
 
 /* clang-format off */
-SENTENCE_HOLDS(LACKING)    { return counts_writes_at_risk(claim, is_missing_write); }
+SENTENCE_HOLDS(LACKING)    { return counts_writes_at_risk(claim, is_missing_on_successor); }
 FORM_HOLDS(UNREPLICATED)   { return counts_writes_at_risk(claim, is_unreplicated_from_subject); }
 /* clang-format on */
 

@@ -531,12 +531,15 @@ SENTENCE_HOLDS(STILL_CLOCK)  { return who_is_among(claim, cluster_select(&claim-
 /* clang-format on */
 
 /* The network separates each of the hosts from a node that reaches a majority of the primaries in its table. */
+/* The other side has a majority. A primary that has not yet heard of its replacement counts towards it. */
 SENTENCE_HOLDS(STILL_CUT)
 {
     for (EACH_HOST(host, cluster_responsive(&claim->now))) {
         HostMask peers = cluster_peers(&claim->now, host),
-                 voters = claim->now.hosts[host]->table.voters;
-        if (mask_count(peers & voters & cluster_responsive(&claim->now)) >=
+                 voters = claim->now.hosts[host]->table.voters, claimants = voters;
+        for (EACH_HOST(peer, peers))
+            claimants |= claim->now.hosts[peer]->slot_count > 0 ? mask_of(peer) : 0;
+        if (mask_count(peers & claimants & cluster_responsive(&claim->now)) >=
                 quorum_of_voters(voters) &&
             who_is_among(claim, claim->now.nodes & ~peers))
             return true;
