@@ -326,11 +326,11 @@ static void random_runs_print_only_true_sentences(void)
  * concurrent operations on the same slots, and faults during a handover. */
 static void rare_runs_print_only_true_sentences(void)
 {
-    static const uint64_t seeds[] = {289,   343,   392,   1341,  2585,  2648,  3042,  3066,  3384,
-                                     3733,  3855,  4125,  4491,  4506,  4775,  4967,  10567, 10644,
-                                     10660, 10791, 10849, 10858, 12092, 12188, 12587, 12748, 13186,
-                                     13189, 13332, 13389, 14178, 14444, 14605, 14664, 14809, 14885,
-                                     21007, 21623, 22318, 24827, 40183, 40559, 40785, 40905, 40906};
+    static const uint64_t seeds[] = {
+        289,   343,   392,   1341,  2585,  2648,  3042,  3066,  3384,  3733,  3855,  4125,
+        4491,  4506,  4775,  4967,  10567, 10644, 10660, 10791, 10849, 10858, 12092, 12188,
+        12587, 12748, 13186, 13189, 13332, 13389, 14178, 14444, 14605, 14664, 14809, 14885,
+        21007, 21623, 22318, 24827, 40183, 40559, 40785, 40905, 40906, 41277, 41528};
     for (size_t i = 0; i < ARRAY_LENGTH(seeds); i++) {
         ScriptRun run = stories_play_random(seeds[i]);
         if (!check_run(script_sim(run.script), false))

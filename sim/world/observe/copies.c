@@ -121,6 +121,8 @@ void copies_note_record(Sim *sim, const TraceRecord *record)
         break;
     case TRACE_ROLE_CHANGED:
         note_role(world_host(sim, record->host), record->u.ROLE_CHANGED.primary != NODE_NONE);
+        if (record->u.ROLE_CHANGED.reason == ROLE_MIGRATION)
+            world_host(sim, record->host)->has_old_history = true;
         break;
     case TRACE_IDENTIFIED: note_role(world_host(sim, record->host), false); break;
     case TRACE_REPL_SYNCED: world_host(sim, record->host)->has_old_history = false; break;
@@ -145,7 +147,7 @@ bool copies_has_memory(const Host *host)
 }
 
 /* Finds the primaries that have running replicas, but are down, frozen, or cut off from all of them. A partition from
- * only the unsynchronized former primary does not count, because the writes that it holds would then seem safe. */
+ * only a replica with another history does not count, because the writes that it holds would then seem safe. */
 void copies_find_detached(Sim *sim)
 {
     if (!sim->observer.is_detached_stale) return;
