@@ -176,11 +176,12 @@ uint32_t effect_text_slots(const Captioning *self, Text *out)
 static bool say_at_risk(const Captioning *self)
 {
     Clause writes = {0}, keys = {0};
-    uint64_t kept = 0;
+    uint64_t kept = 0, in_transit = 0;
     bool is_replaced = true;
     for (uint32_t i = 0; i < self->state->hosts.count; i++) {
         const Observed *observed = &self->state->hosts.items[i].observed;
         keys.n += observed->keys_at_risk;
+        in_transit += observed->keys_in_transit;
         if (observed->at_risk == 0) continue;
         HostId primary = holders_find(self->episodes->facts, self->state, (HostId)i).primary;
         if (self->roles[primary] == HOST_OWNER && hosts_has(&self->query.majority, primary)) {
@@ -196,7 +197,8 @@ static bool say_at_risk(const Captioning *self)
     if (writes.n > 0)
         captioning_say(self, is_replaced ? SENTENCE_LACKING : SENTENCE_AT_RISK, writes,
                        &self->out->effect);
-    bool has_keys = keys.n > writes.n && kept == 0;
+    /* Keys in transit can arrive long before the next count. */
+    bool has_keys = keys.n > writes.n && kept == 0 && in_transit == 0;
     if (has_keys) captioning_say(self, SENTENCE_KEYS_AT_RISK, keys, &self->out->effect);
     return writes.n > 0 || has_keys;
 }
