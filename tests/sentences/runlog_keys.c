@@ -61,6 +61,21 @@ static void read_keyspace(RunLog *log, const Keyspace *keys, HostId host, bool i
     }
 }
 
+/* Applies TRIMSLOTS RANGES count first last ..., with which Redis deletes the keys that it has migrated atomically. */
+static void trim_slots(RunLog *log, const Slices *words, HostId host, bool is_saver)
+{
+    int64_t first, last;
+    for (uint32_t i = 3; i + 1 < words->count; i += 2) {
+        if (!slice_integer(words->items[i], &first) || !slice_integer(words->items[i + 1], &last))
+            return;
+        for (uint32_t k = 0; k < log->keys.keys.count; k++) {
+            CountedKey *key = &log->keys.keys.items[k];
+            if (first <= key->slot && key->slot <= last)
+                *(is_saver ? &key->savers : &key->holders) &= ~mask_of(host);
+        }
+    }
+}
+
 static void read_commands(RunLog *log, Slice bytes, HostId host, bool is_saver)
 {
     Slices words = {0};
@@ -72,6 +87,7 @@ static void read_commands(RunLog *log, Slice bytes, HostId host, bool is_saver)
         Slice name = words.items[0];
         bool writes =
             slice_is(name, "set") || slice_is(name, "restore") || slice_is(name, "restore-asking");
+        if (slice_is(name, "trimslots")) trim_slots(log, &words, host, is_saver);
         if (writes && is_saver) need_key(log, words.items[1])->savers |= mask_of(host);
         else if (writes)
             add_holder(need_key(log, words.items[1]), host,
