@@ -298,6 +298,24 @@ static void a_failover_shows_each_of_its_messages_in_12_to_25_seconds(void)
     bench_close(&bench);
 }
 
+/* The picture is then behind the simulation, in which the election has been won already. */
+static void a_crash_while_votes_fly_comes_before_their_arrival(void)
+{
+    open_free_play();
+    bench_command(&bench, RUN_CRASH, N1);
+    for (uint32_t ms = 0;
+         ms < 30000 &&
+         !(layer->messages.count > 0 &&
+           layer->messages.items[layer->messages.count - 1].transit.purpose == PURPOSE_VOTE);
+         ms += 100)
+        bench_play(&bench, 100);
+    CU_ASSERT(!app->model.hosts.items[N4].is_primary && layer->progress.failover.asked.seq > 0);
+    bench_command(&bench, RUN_CRASH, N4);
+    bench_play(&bench, 3000);
+    CU_ASSERT_EQUAL(app->index.facts->failovers.promotions.count, 0);
+    bench_close(&bench);
+}
+
 static Transit click_a_ping(void)
 {
     for (uint32_t ms = 0; ms < 5000; ms += 50) {
@@ -360,6 +378,7 @@ void test_protocol_suite(void)
     CU_pSuite suite = CU_add_suite("the protocol on the stage", NULL, NULL);
     CU_ADD_TEST(suite, the_picture_of_random_runs_is_true);
     CU_ADD_TEST(suite, a_failover_shows_each_of_its_messages_in_12_to_25_seconds);
+    CU_ADD_TEST(suite, a_crash_while_votes_fly_comes_before_their_arrival);
     CU_ADD_TEST(suite, a_heartbeat_can_be_read_and_dropped);
     CU_ADD_TEST(suite, an_open_question_hides_the_protocol);
 }

@@ -6,6 +6,7 @@
 #include "viz/app/action_commands.h"
 #include "viz/app/actions.h"
 #include "viz/app/learner.h"
+#include "viz/scene/panel.h"
 #include "viz/screens/run/control/terminal.h"
 #include "viz/terminal/terminal.h"
 
@@ -157,10 +158,9 @@ void run_command(App *app, RunCommand command)
     SimTime time = app->time;
     bool is_undo = command.action == RUN_UNDO;
     if (run->pending.action || learner_is_replaying(app)) return;
-    /* A picture that waits for its caption or a message is a frame behind the simulation, which is no reason to
-     * replay the run. */
+    /* A picture that is shown slowly is a frame behind the simulation. A large run is not replayed for that. */
     if (run->screen.is_endless && !app->ui.paused && app->ui.speed_permille == 0 &&
-        source_end(source) <= time + RUN_TRAIL_MAX)
+        !panel_has_few_nodes(&app->model) && source_end(source) <= time + RUN_TRAIL_MAX)
         time = source_end(source);
     if (!is_undo && (!run_prepare(app, &command, &time) || !hand_can_change(app, time))) return;
     bool is_present = source->script && time >= source_end(source) && !is_undo;

@@ -34,11 +34,14 @@ double run_usual_speed(const App *app)
     return ms / fmin(fmax(ms, RUN_STEP_MS_MIN), STEP_MS_MAX);
 }
 
+/* A user who chooses less than real time wants to see more, so those speeds slow further for a message, as Auto
+ * does. */
 static bool slows_for_messages(const App *app)
 {
-    bool is_auto =
-        app->ui.speed_permille == 0 && (app->run.screen.is_endless || run_fixed_speed(app) == 0);
-    return is_auto && !app->ui.is_served && !app->shell->hides_messages && !app->shell->is_still;
+    int64_t chosen = app->ui.speed_permille;
+    bool may_slow =
+        chosen > 0 ? chosen < 1000 : app->run.screen.is_endless || run_fixed_speed(app) == 0;
+    return may_slow && !app->ui.is_served && !app->shell->hides_messages && !app->shell->is_still;
 }
 
 SimSpan run_slowed_span(const App *app, SimTime now, SimSpan span, uint32_t wall_ms)
@@ -76,8 +79,8 @@ void run_bind_protocol(App *app)
     screen->hides_protocol = app->shell->hides_messages;
     layer->mode = screen->hides_protocol || screen->lab      ? PROTOCOL_OFF
                   : screen->is_slide || app->shell->is_still ? PROTOCOL_STILL
-                  : slows_for_messages(app)                  ? PROTOCOL_SLOWED
-                                                             : PROTOCOL_TRAILING;
+                  : app->ui.is_served                        ? PROTOCOL_TRAILING
+                                                             : PROTOCOL_EXACT;
     if (layer->mode != PROTOCOL_OFF)
         layer->flight = (SimSpan)(run_usual_speed(app) * PROTOCOL_FLIGHT_MS * SIM_MS) + SIM_US;
     if (app->source.script && (screen->is_endless || app->ui.is_served))

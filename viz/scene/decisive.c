@@ -10,9 +10,8 @@
 #define CONNECT_SPAN ((SimSpan)50 * SIM_MS)
 #define PHASE_SPAN                                                                                 \
     ((SimSpan)3 * SIM_SEC) /* waves with one purpose within this time are one phase */
-#define FEW_HOSTS    26U /* with more hosts, only one wave of a phase slows playback, instead of two */
-#define EXAMINED_MAX 256U
-#define CAUSES_MAX   4U
+#define FEW_HOSTS  26U /* with more hosts, only one wave of a phase slows playback, instead of two */
+#define CAUSES_MAX 4U
 
 Transit transit_of(const TraceRecord *sent)
 {
@@ -154,17 +153,6 @@ static Purpose purpose_of_effect(const TraceState *outline, const TraceRecord *r
     }
 }
 
-/* A report changes nothing once a FAIL message about its subject has been sent in the same phase. */
-static bool is_decided(const DecisiveIndex *index, const Transit *report)
-{
-    for (uint32_t i = index->messages.count; i-- > 0 && index->messages.count - i < EXAMINED_MAX;) {
-        const Transit *message = &index->messages.items[i];
-        if (message->sent + 2 * PHASE_SPAN < report->sent) break;
-        if (message->purpose == PURPOSE_FAIL && message->subject == report->subject) return true;
-    }
-    return false;
-}
-
 void decisive_add(DecisiveIndex *index, const Trace *trace, const TraceState *outline,
                   const TraceRecord *record)
 {
@@ -185,10 +173,16 @@ void decisive_add(DecisiveIndex *index, const Trace *trace, const TraceState *ou
     }
     if (record->cause == 0 || trace_header(trace)->level < 2) return;
     Purpose purpose = purpose_of_effect(outline, record, &subject);
+    /* A report changes nothing once its subject has been marked FAIL. */
+    if (purpose == PURPOSE_REPORT && (subject >= NODES_MAX || bitset_has(index->failed, subject)))
+        return;
+    if (record->type == TRACE_FAILED) bitset_add(index->failed, subject);
+    if (record->type == TRACE_CLEARED && purpose == PURPOSE_ALIVE &&
+        record->u.CLEARED.peer < NODES_MAX)
+        bitset_remove(index->failed, record->u.CLEARED.peer);
     if (purpose == PURPOSE_ROUTINE || !find_heartbeat(trace, record, &message)) return;
     message.purpose = (uint8_t)purpose;
     message.subject = subject;
-    if (purpose == PURPOSE_REPORT && is_decided(index, &message)) return;
     add_message(index, message, outline->hosts.count);
     /* The heartbeat that completes a quorum is shown even after the other reports of its phase. */
     if (record->type == TRACE_FAILED && outline->hosts.count <= FEW_HOSTS)
@@ -200,6 +194,7 @@ void decisive_deinit(DecisiveIndex *index)
     array_deinit(NULL, &index->messages);
     array_deinit(NULL, &index->waves);
     array_deinit(NULL, &index->heartbeats);
+    memset(index->failed, 0, sizeof(index->failed));
 }
 
 /* --- playback --- */

@@ -7,6 +7,7 @@
 #define SCENE_DECISIVE_H
 
 #include "sim/analysis/metrics/requests.h"
+#include "sim/base/bitset.h"
 #include "sim/trace/state/state.h"
 #include "viz/scene/record_lists.h"
 
@@ -43,9 +44,10 @@ typedef struct Wave {
 } Wave;
 
 typedef struct DecisiveIndex {
-    ARRAY_OF(Transit) messages; /* in the order of their records */
-    ARRAY_OF(Wave) waves;       /* only the first few of each phase of a failover */
-    RecordNumbers heartbeats;   /* the MSG_SENT records of all PINGs and PONGs */
+    ARRAY_OF(Transit) messages;               /* in the order of their records */
+    ARRAY_OF(Wave) waves;                     /* only the first few of each phase of a failover */
+    RecordNumbers heartbeats;                 /* the MSG_SENT records of all PINGs and PONGs */
+    uint64_t failed[BITSET_WORDS(NODES_MAX)]; /* the nodes that are marked FAIL, at trace level 2 */
 } DecisiveIndex;
 
 /* Reads the next record. `outline` is the state after it, in which each host knows its own slots. */

@@ -34,7 +34,8 @@ void bus_log_add(Sim *sim, const Flight *flight, LinkId link)
 {
     BusLog *log = sim->bus_log;
     MsgKind kind = (MsgKind)flight->kind;
-    if (kind != MSG_PING && kind != MSG_PONG && kind != MSG_MEET) return;
+    bool is_request = kind == MSG_AUTH_REQUEST && sim->config.trace_level == 2;
+    if (kind != MSG_PING && kind != MSG_PONG && kind != MSG_MEET && !is_request) return;
     HostId from = flight->from, to = net_peer(sim->net, link);
     if (to == HOST_NONE || !(sim->config.trace_level == 2 || from == log->focus ||
                              to == log->focus || is_sampled(log, sim->now, kind, from, to)))

@@ -1,7 +1,8 @@
 /* bus_log.h -- A BusLog is a bounded buffer of the latest heartbeats with their contents, for a view that shows them.
  *
  * A trace has no contents of heartbeats, and below level 2 no heartbeats at all. The buffer is not part of the trace,
- * and keeping it changes nothing in the run. In a cluster that is traced at level 2 it has every heartbeat. Otherwise
+ * and keeping it changes nothing in the run. In a cluster that is traced at level 2 it has every heartbeat, and
+ * every vote request, which has the same header. Otherwise
  * it has a sample, and all heartbeats of one chosen host. */
 #ifndef WORLD_QUERY_BUS_LOG_H
 #define WORLD_QUERY_BUS_LOG_H

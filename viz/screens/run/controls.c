@@ -183,7 +183,7 @@ FigureText controls_clock(const RunScreen *screen)
                     !screen->is_endless;
     bool is_exact = is_short || run_screen_slot(screen) || (speed > 0 && speed <= 100);
     bool is_slowed =
-        screen->protocol.mode == PROTOCOL_SLOWED &&
+        screen->protocol.mode == PROTOCOL_EXACT &&
         decisive_is_in_wave(&screen->lesson->source.index->decisive, model_of(screen)->time);
     FigureText text;
     snprintf(text.chars, sizeof(text.chars), "%.*f s",

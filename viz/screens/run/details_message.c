@@ -23,7 +23,9 @@ static void add_fate(const Model *model, const MessageView *view, Content *conte
     DurationText took =
         duration_text(view->ended ? view->ended - view->sent : 0, DURATION_MEASURED);
     SimSpan delay;
-    if (view->outcome == MESSAGE_STOPPED)
+    bool has_fault = message_fault(model->trace, view->seq, &delay);
+    if (has_fault && delay == 0) text_append(text, "A fault has dropped it.");
+    else if (view->outcome == MESSAGE_STOPPED)
         text_append(text, "It has not arrived: its link is cut, or not connected.");
     else if (view->outcome == MESSAGE_LOST) text_append(text, "It was lost after %s.", took.chars);
     else if (view->outcome == MESSAGE_ARRIVED && view->ended)
@@ -31,9 +33,7 @@ static void add_fate(const Model *model, const MessageView *view, Content *conte
     else if (view->outcome == MESSAGE_FLYING && view->due > model->time)
         text_append(text, "It arrives in %s.",
                     duration_text(view->due - model->time, DURATION_MEASURED).chars);
-    if (!message_fault(model->trace, view->seq, &delay)) return;
-    if (delay == 0) text_append(text, " A fault has dropped it.");
-    else
+    if (has_fault && delay > 0)
         text_append(text, " A fault has delayed it by %s.",
                     duration_text(delay, DURATION_EXACT).chars);
 }
@@ -99,12 +99,13 @@ void details_add_message(const RunScreen *screen, Content *content)
                    panel_host(model, view.from), panel_host(model, view.to));
     add_fate(model, &view, content);
     if (!screen->ui->is_served && !screen->lab) add_faults(content);
+    if (!heartbeat || view.kind == MSG_AUTH_REQUEST)
+        message_says(model, &view, &content_add(content, CONTENT_TEXT, trace_text(""))->text);
     if (heartbeat) {
         add_header(model, heartbeat, content);
         add_gossip(model, heartbeat, content);
         return;
     }
-    message_says(model, &view, &content_add(content, CONTENT_TEXT, trace_text(""))->text);
     if (view.epoch > 0)
         text_append(add_row(content, "The sender's currentEpoch"), "%" PRIu64, view.epoch);
     if (view.kind == MSG_PING || view.kind == MSG_PONG)

@@ -20,6 +20,7 @@
 #define RECEIPTS_HEIGHT 75.0F
 #define COLUMN_NODES    12U /* with more nodes, the figure needs the width of the meters */
 #define COLUMN_GAP      8.0F
+#define KEY_WIDTH       370.0F
 #define VIEW_TITLE      44.0F
 
 #define SLOT_SCALE ((float)TEXT_SIZE_DENSE / TEXT_SIZE_SMALL)
@@ -174,6 +175,12 @@ static void draw_protocol(RunScreen *screen, Rect area, Rect column)
         figure->elapsed < figure->change_ms ? (float)figure->elapsed / (float)figure->change_ms : 1;
     protocol_draw_over(layer, &figure->before, &figure->still, part, figure_frame(area));
     if (column.w > 0) protocol_draw_column(layer, column);
+    /* A page has no row below the figure, so the key takes a free corner of it. */
+    Rect key = {rect_right(layer->frame) - KEY_WIDTH, rect_bottom(layer->frame) - 26, KEY_WIDTH - 4,
+                22};
+    if (lesson_screen_is_bare(screen->lesson) && layer->mode != PROTOCOL_STILL &&
+        protocol_is_free(layer, key))
+        protocol_draw_key(layer, &layer->diagram, key);
     diagram_finish(&layer->diagram);
     copy_still(screen, &layer->diagram, 1);
 }

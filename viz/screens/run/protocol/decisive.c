@@ -174,17 +174,18 @@ static void draw_arrow(ProtocolLayer *layer, const Transit *message, const Route
     Point head[2];
     float end;
     for (int percent = 100;; percent -= 2) {
-        if (percent < 30) return;
         end = (float)percent / 100;
         head[0] = route_point(route, end - 0.12F);
         head[1] = route_point(route, end);
         float length = fmaxf(path_length(head, 2), 1);
         head[0] = (Point){head[1].x + (head[0].x - head[1].x) * HEAD / length,
                           head[1].y + (head[0].y - head[1].y) * HEAD / length};
-        if (protocol_is_free(layer, diagram_box(head[0], head[1], 4))) break;
+        if (protocol_is_free(layer, diagram_box(head[0], head[1], 4)) || percent < 30) break;
     }
     diagram_object(diagram, OBJECT_ARROW, message->from, msg_word((MsgKind)message->kind));
-    route_draw(layer, route, 0, end - 0.01F, stroke_solid(style.color, style.width));
+    bool has_head = end >= 0.3F;
+    route_draw(layer, route, 0, has_head ? end - 0.01F : 1, stroke_solid(style.color, style.width));
+    if (!has_head) return;
     if (is_blocked(layer, message))
         symbol_cross(diagram, head[1], 5, diagram->colors.danger_text, 3);
     else draw_head(&diagram->list, head[0], head[1], style.color);
@@ -236,7 +237,7 @@ void protocol_describe_decisive(const ProtocolLayer *layer, Text *out)
         text_append(out, "At %.4f s, %s sends \"%s\" to %s%s. ", (double)all[i].sent / 1e9,
                     panel_host(model, all[i].from), label_of(model, &all[i]).chars,
                     panel_host(model, all[i].to),
-                    is_blocked(layer, &all[i]) ? ", but the link is cut" : "");
+                    is_blocked(layer, &all[i]) ? ", but it is dropped" : "");
     if (end > first + LISTED_MAX)
         text_append(out, "%s more messages follow.", count_text(end - first - LISTED_MAX).chars);
 }

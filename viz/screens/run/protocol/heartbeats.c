@@ -58,10 +58,10 @@ static void draw_heartbeat(ProtocolLayer *layer, const Transit *heartbeat, uint3
 {
     Diagram *diagram = &layer->diagram;
     float part = part_of(layer, heartbeat);
-    bool is_blocked = heartbeat->due == 0;
     if (part < 0 || part > 1 || !is_drawn(layer, heartbeat, one_in) ||
         decisive_find(&layer->index->decisive, heartbeat->seq))
         return;
+    bool is_blocked = protocol_fate(layer, heartbeat) == FATE_BLOCKED;
     Route route = route_between(layer, heartbeat->from, heartbeat->to, is_blocked);
     if (is_blocked) part = fminf(part * 1.6F, 1); /* it stays at the wall for a moment */
     Point at = route_point(&route, part);

@@ -1,6 +1,7 @@
 /* layer.c -- finds the hosts, texts and walls of the figure, and the routes between them; see protocol.h. */
 #include "viz/screens/run/protocol/protocol.h"
 
+#include "viz/scene/message.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -61,6 +62,8 @@ bool protocol_is_free(const ProtocolLayer *layer, Rect rect)
 
 Fate protocol_fate(const ProtocolLayer *layer, const Transit *message)
 {
+    SimSpan delay;
+    if (message_fault(layer->model->trace, message->seq, &delay) && delay == 0) return FATE_BLOCKED;
     if (message->due > 0 || (message->retried > 0 && layer->model->time >= message->retried))
         return FATE_DELIVERED;
     return state_reachable(&layer->model->state, message->from, message->to) ? FATE_UNKNOWN
@@ -183,7 +186,7 @@ void protocol_draw_over(ProtocolLayer *layer, const Diagram *before, const Diagr
     protocol_draw_timers(layer);
     protocol_draw_lights(layer);
     if (layer->mode != PROTOCOL_STILL) {
-        bool is_slow = layer->mode == PROTOCOL_SLOWED &&
+        bool is_slow = layer->mode == PROTOCOL_EXACT &&
                        decisive_is_in_wave(&layer->index->decisive, layer->model->time);
         if (!is_slow) protocol_draw_requests(layer);
         protocol_draw_heartbeats(layer, is_slow ? 0.3F : 1);

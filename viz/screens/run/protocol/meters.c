@@ -167,7 +167,7 @@ static void take_bar(Diagram *page, const Voters *meter, Rect *row)
               stroke_solid(page->colors.text, 2));
 }
 
-static void draw_key(const ProtocolLayer *layer, Diagram *page, Rect row)
+void protocol_draw_key(const ProtocolLayer *layer, Diagram *page, Rect row)
 {
     TextStyle style = {TEXT_SIZE_DENSE, .color = page->colors.text2};
     if (trace_header(layer->model->trace)->level < 2 && !layer->ui->bus) {
@@ -182,15 +182,17 @@ static void draw_key(const ProtocolLayer *layer, Diagram *page, Rect row)
     }
     style.color = page->colors.text3;
     take_text(page, &row, 0, style,
-              layer->is_sample ? "a sample, drawn slower" : "drawn slower than they are");
+              layer->ui->paused  ? "click one to read it"
+              : layer->is_sample ? "a sample, drawn slower"
+                                 : "drawn slower than they are");
 }
 
 void protocol_draw_line(const ProtocolLayer *layer, Diagram *page, Rect row)
 {
     const ProtocolProgress *progress = &layer->progress;
     if (!protocol_has_line(layer)) {
-        if (layer->mode == PROTOCOL_SLOWED || layer->mode == PROTOCOL_TRAILING)
-            draw_key(layer, page, row);
+        if (layer->mode == PROTOCOL_EXACT || layer->mode == PROTOCOL_TRAILING)
+            protocol_draw_key(layer, page, row);
         return;
     }
     if (progress->meter_count > 0)

@@ -13,11 +13,11 @@
 #define PROTOCOL_FLIGHT_MS 400U   /* the wall time in which a heartbeat is drawn to fly */
 #define PROTOCOL_COLUMN    304.0F /* the width of the meters beside the figure */
 
-/* Playback slows for decisive messages, so they are drawn where they really are; or it does not, and they are drawn as
- * slowly as heartbeats; or nothing moves, and numbered arrows show those of the episode. */
+/* Decisive messages are drawn where they really are. While real clients are served, playback cannot slow for them, so
+ * they trail behind as heartbeats do. Without motion, numbered arrows show those of the episode. */
 typedef enum ProtocolMode {
     PROTOCOL_OFF,
-    PROTOCOL_SLOWED,
+    PROTOCOL_EXACT,
     PROTOCOL_TRAILING,
     PROTOCOL_STILL
 } ProtocolMode;
@@ -101,6 +101,7 @@ void protocol_draw_column(ProtocolLayer *layer,
 /* Draws one line in `row`: the meter and the counter if the layer has no column, and otherwise the key of the
  * symbols. */
 void protocol_draw_line(const ProtocolLayer *layer, Diagram *page, Rect row);
+void protocol_draw_key(const ProtocolLayer *layer, Diagram *page, Rect row);
 bool protocol_has_line(const ProtocolLayer *layer); /* the line has a meter or a counter */
 /* Lists what the layer shows as text: the meters, and the episode's decisive messages in order of time. */
 void protocol_content(const ProtocolLayer *layer, Content *content);
@@ -117,8 +118,8 @@ typedef struct Route {
 } Route;
 
 bool protocol_has_host(const ProtocolLayer *layer, HostId host); /* the figure draws it */
-/* A message without a time of arrival is *blocked* while a cut is in its way. Otherwise its fate is not known yet, or
- * its receiver is down, and it is not drawn. */
+/* A message is *blocked* if a fault has dropped it. One without a time of arrival is so while a cut is in its way.
+ * Otherwise its fate is not known yet, or its receiver is down, and it is not drawn. */
 typedef enum Fate { FATE_DELIVERED, FATE_BLOCKED, FATE_UNKNOWN } Fate;
 Fate protocol_fate(const ProtocolLayer *layer, const Transit *message);
 /* With `is_blocked`, the route ends at the wall of the partition, or else halfway. */
