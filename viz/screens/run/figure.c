@@ -18,7 +18,8 @@
 #define CLUSTER_HEIGHT  420.0F
 #define END_HEIGHT      350.0F
 #define RECEIPTS_HEIGHT 75.0F
-#define COLUMN_NODES    12U /* with more nodes, the figure needs the width of the meters */
+#define COLUMN_NODES    12U /* with more nodes or shards, the figure needs the width of the meters */
+#define COLUMN_SHARDS   6U
 #define COLUMN_GAP      8.0F
 #define KEY_WIDTH       370.0F
 #define VIEW_TITLE      44.0F
@@ -156,10 +157,11 @@ static Rect take_column(RunScreen *screen, FigureInput *input)
     uint32_t nodes = 0;
     for (uint32_t i = 0; i < input->model->hosts.count; i++)
         nodes += state_in_cluster(&input->model->state.hosts.items[i]);
-    screen->protocol.has_column = screen->protocol.progress.meter_count > 0 &&
-                                  nodes <= COLUMN_NODES && input->area.w >= FIGURE_AREA.w &&
-                                  !figure_option(input, "migration", 0, &value) &&
-                                  !(screen->lesson->is_export && screen->is_slide);
+    screen->protocol.has_column =
+        screen->protocol.progress.meter_count > 0 && nodes <= COLUMN_NODES &&
+        input->model->shards.count <= COLUMN_SHARDS && input->area.w >= FIGURE_AREA.w &&
+        !figure_option(input, "migration", 0, &value) &&
+        !(screen->lesson->is_export && screen->is_slide);
     if (!screen->protocol.has_column) return (Rect){0};
     Rect frame = figure_frame(input->area);
     input->area.w -= PROTOCOL_COLUMN + COLUMN_GAP;
