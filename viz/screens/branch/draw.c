@@ -124,7 +124,7 @@ static void draw_caption(BranchScreen *screen)
         prose = (Prose){18, 23, prose.width, prose.face, prose.color};
     prose_draw(surface, prose, (Point){MARGIN, CAPTION_TOP}, outcome);
     if (screen->ui.message[0]) markup_escape(screen->ui.message, &note);
-    else append_difference(screen, &note);
+    else if (prose_lines(surface, prose, outcome) <= 2) append_difference(screen, &note);
     prose_draw(
         surface, small,
         (Point){MARGIN, CAPTION_TOP + prose.line * (float)prose_lines(surface, prose, outcome)},

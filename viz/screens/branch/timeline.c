@@ -26,7 +26,7 @@ static Rect part_of(const BranchScreen *screen, Rect row, SimTime from, SimTime 
     return (Rect){x_of(screen, from), row.y, x_of(screen, to) - x_of(screen, from), row.h};
 }
 
-static void draw_states(BranchScreen *screen, const Branch *side, Rect row)
+static void draw_states(BranchScreen *screen, Branch *side, Rect row)
 {
     Diagram *page = &screen->surface.page;
     for (uint32_t i = 0; i < side->states.count; i++) {
@@ -41,11 +41,25 @@ static void draw_states(BranchScreen *screen, const Branch *side, Rect row)
     }
 }
 
+/* A column of the chart spans many requests, so the chart is divided wherever the service changes. */
+static void draw_requests(BranchScreen *screen, Branch *side, Rect row)
+{
+    MotionSource source = {.model = &side->last, .index = &side->index};
+    StripRow all = {.client = UINT32_MAX, .is_rest = true};
+    for (uint32_t i = 0; i <= side->states.count; i++) {
+        Stretch span =
+            i == 0 ? (Stretch){screen->from, screen->fork}
+                   : (Stretch){side->states.items[i - 1].from, side->states.items[i - 1].to};
+        if (span.to > span.from)
+            strip_draw(&screen->surface.page, &source, &all, span,
+                       part_of(screen, row, span.from, span.to));
+    }
+}
+
 static void draw_row(BranchScreen *screen, uint32_t index, Rect row)
 {
     Diagram *page = &screen->surface.page;
     Branch *side = &screen->sides[index];
-    MotionSource source = {.model = &side->last, .index = &side->index};
     bool has_clients = requests_client_count(side->index.measure) > 0;
     diagram_label(page, (Point){row.x - NAME_GAP, rect_center(row).y},
                   (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_RIGHT, .color = page->colors.text2},
@@ -53,10 +67,7 @@ static void draw_row(BranchScreen *screen, uint32_t index, Rect row)
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "requests");
     draw_rect(&page->list, part_of(screen, row, screen->from, side->known_to), 0,
               page->colors.raised, STROKE_NONE);
-    if (screen->is_whole && has_clients)
-        strip_draw(page, &source, &(StripRow){.client = UINT32_MAX, .is_rest = true},
-                   (Stretch){screen->from, screen->end}, row);
-    else if (screen->is_whole) draw_states(screen, side, row);
+    if (screen->is_whole) (has_clients ? draw_requests : draw_states)(screen, side, row);
 }
 
 static void draw_times(BranchScreen *screen)
