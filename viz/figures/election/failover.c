@@ -16,6 +16,7 @@ uint16_t failover_flag(const Model *model, HostId observer, HostId host)
 HostId failover_primary_of(const FigureInput *input, HostId host, uint64_t seq)
 {
     TraceRecord record;
+    if (host == HOST_NONE) return HOST_NONE;
     Records records = records_between(&input->index->records, TRACE_SELF_REPL, 0, seq);
     while (records_take_last(&records, &record)) {
         if (record.host == host && record.u.SELF_REPL.primary != NODE_NONE)
@@ -246,7 +247,12 @@ static void find_election(Failover *self, const FigureInput *input, uint64_t unt
     TraceRecord record;
     Records records = records_between(&input->index->records, TRACE_ELECTION_STARTED, after, until);
     while (records_take_last(&records, &record)) {
-        if ((wanted != HOST_NONE && record.host != wanted) ||
+        uint16_t shard = input->model->hosts.items[record.host].shard;
+        /* The search for its primary is slow, so a node that is in another shard now is skipped before it. */
+        bool is_foreign = wanted == HOST_NONE && shard < input->model->shards.count &&
+                          input->model->shards.items[shard].owner != self->subject &&
+                          shard != input->model->hosts.items[self->subject].shard;
+        if (is_foreign || (wanted != HOST_NONE && record.host != wanted) ||
             failover_primary_of(input, record.host, record.seq) != self->subject)
             continue;
         self->asked = moment_of(&record);

@@ -134,7 +134,12 @@ void protocol_draw_light(Diagram *diagram, SpreadKind kind, Point center, float 
     const Theme *colors = &diagram->colors;
     bool is_large = radius >= RING;
     Color fill = kind <= SPREAD_FAIL ? colors->danger_text : colors->text;
-    draw_disc(&diagram->list, center, radius, fill, stroke_solid(colors->stage, is_large ? 2 : 1));
+    /* Among thousands of nodes a light has few pixels, and a square is painted much faster than a disc. */
+    if (radius < 3)
+        draw_rect(&diagram->list, diagram_box(center, center, radius), 0, fill, STROKE_NONE);
+    else
+        draw_disc(&diagram->list, center, radius, fill,
+                  stroke_solid(colors->stage, is_large ? 2 : 1));
     if (is_large && kind > SPREAD_FAIL) symbol_tick(diagram, center, 5, colors->ink, 2.5F);
     else if (is_large)
         diagram_text(diagram, center,
