@@ -32,13 +32,6 @@ void panel_time(SimTime time, uint32_t decimals, char *out, size_t size)
     else snprintf(out, size, "%" PRIu64 ".%03u %03u", seconds, ms, us);
 }
 
-void panel_speed(int64_t permille, char *out, size_t size)
-{
-    if (permille >= 1000) snprintf(out, size, "×%" PRId64, permille / 1000);
-    else if (permille > 0) snprintf(out, size, "×1/%" PRId64, 1000 / permille);
-    else snprintf(out, size, "×0");
-}
-
 const char *panel_host(const Model *model, HostId host)
 {
     return host < model->state.hosts.count ? model->state.hosts.items[host].name : "none";

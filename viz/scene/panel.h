@@ -23,8 +23,6 @@ Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const Te
 
 /* Formats a time in seconds: "19.460", or with six decimals "19.460 700". */
 void panel_time(SimTime time, uint32_t decimals, char *out, size_t size);
-/* Formats a playback speed: "×1", "×10", "×1/1000". */
-void panel_speed(int64_t permille, char *out, size_t size);
 /* Returns true if the view shows the beliefs of one existing node instead of the true state. */
 bool panel_is_belief(const Model *model, const UiState *ui);
 /* Returns the client whose slot map is shown: the selected one, or else the first that has a map, preferring active

@@ -54,12 +54,6 @@ void control_choice(const Ui *ui, Rect rect, uint32_t number, const char *title,
     else label_in(ui, rest, ALIGN_CENTER, 4, TYPE_TITLE, ink, title);
 }
 
-void control_icon_button(const Ui *ui, Rect rect, Icon icon, ControlState state, Action action)
-{
-    Color ink = button_body(ui, rect, BUTTON_RADIUS, state, action);
-    icon_draw(ui->list, icon, rect_center(rect), rect.h * 0.42f, ink);
-}
-
 /* ---- segments ---- */
 
 static float segment_width(const Ui *ui, const char *title)

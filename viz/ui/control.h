@@ -17,8 +17,6 @@ void control_button(const Ui *ui, Rect rect, const char *title, ControlState sta
 /* Draws the button of an answer: its number at the left, and its title in the centre. */
 void control_choice(const Ui *ui, Rect rect, uint32_t number, const char *title, ControlState state,
                     Action action);
-/* Draws a button with an icon. */
-void control_icon_button(const Ui *ui, Rect rect, Icon icon, ControlState state, Action action);
 
 /* The height of a segmented control: a row of adjacent buttons, of which one is selected. control_segments draws it and
  * returns its width. A click on a button triggers `action` with the button's index as its argument. */

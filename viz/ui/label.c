@@ -164,13 +164,3 @@ void label_header(const Ui *ui, Rect rect, const HeaderField *fields, uint32_t c
         rect.x += width;
     }
 }
-
-float label_clock(const Ui *ui, Point at, const char *seconds, const char *rest)
-{
-    const Theme *theme = ui->theme;
-    float x = at.x + label_draw(ui, at, ALIGN_LEFT, TYPE_CLOCK, theme->text, seconds);
-    x += label_draw(ui, (Point){x, at.y}, ALIGN_LEFT, TYPE_CLOCK_REST, theme->text3, rest);
-    x += 7;
-    x += label_draw(ui, (Point){x, at.y}, ALIGN_LEFT, TYPE_TABLE, theme->text3, "s");
-    return x - at.x;
-}

@@ -41,7 +41,5 @@ typedef struct HeaderField {
     float part;
 } HeaderField;
 void label_header(const Ui *ui, Rect rect, const HeaderField *fields, uint32_t count);
-/* Draws the virtual time: `seconds` ("19.460"), then dimmed further digits (`rest`: "700" or ""), then the unit. */
-float label_clock(const Ui *ui, Point at, const char *seconds, const char *rest);
 
 #endif

@@ -23,8 +23,6 @@ typedef enum TypeRole {
     TYPE_STAGE_TITLE, /* a lesson's name, the heading above a figure: font Inter, weight 600, 16 px */
     TYPE_NODE_NAME,   /* a node's name: font Inter, weight 700, 18 px */
     TYPE_NODE_EPOCH, /* a node's epoch: monospaced, weight 500, 12 px */
-    TYPE_CLOCK,      /* the clock: monospaced, weight 600, 20 px */
-    TYPE_CLOCK_REST, /* the clock's dimmed last three digits: monospaced, weight 500, 20 px */
     TYPE_METRIC,     /* a large number: monospaced, weight 600, 28 px */
     TYPE_LEDGER,     /* the largest numbers: monospaced, weight 600, 34 px */
     TYPE_TOKEN, /* the letter in the symbol of a message or in a badge: font Inter, weight 700, 12 px */

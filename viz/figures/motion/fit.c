@@ -7,13 +7,12 @@
 
 #include <math.h>
 
-#define MARGIN_X       (FIGURE_BLEED + 8)
-#define MARGIN_Y       8.0f
-#define WIDTH_MAX      1400.0f
-#define HEIGHT_MAX     640.0f
-#define WIDTH_MIN      700.0f /* no figure has a narrower layout; below this, text shrinks */
-#define HEIGHT_MIN     280.0f
-#define DENSE_SIZE_MIN ((Point){350, 200})
+#define MARGIN_X   (FIGURE_BLEED + 8)
+#define MARGIN_Y   8.0f
+#define WIDTH_MAX  1400.0f
+#define HEIGHT_MAX 640.0f
+#define WIDTH_MIN  700.0f /* no figure has a narrower layout; below this, text shrinks */
+#define HEIGHT_MIN 280.0f
 
 static float scale_for(Rect room, float width, float height)
 {
@@ -38,11 +37,6 @@ FigureFit figure_fit(Rect room, bool is_projector)
 {
     return fit_into(room, type_least(is_projector) / TEXT_SIZE_SMALL,
                     (Point){WIDTH_MIN, HEIGHT_MIN});
-}
-
-FigureFit figure_fit_dense(Rect room, bool is_projector)
-{
-    return fit_into(room, type_least(is_projector) / TEXT_SIZE_DENSE, DENSE_SIZE_MIN);
 }
 
 void figure_fit_draw(DrawList *list, const Diagram *still, FigureFit fit)

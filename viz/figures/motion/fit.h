@@ -14,7 +14,6 @@ typedef struct FigureFit {
 /* Fits a figure and its margins into `room`. In a small room the figure gets a smaller area, so that its text is no
  * smaller than the panel's own. For a projector, that least text size is larger. */
 FigureFit figure_fit(Rect room, bool is_projector);
-FigureFit figure_fit_dense(Rect room, bool is_projector); /* fits a figure with small text */
 /* Appends the figure's picture to the draw list, scaled and moved as `fit` says. */
 void figure_fit_draw(DrawList *list, const Diagram *still, FigureFit fit);
 

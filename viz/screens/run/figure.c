@@ -69,9 +69,11 @@ static void append_script_options(const FigureInput *input, Text *rows)
 }
 
 /* Selects the layout of a migration during its episode, and during that of a crash that interrupts it. */
-static void append_migration(const FigureInput *input, const Episode *episode, Text *rows)
+static void append_migration(const FigureInput *input, const RunScreen *screen, Text *rows)
 {
-    const Episode *shown = episode->kind == EPISODE_FAULT ? episode - 1 : episode;
+    const Episode *episode = run_screen_episode(screen);
+    bool is_first = screen->steps.items[screen->step].episode == 0;
+    const Episode *shown = episode->kind == EPISODE_FAULT && !is_first ? episode - 1 : episode;
     if (shown->kind != EPISODE_MIGRATION || shown->record == 0) return;
     const SlotMigration *last = migrations_last(&input->index->facts->migrations, shown->end.seq);
     if (shown != episode && (!last || migration_status(last, shown->end) != MIGRATION_RUNNING))
@@ -88,7 +90,7 @@ static void choose_cluster(FigureInput *input, RunScreen *screen)
     text_append(rows, "show\tservice\nhide\toperator\n");
     append_script_options(input, rows);
     if (!screen->ui->has_choice && !cut_is_active(&screen->cut))
-        append_migration(input, episode, rows);
+        append_migration(input, screen, rows);
     if (screen->is_zoomed) text_append(rows, "zoom\t%" PRIu32 "\n", screen->zoom);
     input->kind = FIGURE_CLUSTER;
     input->rows = live_text(rows);
