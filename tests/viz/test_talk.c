@@ -16,7 +16,7 @@ static void split_brain_shows_its_writers(void)
         SimSpan after; /* the wall */
         const char *words;
     } rows[] = {{3 * SIM_SEC, "\"bakery: 30 acknowledged\""},
-                {3 * SIM_SEC, "\"0–5460: waiting for n1\""},
+                {3 * SIM_SEC, "\"waiting for n1\""},
                 {14 * SIM_SEC, "\"cafe: 80 acknowledged\""}};
     App app;
     Error err = {{0}};
