@@ -97,7 +97,10 @@ static void draw_seconds(ProtocolLayer *layer, const DrawnTimer *timer)
     Rect label = {timer->center.x + RING + 4, timer->center.y - 14,
                   diagram_text_width(diagram, style, text), 16};
     if (!protocol_is_free(layer, label)) return;
-    diagram_label(diagram, (Point){label.x, rect_center(label).y}, style, "%s", text);
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, text);
+    /* The label can lie on a slot range of any colour. */
+    draw_rect(&diagram->list, rect_inset(label, -2, -1), 4, diagram->background, STROKE_NONE);
+    diagram_text(diagram, (Point){label.x, rect_center(label).y}, style, text);
     array_push(NULL, &layer->obstacles, rect_inset(label, -3, -3));
     array_push(NULL, &layer->texts, label);
 }
@@ -164,7 +167,10 @@ void protocol_draw_lights(ProtocolLayer *layer)
         bool is_named =
             place.h >= NAMED_SIZE || rect_meets_any(place, layer->texts.items, layer->texts.count);
         if (is_named && place.h < NAMED_SIZE) radius = 3;
-        if (!is_named || find_corner(layer, (HostId)host, radius, &center))
-            protocol_draw_light(&layer->diagram, layer->progress.spread, center, radius);
+        if (is_named && !find_corner(layer, (HostId)host, radius, &center)) continue;
+        protocol_draw_light(&layer->diagram, layer->progress.spread, center, radius);
+        if (radius < RING) continue;
+        array_push(NULL, &layer->obstacles, diagram_box(center, center, radius));
+        array_push(NULL, &layer->texts, diagram_box(center, center, radius / 2));
     }
 }
