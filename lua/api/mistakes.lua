@@ -46,8 +46,8 @@ end
 
 ---@param line integer
 function mistakes.target_is_down(line)
-  core.warn(line, "the target of the migration is not ready",
-    "a new primary replies CLUSTERDOWN for its first seconds; wait for it first, as in c:add_node():wait_ready(), or use c:scale")
+  core.warn(line, "the target of the migration refuses requests",
+    "if it is a new primary, wait for it first, as in c:add_node():wait_ready(), or use c:scale; otherwise c:explain() gives the cause")
 end
 
 function mistakes.ignored_reads()

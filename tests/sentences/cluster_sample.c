@@ -291,7 +291,7 @@ static void add_edges(const ClusterSample *cluster, uint64_t edges[LOGGED_WORDS 
     }
 }
 
-UnservedSlots cluster_unserved(const ClusterSample *cluster, HostId from)
+UnservedSlots cluster_unserved(const ClusterSample *cluster, HostId from, Access access)
 {
     const SampledMap *map = cluster->hosts[from]->map;
     uint64_t edges[LOGGED_WORDS + 1] = {0};
@@ -301,9 +301,9 @@ UnservedSlots cluster_unserved(const ClusterSample *cluster, HostId from)
     for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
         HostId at = map ? map->hosts[slot] : HOST_NONE;
         end = bitset_next(edges, SLOT_COUNT, slot + 1);
-        RequestResult result =
-            at == HOST_NONE ? cluster_best_request(cluster, from, (uint16_t)slot, ACCESS_WRITE)
-                            : cluster_request(cluster, from, (uint16_t)slot, ACCESS_WRITE, &at);
+        RequestResult result = at == HOST_NONE
+                                   ? cluster_best_request(cluster, from, (uint16_t)slot, access)
+                                   : cluster_request(cluster, from, (uint16_t)slot, access, &at);
         if (result != RESULT_SERVED) unserved.count += end - slot;
         if (result == RESULT_SERVED && map && map->hosts[slot] == HOST_NONE)
             unserved.unmapped += end - slot;

@@ -182,7 +182,7 @@ static bool is_percent(PrintedCount percent, uint32_t slots)
 /* Whether a write to a slot outside its map succeeds depends on the node that the client happens to ask. */
 static bool is_unserved_at(const Claim *claim, HostId place, bool is_paused)
 {
-    UnservedSlots slots = cluster_unserved(&claim->now, place);
+    UnservedSlots slots = cluster_unserved(&claim->now, place, ACCESS_WRITE);
     if (is_paused) return is_percent(claim->text.k, slots.paused);
     return (count_is(claim->text.n, slots.count) && is_percent(claim->text.k, slots.count)) ||
            (count_is(claim->text.n, slots.count + slots.unmapped) &&
@@ -210,12 +210,22 @@ SENTENCE_HOLDS(UNSERVED_FOR)
     return who_is_among(claim, clients);
 }
 
+SENTENCE_HOLDS(UNREADABLE)
+{
+    for (EACH_HOST(client, claim->text.who.named))
+        if (cluster_unserved(&claim->now, client, ACCESS_READ).count !=
+            cluster_unserved(&claim->now, client, ACCESS_WRITE).count)
+            return false;
+    return sentence_holds_UNSERVED_FOR(claim);
+}
+
 /* Every working client is served or, without any, a client beside some node. */
 SENTENCE_HOLDS(SLOTS_SERVED)
 {
     bool needs_all = working_clients(claim) != 0;
     for (HostMask places = find_places(claim); places; places &= places - 1)
-        if ((cluster_unserved(&claim->now, mask_next(places, 0)).count == 0) != needs_all)
+        if ((cluster_unserved(&claim->now, mask_next(places, 0), ACCESS_WRITE).count == 0) !=
+            needs_all)
             return !needs_all;
     return needs_all;
 }

@@ -19,7 +19,7 @@ static uint64_t percent_of(uint64_t part, uint64_t whole)
 
 /* The requests of some clients. */
 typedef struct ClientGroup {
-    HostBits clients;
+    HostBits clients, waiters; /* the waiters have requests without a reply */
     RequestCounts counts;
     uint64_t waiting;
 } ClientGroup;
@@ -33,6 +33,7 @@ static void add_client(ClientGroup *group, HostId client, RequestCounts counts, 
     group->counts.redirects += counts.redirects;
     if (counts.slowest > group->counts.slowest) group->counts.slowest = counts.slowest;
     group->waiting += waiting;
+    if (waiting > 0) bitset_add(group->waiters.words, client);
 }
 
 /* Returns the moment up to which requests are counted. Its `seq` is UINT64_MAX if only its time is a limit. */
@@ -78,6 +79,17 @@ static void say_unaffected(const Captioning *self, const RequestCounts *counts, 
         &self->out->effect);
 }
 
+/* Returns " of shop" for these clients, or "" if they are all that have sent requests. The text is kept in *buffer. */
+static const char *name_clients(const Captioning *self, const HostBits *clients, bool are_all,
+                                Text *buffer)
+{
+    text_clear(buffer);
+    if (!are_all)
+        clause_fill(&(Clause){.who = *clients, .names_max = 2}, template_text(SENTENCE_OF_CLIENTS),
+                    self->state, self->roles, buffer);
+    return text_chars(buffer);
+}
+
 /* Reports the requests that have ended in the episode, and then those that are waiting. If only some clients are
  * affected, the counts are theirs. Returns whether any is. */
 static bool say_requests(const Captioning *self, bool is_whole)
@@ -95,10 +107,7 @@ static bool say_requests(const Captioning *self, bool is_whole)
     }
     bool is_affected = hosts_count(&affected.clients) > 0, has_others = others.counts.served > 0;
     Text whose = {0};
-    if (has_others)
-        clause_fill(&(Clause){.who = affected.clients, .names_max = 2},
-                    template_text(SENTENCE_OF_CLIENTS), self->state, self->roles, &whose);
-    Clause clause = {.t = span, .text = text_chars(&whose)};
+    Clause clause = {.t = span, .text = name_clients(self, &affected.clients, !has_others, &whose)};
     bool has_ended = affected.counts.served + affected.counts.late + affected.counts.failed > 0;
     if (is_affected && (has_ended || span >= REQUESTS_PERIOD))
         say_affected(self, &affected, clause);
@@ -108,6 +117,9 @@ static bool say_requests(const Captioning *self, bool is_whole)
     if (!is_affected && has_others) say_unaffected(self, &others.counts, span);
     self->out->measured_size = self->out->effect.size;
     clause.n = affected.waiting;
+    clause.text =
+        name_clients(self, &affected.waiters,
+                     !has_others && hosts_equal(&affected.waiters, &affected.clients), &whose);
     if (clause.n > 0) captioning_say(self, SENTENCE_WAITING, clause, &self->out->effect);
     text_deinit(&whose);
     return is_affected;
@@ -139,11 +151,25 @@ static uint32_t count_unserved(const TraceState *state, const Availability *slot
     return SLOT_COUNT - bitset_count(served, BITSET_WORDS(SLOT_COUNT));
 }
 
+/* Returns whether a read succeeds for any of the slots to which a write of the client fails. */
+static bool can_read(const TraceState *state, const Availability *slots, HostId client)
+{
+    for (uint32_t i = 0; i < slots->ranges.count; i++) {
+        const ServiceRange *range = &slots->ranges.items[i];
+        SlotRequest read = {client, range->first, ACCESS_READ};
+        if (range->state >= SERVICE_PAUSED && range->entry != HOST_NONE &&
+            (range->is_partial ||
+             service_through(state, read, range->entry).result == RESULT_SERVED))
+            return true;
+    }
+    return false;
+}
+
 uint32_t effect_text_slots(const Captioning *self, Text *out)
 {
     Availability slots = {0};
     Clause worst = {0};
-    bool has_client = false, is_paused = false;
+    bool has_client = false, is_paused = false, has_reads = false;
     /* The winner of the last election knows its slots before the others do. */
     const Promotion *last =
         failovers_last(&self->episodes->facts->failovers, self->state->seq, HOST_NONE);
@@ -161,9 +187,11 @@ uint32_t effect_text_slots(const Captioning *self, Text *out)
             worst = (Clause){.n = count, .k = percent_of(count, SLOT_COUNT), .names_max = 2};
         }
         if (has_client && count == worst.n) bitset_add(worst.who.words, i);
+        has_reads = has_reads || (has_client && can_read(self->state, &slots, from));
     }
     availability_deinit(&slots);
-    Sentence sentence = has_client ? SENTENCE_UNSERVED_FOR : SENTENCE_UNSERVED;
+    Sentence sentence = has_client ? SENTENCE_UNREADABLE : SENTENCE_UNSERVED;
+    if (has_reads) sentence = SENTENCE_UNSERVED_FOR;
     if (worst.n <= FEW_SLOTS) sentence = SENTENCE_UNSERVED_FEW;
     if (worst.n > 0) captioning_say(self, is_paused ? SENTENCE_PAUSED : sentence, worst, out);
     return (uint32_t)worst.n;

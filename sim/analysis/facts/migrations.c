@@ -262,6 +262,8 @@ static void take_opened(Migrations *migrations, const TraceState *outline,
     if (!migration && record->time > 0 &&
         (host->since == record->time || host->observed.condition & CONDITION_LOADING))
         return;
+    /* A Valkey replica opens the slots of its former primary when it is promoted. */
+    if (!migration && record->cause > 0 && record->cause == migrations->role_change) return;
     if (!migration && was_left_open(migrations, mark, record->time)) return;
     /* `--cluster fix` sets IMPORTING only to move a node's keys to the slot's owner, which is no migration. */
     const RunningOperation *fix = running_fix(migrations);
@@ -479,6 +481,7 @@ void migrations_take(Migrations *migrations, const TraceState *outline, const Tr
     }
     if (record->host >= hosts) return;
     switch ((unsigned)record->type) {
+    case TRACE_ROLE_CHANGED: migrations->role_change = record->seq; break;
     case TRACE_SLOT_OPENED: take_opened(migrations, outline, record); break;
     case TRACE_SLOT_KEYS: take_keys(migrations, record); break;
     case TRACE_SLOT_CLOSED: take_closed(migrations, outline, record); break;

@@ -79,6 +79,7 @@ typedef struct Migrations {
     ARRAY_OF(SlotMigration) list; /* sorted by their start; they may overlap in time */
     ARRAY_OF(struct RunningOperation) operations;
     struct TransferIndex *open; /* by slot: its migration, if open; NULL until a slot opens */
+    uint64_t role_change;       /* the last record of a change of role */
 } Migrations;
 
 /* Reads the next record of the trace. Call it after the record has been applied to `outline`. */

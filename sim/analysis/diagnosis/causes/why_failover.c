@@ -358,7 +358,9 @@ void find_delays(Findings *findings)
     for (EACH_NODE(node, &survey->voters)) {
         const Member *member = &survey->nodes[node];
         if (is_still_marked(survey, node)) array_push(NULL, &marked, node);
-        if (member->will_serve && member->has_process && survey_rejoins_in(survey, node) > 0)
+        ReasonId why = survey_state(survey, node)->observed.reasons[DECISION_STATE].id;
+        if (member->will_serve && member->has_process && survey_rejoins_in(survey, node) > 0 &&
+            (why == REASON_NONE || why == REASON_STARTING || why == REASON_REJOIN_DELAY))
             array_push(NULL, &waiting, node);
     }
     if (marked.count > 0) {

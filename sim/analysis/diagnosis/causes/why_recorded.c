@@ -53,7 +53,6 @@ static RecordedCause find_same(CauseQuery *query, const Cause *cause)
         found = recorded_find(query, WHY_NO_FAILOVER);
         if (found.form == RECORDED_VOTERS_STOPPED) return found;
     }
-    if (cause->kind == CAUSE_REJOIN_DELAY) return recorded_find(query, WHY_REFUSING);
     for (uint32_t question = 0; question < WHY_COUNT; question++) {
         found = recorded_find(query, (CauseQuestion)question);
         if (found.form != RECORDED_NONE && recorded_row(found.form)->kind == cause->kind)

@@ -34,7 +34,7 @@ typedef enum CauseQuestion {
     WHY_UNREPLICATED,      /* does a subject have writes that its replicas lack? */
     WHY_DATA_MISSING,      /* who has the data that a subject's shard lacks? */
     WHY_SLOT_OPEN,         /* is a subject the source of an open slot? */
-    WHY_STALE_MAP,         /* does a subject, a client, send requests to a former owner? */
+    WHY_STALE_MAP, /* does a client that is a subject, or waits, send requests to a former owner? */
     WHY_COUNT
 } CauseQuestion;
 

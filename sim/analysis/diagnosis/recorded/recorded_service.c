@@ -101,6 +101,10 @@ void recorded_refusal(const CauseQuery *query, const HostBits *among, RecordedCa
             Clause data = {.who = hosts_one(host), .n = table.n};
             if (reason.id == REASON_MINORITY)
                 data = (Clause){.who = data.who, .other = table.other, .m = table.m};
+            /* The side that comes nearest to a majority explains most. */
+            if (best->form == RECORDED_MINORITY && hosts_count(&data.other) > 0 &&
+                hosts_count(&data.other) < hosts_count(&best->data.other))
+                best->form = RECORDED_NONE;
             if (data.n > 0 || hosts_count(&data.other) > 0)
                 recorded_offer(best, data.n > 0 ? RECORDED_UNCOVERED : RECORDED_MINORITY, &data);
         }
@@ -241,7 +245,9 @@ void recorded_stale_map(const CauseQuery *query, RecordedCause *best)
     const TraceState *state = query->state;
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const ClientMap *map = &query_host(query, (HostId)i)->client_map;
-        for (uint32_t k = 0; k < map->count && hosts_has(&query->subjects, i); k++) {
+        bool counts =
+            hosts_has(&query->subjects, i) || query_host(query, (HostId)i)->observed.waiting;
+        for (uint32_t k = 0; k < map->count && counts; k++) {
             SlotRequest request = {(HostId)i, map->items[k].first, ACCESS_WRITE};
             SlotResult asked = service_through(state, request, map->items[k].host);
             if (asked.result == RESULT_SERVED || asked.host == HOST_NONE ||
