@@ -1,6 +1,6 @@
 /* bench_play.c -- plays a scenario or a trace on the run screen, from start to end, and times every frame.
  *
- *     build/bench_play [FILE] [--small] [--walkthrough] [--keys] [--messages] [--no-messages] [NAME=VALUE ...]
+ *     build/bench_play [FILE] [--small] [--walkthrough] [--keys] [--messages] [--no-messages] [--reload] [NAME=VALUE ...]
  *
  * Without a file, a third of the primaries crash at once; nodes=N sets the size of the cluster (default 400).
  *
@@ -15,15 +15,20 @@
  * With --keys it does not play the run, but presses the keys that cause the most work.
  *
  * With --messages it draws moments from all over the run with and without messages, and compares the median frames.
- * With --no-messages it plays the run with Messages turned off. */
+ * With --no-messages it plays the run with Messages turned off.
+ *
+ * With --reload it pauses after three quarters of the run, saves a changed copy of the scenario, and times the return to
+ * that moment. */
 #include "sim/world/query/bus_log.h"
 #include "tests/bench/measure.h"
 #include "viz/app/app.h"
+#include "viz/app/reload.h"
 #include "viz/app/shell/bindings.h"
 #include "viz/sdl/painter.h"
 
 #include <math.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 #define FRAME_GAP_MS (1000.0 / 30)
 #define SECTION      (5 * SIM_SEC) /* the virtual time that one line of output covers */
@@ -45,6 +50,7 @@ typedef struct Times {
 
 typedef struct Player {
     App app;
+    Shell shell; /* outlasts the App's run when that is reloaded */
     Painter *painter;
     double waited_ms;
     Times section, all;
@@ -176,6 +182,48 @@ static void compare_messages(Player *player)
     figure("ratio", ms[0][MOMENTS / 2] / ms[1][MOMENTS / 2], 0);
 }
 
+/* --- reloading --- */
+
+static bool time_reload(Player *player)
+{
+    App *app = &player->app;
+    Reload reload;
+    Wall *wall = &player->shell.wall;
+    double parts[PART_COUNT];
+    char path[] = "/tmp/bench-reload-XXXXXX";
+    FILE *copy = fdopen(mkstemp(path), "w");
+    if (!copy) return false;
+    *wall = (Wall){.milliseconds = wall_ms, .state = player};
+    run_complete(app);
+    run_seek(app, source_end(&app->source) / SIM_MS * 3 / 4 * SIM_MS);
+    app->ui.paused = true;
+    SimTime moment = app->time;
+    fprintf(copy, "%s\n-- changed\n", app->source.text);
+    fclose(copy);
+    snprintf(app->source.name, sizeof(app->source.name), "%s", path);
+    reload_begin(&reload, app);
+    double start = cpu_ms();
+    while (!app->file.is_edited) {
+        player->waited_ms += RELOAD_POLL_MS;
+        reload_work(&reload, app);
+    }
+    uint32_t frames = 0;
+    wall_start(wall, app);
+    while (app->run.wants_time || app->run.target.is_set) {
+        frames += app->dirty;
+        if (app->dirty) frame(player, wall, parts);
+        else play_turn(app, wall);
+    }
+    frame(player, wall, parts);
+    figure("seconds of virtual time up to the moment", (double)moment / 1e9, 0);
+    figure("ms from reading the file to its picture", cpu_ms() - start, 0);
+    figure("frames on the way", frames, 0);
+    figure("ms of the last frame", parts[PART_LIST] + parts[PART_PAINT], 0);
+    reload_deinit(&reload);
+    unlink(path);
+    return app->time == moment;
+}
+
 /* --- keys --- */
 
 /* Presses a key, and prints the slowest frame that follows. The first frame includes the handling of the key. */
@@ -212,7 +260,7 @@ static void press_keys(Player *player)
 
 typedef struct Arguments {
     const char *file; /* NULL: the built-in script mass_failure */
-    bool is_small, is_walkthrough, presses_keys, compares_messages, hides_messages;
+    bool is_small, is_walkthrough, presses_keys, compares_messages, hides_messages, reloads;
     AppOptions options;
 } Arguments;
 
@@ -229,6 +277,8 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
             arguments->presses_keys = arguments->is_walkthrough = source->reads_lazily = true;
         } else if (strcmp(argv[i], "--messages") == 0) {
             arguments->compares_messages = arguments->is_walkthrough = true;
+        } else if (strcmp(argv[i], "--reload") == 0) {
+            arguments->reloads = arguments->is_walkthrough = true;
         } else if (strcmp(argv[i], "--no-messages") == 0) {
             arguments->hides_messages = true;
         } else if (value && source->setting_count < SCRIPT_SETTINGS_MAX) {
@@ -240,7 +290,7 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
             return error_set(
                 err,
                 "%s is not expected; the arguments are [FILE] [--small] "
-                "[--walkthrough] [--keys] [--messages] [--no-messages] [NAME=VALUE ...]",
+                "[--walkthrough] [--keys] [--messages] [--no-messages] [--reload] [NAME=VALUE ...]",
                 argv[i]);
         }
     }
@@ -272,16 +322,19 @@ static bool open_player(Player *player, const Arguments *arguments, Error *err)
 int main(int argc, char **argv)
 {
     static Player player;
-    Arguments arguments = {.options.source.seed = 1};
+    Arguments arguments = {.options = {.source.seed = 1, .shell = &player.shell}};
     Error err = {{0}};
     if (!read_arguments(argc, argv, &arguments, &err) || !open_player(&player, &arguments, &err)) {
         fprintf(stderr, "bench_play: %s\n", err.text);
         return 2;
     }
-    if (arguments.presses_keys) press_keys(&player);
+    bool is_done = true;
+    if (arguments.reloads) is_done = time_reload(&player);
+    else if (arguments.presses_keys) press_keys(&player);
     else if (arguments.compares_messages) compare_messages(&player);
     else play(&player);
     app_close(&player.app);
+    shell_deinit(&player.shell);
     painter_destroy(player.painter);
-    return 0;
+    return is_done ? 0 : 1;
 }

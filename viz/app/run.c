@@ -13,6 +13,7 @@
 #include <stdarg.h>
 
 #define SLOT_STEP_MS    2500U
+#define PROGRESS_MS     400U
 #define EVENT_MS        6000U
 #define PATIENCE_MS     300U   /* the progress of a replay is shown if it takes longer */
 #define INSTANT         SIM_MS /* a step shorter than this is one still picture */
@@ -571,7 +572,12 @@ void run_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
     RunPlayer *run = &app->run;
     RunScreen *screen = &run->screen;
     if (!run_is_busy(app)) return;
-    app->dirty = true;
+    /* On the way to a moment, a frame shows only the progress, and takes its time from the simulation. */
+    run->undrawn_ms += wall_ms;
+    if (!run->wants_time || run->undrawn_ms >= PROGRESS_MS) {
+        app->dirty = true;
+        run->undrawn_ms = 0;
+    }
     screen->figure.elapsed += wall_ms;
     run->pending_ms += wall_ms;
     run->event_ms += wall_ms;

@@ -58,6 +58,7 @@ typedef struct RunPlayer {
     uint32_t slowed_ms;     /* how long playback has been slowed for decisive messages since */
     bool is_holding;        /* the clock has stopped until it can be read */
     uint32_t event_ms;      /* how long the message about the user's action has been shown */
+    uint32_t undrawn_ms;    /* the wall time of work since a frame was last asked for */
     bool has_jumped;        /* the view has jumped, so the next frame is not animated */
     SeekTarget target;
     Gesture gesture;
