@@ -252,6 +252,14 @@ static void every_action_has_a_button_that_the_keyboard_reaches(void)
         run_show_panel(&bench.app, details_tab_at(i));
         check_focus(&bench, seen);
     }
+    bench_close(&bench);
+    bench_open(&bench, "local c = cluster { primaries = 3, replicas = 1, formed = true }\n"
+                       "c:reshard { slots = 1000, from = c.n1, to = c.n2, background = true }\n"
+                       "wait '0.1s'\n"
+                       "c.n2:kill()\n"
+                       "wait '2s'\n");
+    go(&bench, SIM_SEC);
+    check_menus(&bench, seen);
     for (const Binding *action = fault_keys; action->action; action++) {
         if (!seen[action->action]) printf("\n  no button for \"%s\"", action->help);
         CU_ASSERT_TRUE(seen[action->action]);

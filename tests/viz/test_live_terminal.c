@@ -130,6 +130,7 @@ static void a_line_acts_at_the_moment_of_the_walkthrough(void)
 static void a_script_opens_the_terminal_without_taking_the_keys(void)
 {
     open_walkthrough(CLUSTER "wait '1s' terminal 'redis-cli -p 7000 ping' wait '1s'", 0);
+    app->shell->hides_messages = true; /* their key has the word PONG too */
     CU_ASSERT(app_terminal_is_open(app) && !live_bench_draws(&bench, "PONG"));
 
     press(&bench, KEY_END);

@@ -8,6 +8,7 @@
 
 #include <CUnit/CUnit.h>
 
+#include <math.h>
 #include <string.h>
 
 void test_run_changes_suite(void);
@@ -545,6 +546,67 @@ static void a_crash_of_the_target_leaves_the_nodes_of_a_migration_in_place(void)
     bench_close(&bench);
 }
 
+static void fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced(void)
+{
+    open_free_play();
+    bench_command(&bench, RUN_ADD_NODE, HOST_NONE);
+    bench_command(&bench, RUN_REBALANCE, HOST_NONE);
+    bench_play(&bench, 2000);
+    bench_command(&bench, RUN_FREEZE, SHOP + 1);
+    bench_command(&bench, RUN_RESTART, SHOP + 1);
+    bench_play(&bench, 20000);
+    frame(&bench);
+    CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_REBALANCE, 0));
+
+    for (int step = 0; step < 2; step++) {
+        click_on(&bench, step == 0 ? RUN_FIX : RUN_REBALANCE, 0);
+        finish_command(&bench);
+        bench_play(&bench, 30000);
+        frame(&bench);
+        CU_ASSERT_STRING_EQUAL(app->model.operation.name, step == 0 ? "fix" : "rebalance");
+        CU_ASSERT(app->model.operation.done);
+    }
+    CU_ASSERT_EQUAL(app->model.open_slots.count, 0);
+    CU_ASSERT_EQUAL(app->model.hosts.items[SHOP + 1].slot_count, SLOT_COUNT / 4);
+    bench_close(&bench);
+}
+
+static void an_uninvolved_node_stays_in_place_through_a_failover(void)
+{
+    open_free_play();
+    Point before = place(&bench, N3);
+    bench_command(&bench, RUN_CRASH, N1);
+    for (int second = 0; second < 30; second++) {
+        bench_play(&bench, 1000);
+        frame(&bench);
+        CU_ASSERT(place(&bench, N3).x == before.x && place(&bench, N3).y == before.y);
+    }
+    CU_ASSERT(app->model.hosts.items[N4].is_primary);
+    bench_close(&bench);
+}
+
+static void heal_and_undo_stay_in_place_beside_meters_and_panels(void)
+{
+    static const uint32_t panels[] = {RUN_TOGGLE_DETAILS, RUN_TOGGLE_TERMINAL, RUN_TOGGLE_SCRIPT,
+                                      RUN_TOGGLE_SCRIPT},
+                          buttons[] = {RUN_HEAL, RUN_UNDO};
+    Rect first[ARRAY_LENGTH(buttons)];
+    open_free_play();
+    bench_command(&bench, RUN_ISOLATE, N1);
+    for (uint32_t second = 0; second < 30; second++) {
+        frame(&bench);
+        for (size_t i = 0; i < ARRAY_LENGTH(buttons); i++) {
+            const Hit *hit = find_hit(&bench, buttons[i], 0);
+            CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+            if (second == 0) first[i] = hit->rect;
+            CU_ASSERT(fabsf(hit->rect.x - first[i].x) + fabsf(hit->rect.y - first[i].y) < 0.01F);
+        }
+        act(&bench, panels[second % ARRAY_LENGTH(panels)], 0);
+        bench_play(&bench, 1000);
+    }
+    bench_close(&bench);
+}
+
 static void the_cluster_returns_after_a_finished_or_stopped_migration(void)
 {
     for (int is_stopped = 0; is_stopped < 2; is_stopped++) {
@@ -684,6 +746,9 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, rebalance_waits_for_a_new_node);
     CU_ADD_TEST(suite, each_caption_of_a_failover_stands_for_seconds);
     CU_ADD_TEST(suite, a_crash_of_the_target_leaves_the_nodes_of_a_migration_in_place);
+    CU_ADD_TEST(suite, fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced);
+    CU_ADD_TEST(suite, an_uninvolved_node_stays_in_place_through_a_failover);
+    CU_ADD_TEST(suite, heal_and_undo_stay_in_place_beside_meters_and_panels);
     CU_ADD_TEST(suite, the_cluster_returns_after_a_finished_or_stopped_migration);
     CU_ADD_TEST(suite, a_crowded_time_bar_names_its_failovers);
     CU_ADD_TEST(suite, the_terminal_changes_the_figure_only_with_its_first_command);

@@ -96,7 +96,7 @@ static void sequence_shows_the_messages_of_the_selected_nodes(void)
     go(&bench, vote.time);
 
     click_text(&bench, "Details");
-    click_text(&bench, "Messages");
+    click_hit(&bench, DOCK_ACTION_TAB, DOCK_SEQUENCE);
     CU_ASSERT_TRUE(shows(&bench, "Select a node to see its messages"));
 
     click_hit(&bench, DOCK_ACTION_HOST, vote.u.MSG_SENT.to);

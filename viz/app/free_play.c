@@ -141,10 +141,11 @@ uint32_t free_play_settings(const App *app, ScriptSetting settings[SETUP_ROWS])
     return count;
 }
 
-void free_play_start(App *app)
+void free_play_start(App *app, bool keeps_setup)
 {
     SourceOptions options = app->source.options;
     bool is_changed = false;
+    if (keeps_setup) free_play_read_setup(app);
     options.setting_count = 0;
     for (uint32_t row = 0; row < SETUP_ROWS; row++) {
         is_changed |= strcmp(app->setup[row], value_of(app, row)) != 0;

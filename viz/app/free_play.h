@@ -32,6 +32,6 @@ uint32_t free_play_settings(const App *app, ScriptSetting settings[SETUP_ROWS]);
 /* Appends the scenario of free play with the run's settings in place. Returns false in any other run. */
 bool free_play_append_script(const App *app, Text *out);
 /* Starts a new run with the chosen settings. A page is asked to do so instead, because its address has the settings. */
-void free_play_start(App *app);
+void free_play_start(App *app, bool keeps_setup);
 
 #endif

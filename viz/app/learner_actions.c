@@ -205,6 +205,7 @@ void learner_restart_free_play(App *app)
     self->is_dirty = true;
     learner_notify(self, NULL);
     run_forget_replaced(app);
+    app->run.screen.is_restored = false;
     if (source_reset(&app->source, 0, &(Error){{0}})) hand_take_run(app, 0);
     app_select(app, HOST_NONE);
     app->ui.lens = LENS_TRUTH;

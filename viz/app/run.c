@@ -549,8 +549,8 @@ static void restore_saved_actions(App *app)
     app->run.has_jumped = true;
     if (continues) return;
     script_warnings(app->source.script, &app->run.warning_count);
-    run_notify(app, "The earlier actions are restored.%s",
-               app->run.screen.setup[0] ? " The setup starts a new run." : "");
+    app->run.screen.is_restored = true;
+    run_notify(app, "Your earlier actions are restored.");
     app_terminal_flush(app);
 }
 

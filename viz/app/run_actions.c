@@ -179,11 +179,11 @@ static void add_node(App *app, HostId entry, Text *line)
                    name_of(app, count));
 }
 
-static void rebalance(App *app, HostId entry, Text *line)
+static void start_operation(App *app, HostId entry, const char *call, Text *line)
 {
     if (entry == HOST_NONE) return;
     script_cluster_lua(app->source.script, entry, line);
-    text_append(line, ":rebalance { use_empty = true, background = true }");
+    text_append(line, "%s", call);
     run_line(app, line);
 }
 
@@ -349,7 +349,11 @@ static void administer(App *app, RunCommand command)
     case RUN_FAIL_OVER: fail_over(app, command, &line); break;
     case RUN_REPLICATE: replicate(app, command, &line); break;
     case RUN_ADD_NODE: add_node(app, command.host, &line); break;
-    case RUN_REBALANCE: rebalance(app, command.host, &line); break;
+    case RUN_REBALANCE:
+        start_operation(app, command.host, ":rebalance { use_empty = true, background = true }",
+                        &line);
+        break;
+    case RUN_FIX: start_operation(app, command.host, ":fix { background = true }", &line); break;
     case RUN_MOVE_SLOTS: move_slots(app, command.host, &line); break;
     case RUN_STOP_STEPS:
     case RUN_KILL_STEPS: control_steps_of_operation(app, command.action, &line); break;
@@ -381,12 +385,13 @@ bool run_act(App *app, RunCommand command)
         (command.action == RUN_CRASH || (command.action == RUN_RESTART && !was_down)))
         run->has_killed = hand_act(app, &(Command){.kind = CMD_KILL, .host = command.host});
     if (run->has_killed && app->source.is_interrupted) return false;
-    if (command.action == RUN_ADD_NODE || command.action == RUN_REBALANCE)
+    if (command.action == RUN_ADD_NODE || command.action == RUN_REBALANCE ||
+        command.action == RUN_FIX)
         command.host = find_entry(app);
     if (!inject_fault(app, command)) administer(app, command);
     if (run->has_killed || app->source.by_hand.count > earlier)
         action_commands_print(app, command, was_down);
-    run->has_killed = false;
+    run->has_killed = run->screen.is_restored = false;
     cut_clear(&run->screen.cut);
     if (!app->ui.has_panel && app->ui.lens == LENS_TRUTH) app_select(app, HOST_NONE);
     return true;

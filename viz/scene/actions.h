@@ -6,6 +6,8 @@
 #include "viz/scene/scene.h"
 
 /* A comment after an action describes its argument. */
+#define SETUP_UNCHANGED 1
+
 typedef enum ViewAction {
     LESSON_NEXT = 1,
     LESSON_BACK,
@@ -75,8 +77,8 @@ typedef enum ViewAction {
     RUN_CUT_ZONE, /* a host of the zone */
     RUN_CUT_ONE_WAY,
     RUN_SETUP_CHOICE, /* packs a row of the setup and one of its choices */
-    RUN_SETUP_START,
-    RUN_NOTHING, /* a click that has no effect, such as on the background of a menu */
+    RUN_SETUP_START,  /* with the choices of the setup, or else with SETUP_UNCHANGED */
+    RUN_NOTHING,      /* a click that has no effect, such as on the background of a menu */
 
     DOCK_ACTION_TAB, /* a DockTab */
     DOCK_ACTION_NEXT_TAB,

@@ -61,19 +61,19 @@ click 350 27 && click 596 232 && click 472 282 && click 712 382
 began=$(date +%s)
 click 158 680 && click 140 348
 
-click 170 362 && click 270 354
+click 118 362 && click 218 354
 prints "Crash" 'n4:kill'
-click 170 362 && click 270 390
+click 118 362 && click 218 390
 prints "Restart" 'n4:restart'
 
-drag 770 160 770 450
+drag 570 160 570 450
 prints "A drawn cut" 'isolate \{ c.n3, c.n6 \}'
 click 1038 504
 prints "Heal" ':heal\(\)'
 holds "the speed 1/100 has no effect" is_true "$(time_of heal) - $(time_of kill) <= ($(date +%s) - $began + 1) / 100"
 
 # One node's view has that node's table beside it, and a click on Details closes the panel again.
-click 570 220 && click 670 464
+click 415 220 && click 515 464
 xdotool key k
 prints "The selection of a node's view" 'n2:kill'
 xdotool key Escape sleep 0.3 key Escape sleep 0.3
@@ -82,7 +82,7 @@ prints "Undo" 'undone'
 
 # An action in the past replaces the later ones.
 drag 900 668 300 668
-click 970 362 && click 1070 354
+click 711 362 && click 811 354
 prints "An action in the past" 'rewound'
 prints "An action in the past" 'n6:kill'
 holds "the action is not in the past" is_true "$(time_of n6:kill) <= $(time_of n4:kill)"
@@ -90,7 +90,7 @@ holds "the action is not in the past" is_true "$(time_of n6:kill) <= $(time_of n
 click 158 680 && click 140 312
 click 750 504
 prints "Add a node" 'add_node.*node_timeout = "15s"'
-drag 100 122 1027 220
+drag 100 140 767 235
 prints "Dragged slots" '(reshard|move).*n7'
 
 # Only the setup of five shards has a node n10, which is the last host before the client.

@@ -158,7 +158,7 @@ void run_caption_simplify(RunScreen *screen)
 {
     Caption *caption = &screen->caption;
     EpisodeKind kind = run_screen_episode(screen)->kind;
-    if (kind > EPISODE_RECOVERY || cut_is_active(&screen->cut)) return;
+    if (kind > EPISODE_RECOVERY) return;
     text_clear(&caption->effect);
     caption->is_harmful = false;
     bool has_meter = screen->protocol.progress.meter_count > 0;
@@ -220,16 +220,17 @@ static Prose prose_of(float size, Rect room, Color color)
  * phone has no third line, because the figure needs the room; the web page shows that line as HTML. */
 static CaptionFit fit(RunScreen *screen, Rect room)
 {
-    /* From 22 px, names are drawn as nodes. From 17.1 px, code has at least 16 px. */
-    static const float wide[][3] = {
-        {25, 25, 19}, {23, 23, 19}, {22, 22, 19}, {22, 20, 18}, {22, 19, 17.1F}};
+    /* From 22 px, names are drawn as nodes. From 17.1 px, code has at least 16 px. Only free play uses the last sizes,
+     * with which four lines fit, because a higher caption would move the buttons. */
+    static const float wide[][3] = {{25, 25, 19}, {23, 23, 19},    {22, 22, 19},
+                                    {22, 20, 18}, {22, 19, 17.1F}, {18.1F, 17.1F, 17.1F}};
     static const float narrow[][3] = {{18.1F, 18.1F, 0}, {17.1F, 17.1F, 0}};
     const Theme *colors = &screen->lesson->page.colors;
     const Caption *caption = &screen->caption;
     bool is_wide = room.w > WIDE_ROOM;
     CaptionFit best = {.height = INFINITY};
-    for (size_t i = 0;
-         i < (is_wide ? ARRAY_LENGTH(wide) : ARRAY_LENGTH(narrow)) && best.height > room.h; i++) {
+    size_t count = is_wide ? ARRAY_LENGTH(wide) - !screen->is_endless : ARRAY_LENGTH(narrow);
+    for (size_t i = 0; i < count && best.height > room.h; i++) {
         const float *sizes = is_wide ? wide[i] : narrow[i];
         CaptionFit next = {prose_of(sizes[0], room, colors->text),
                            prose_of(sizes[1], room, colors->text),

@@ -26,6 +26,8 @@ void controls_add_setup(const RunScreen *screen, Content *content)
     bool is_narrow = run_screen_is_upright(screen) && !lesson_screen_is_bare(screen->lesson);
     if (screen->setup[0] && !screen->ui->is_simplified)
         add_menu(content, is_narrow ? "Setup" : screen->setup, MENU_SETUP);
+    if (screen->setup[0] && screen->is_restored && !is_narrow)
+        content_add_button(content, "Start over", RUN_SETUP_START, SETUP_UNCHANGED);
 }
 
 void controls_add_panels(const RunScreen *screen, Content *content)
@@ -56,6 +58,13 @@ FigureText controls_step_title(const RunScreen *screen)
 
 /* --- the stage --- */
 
+/* A window has a row of its whole width for the buttons. A page has only that of the stage. */
+static bool has_wide_row(const RunScreen *screen)
+{
+    return !run_screen_is_upright(screen) &&
+           !(screen->ui->has_panel && lesson_screen_is_bare(screen->lesson));
+}
+
 /* The meter needs the room of some buttons, which the menu More has too. A page has the meter as text. */
 static bool has_meter_line(const RunScreen *screen)
 {
@@ -74,8 +83,7 @@ void controls_add_views(const RunScreen *screen, Content *content)
             ->mark = CONTENT_PRIMARY;
         return;
     }
-    bool has_room = !screen->ui->has_panel && screen->grid.w > screen->grid.h;
-    if (has_room && !screen->ui->question_open)
+    if (has_wide_row(screen) && !screen->ui->question_open)
         content_add_switch(content, "Messages", RUN_TOGGLE_MESSAGES, 0, !screen->hides_protocol);
     if (live_figure_observer(model_of(screen), screen->ui) != HOST_NONE)
         content_add_button(content, "Back to the truth", RUN_TRUTH, 0)->mark = CONTENT_PRIMARY;
@@ -89,9 +97,8 @@ void controls_add_views(const RunScreen *screen, Content *content)
     else if (run_screen_has_terminal(screen))
         content_add_switch(content, "Addresses", RUN_TOGGLE_COMMANDS, 0,
                            screen->figure.terminal != NULL);
-    const Model *model = model_of(screen);
-    bool is_left_open = model->open_slots.count > 0 && model->operation.ended > 0;
-    if ((screen->caption.is_harmful || is_left_open) && !screen->ui->has_panel &&
+    bool can_fix = user_action_is_enabled(RUN_FIX, model_of(screen), screen->ui, HOST_NONE);
+    if ((screen->caption.is_harmful || can_fix) && !screen->ui->has_panel &&
         !screen->ui->question_open && screen->grid.w > screen->grid.h)
         content_add_button(content, "Why?", DOCK_ACTION_TAB, DOCK_WHY);
 }
@@ -129,23 +136,28 @@ void controls_add_actions(const RunScreen *screen, Content *content)
         add_cut_buttons(screen, content);
         return;
     }
+    /* The buttons are aligned at the right, and give way from the left. So Heal and Undo never change places. */
     bool can_heal = user_action_is_enabled(RUN_HEAL, model, screen->ui, HOST_NONE);
-    bool is_wide = !screen->ui->has_panel && screen->grid.w > screen->grid.h;
     bool has_few = screen->ui->is_simplified ||
-                   (run_screen_is_upright(screen) && lesson_screen_is_bare(screen->lesson));
-    for (ViewAction action = 0; action < VIEW_ACTION_COUNT && !run_screen_is_end(screen);
-         action++) {
-        if (!user_action_is_listed(action, IN_MENU, model, HOST_NONE)) continue;
+                   (run_screen_is_upright(screen) &&
+                    (lesson_screen_is_bare(screen->lesson) || has_meter_line(screen)));
+    for (ViewAction listed = 0; listed < VIEW_ACTION_COUNT && !run_screen_is_end(screen);
+         listed++) {
+        if (!user_action_is_listed(listed, IN_MENU, model, HOST_NONE)) continue;
+        ViewAction action = listed;
+        if (listed == RUN_REBALANCE &&
+            user_action_is_enabled(RUN_FIX, model, screen->ui, HOST_NONE))
+            action = RUN_FIX; /* redis-cli refuses to rebalance until then */
         bool is_enabled = user_action_is_enabled(action, model, screen->ui, HOST_NONE);
-        bool stays = can_heal ? action == RUN_HEAL : action == RUN_CUT_MODE && (is_wide || has_few);
+        bool stays =
+            action == RUN_HEAL ? can_heal || !has_few : action == RUN_CUT_MODE && !can_heal;
         if ((has_meter_line(screen) || has_few) && !stays) continue;
         content_add_button(content, user_action_label(action, model, HOST_NONE),
                            is_enabled ? (int)action : 0, 0);
     }
     if (run_screen_offers_next_lesson(screen))
         content_add_button(content, "Play with this cluster", LESSON_PLAY, 0);
-    if (!has_meter_line(screen) || !screen->ui->has_panel)
-        content_add_button(content, "Undo", screen->can_undo ? RUN_UNDO : 0, 0);
+    content_add_button(content, "Undo", screen->can_undo ? RUN_UNDO : 0, 0);
     if (!screen->ui->is_simplified) add_menu(content, "More", MENU_CLUSTER);
 }
 

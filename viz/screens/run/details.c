@@ -5,7 +5,7 @@
 #include "viz/panels/timeline/timeline.h"
 #include "viz/screens/run/menu.h"
 
-#define NARROW  548.0F /* leaves room for all buttons below the figure */
+#define NARROW  548.0F
 #define WIDE    748.0F
 #define TAB_ROW 44.0F
 #define PADDING 16.0F

@@ -19,7 +19,7 @@
 #define END_HEIGHT      350.0F
 #define RECEIPTS_HEIGHT 75.0F
 #define COLUMN_NODES    12U /* with more nodes or shards, the figure needs the width of the meters */
-#define COLUMN_SHARDS   6U
+#define COLUMN_SHARDS   5U
 #define COLUMN_GAP      8.0F
 #define KEY_WIDTH       370.0F
 #define SHORT_KEY_WIDTH 190.0F
@@ -146,9 +146,10 @@ void run_protocol_read(RunScreen *screen)
     layer->model = model;
     layer->index = source->index;
     layer->ui = screen->ui;
+    layer->is_slide = screen->is_slide && !screen->is_endless;
     layer->observer = live_figure_observer(model, screen->ui);
     if (screen->lab || screen->is_loading || screen->ui->question_open ||
-        run_screen_is_end(screen) || run_screen_slot(screen) || cut_is_active(&screen->cut) ||
+        run_screen_is_end(screen) || run_screen_slot(screen) ||
         (!screen->is_endless && picture_hides_nodes(model, screen->ui)))
         layer->mode = PROTOCOL_OFF;
     const Episode *episode = layer->mode == PROTOCOL_OFF ? NULL : run_screen_episode(screen);
@@ -158,14 +159,16 @@ void run_protocol_read(RunScreen *screen)
                 ? episode->begin.time
                 : episodes_begin_at(screen->episodes, (Moment){model->state.seq, model->time}).time;
     protocol_read(layer, episode, &screen->caption);
-    if (!episode || screen->ui->has_choice || screen->ui->remark) return;
+    if (!episode || screen->ui->has_choice || screen->ui->remark || cut_is_active(&screen->cut))
+        return;
     protocol_caption_election(layer, &screen->caption);
     if (screen->ui->is_simplified) run_caption_simplify(screen);
     if (screen->note.size == 0) protocol_describe_gaps(layer, &screen->note);
     if (screen->note.size > 0) text_clear(&screen->caption.reason);
 }
 
-/* Takes the room for the meters from a wide figure of few nodes. The layout of a migration keeps its width. */
+/* Takes the room for the meters from a wide figure of few nodes. The layout of a migration keeps its width. Free play
+ * reserves the room, so that the nodes do not move away from the pointer when a failover begins or ends. */
 static Rect take_column(RunScreen *screen, FigureInput *input)
 {
     TraceText value;
@@ -174,7 +177,7 @@ static Rect take_column(RunScreen *screen, FigureInput *input)
         nodes += state_in_cluster(&input->model->state.hosts.items[i]);
     screen->protocol.has_column =
         (screen->protocol.progress.meter_count > 0 ||
-         (screen->ui->is_simplified && screen->protocol.mode != PROTOCOL_OFF)) &&
+         (screen->is_endless && screen->protocol.mode != PROTOCOL_OFF)) &&
         nodes <= COLUMN_NODES && input->model->shards.count <= COLUMN_SHARDS &&
         input->area.w >= FIGURE_AREA.w && !figure_option(input, "migration", 0, &value) &&
         !(screen->lesson->is_export && screen->is_slide);

@@ -75,13 +75,14 @@ static RunLayout wide_layout(RunScreen *screen)
     bool has_buttons = !screen->lesson->is_export;
     float left = has_buttons ? 244 : MARGIN;
     Rect stage = {MARGIN, STAGE_TOP, CONTENT_WIDTH, STAGE_BOTTOM - STAGE_TOP};
+    /* The buttons also run below the side panel, so that they keep their places when it opens. */
+    Rect actions = rect_take_bottom(&stage, has_buttons ? ROW : 0);
     if (screen->ui->has_panel) {
         float width = details_width(screen);
-        screen->panel =
-            (Rect){rect_right(stage) + FIGURE_BLEED - width, stage.y - 8, width, stage.h + 8};
+        screen->panel = (Rect){rect_right(stage) + FIGURE_BLEED - width, stage.y - 8, width,
+                               stage.h + (has_buttons ? 5.0F : 8.0F)};
         stage.w = screen->panel.x - PANEL_GAP - stage.x;
     }
-    Rect actions = rect_take_bottom(&stage, has_buttons ? ROW : 0);
     stage.h -= 10;
     return (RunLayout){.header = {MARGIN, 10, CONTENT_WIDTH + 8, ROW + 2},
                        .figure = stage,
@@ -260,7 +261,8 @@ static void draw_parts(RunScreen *screen, RunLayout layout)
     if (layout.actions.h > 0 && !screen->is_loading && !has_meter &&
         diagram_text_width(page, style, status.chars) <= layout.actions.w)
         take_label(page, &layout.actions, style, status.chars);
-    if (layout.actions.h > 0) protocol_draw_line(&screen->protocol, page, layout.actions);
+    if (layout.actions.h > 0 && !cut_is_active(&screen->cut))
+        protocol_draw_line(&screen->protocol, page, layout.actions);
     run_caption_draw(screen, layout.caption);
     draw_transport(screen, &layout);
 }
@@ -335,7 +337,8 @@ void run_screen_frame(DrawList *list, RunScreen *screen, float width, float heig
     draw_copy(list, &lesson->figure, 0, lesson->figure.items.count, figure, 1);
     if (!screen->is_frozen && !lesson->is_export)
         live_figure_mark(list, &lesson->hits, &screen->figure.still, screen->ui, figure);
-    if (!screen->is_frozen && screen->ui->paused && !lesson->is_export)
+    if (!screen->is_frozen && screen->ui->paused && !lesson->is_export &&
+        !cut_is_active(&screen->cut))
         mark_messages(list, screen, figure);
     draw_copy(list, &lesson->page.list, 0, lesson->page.list.items.count, screen->to_window, 1);
     if (screen->is_frozen && screen->status[0]) draw_progress(list, screen);

@@ -42,10 +42,11 @@ typedef struct RunScreen {
     bool is_endless;
     bool is_paused_lesson;
     bool can_undo;
-    char setup[96]; /* the label of free play's setup; "" in any other run */
-    char file[96];  /* the state of the scenario's file, such as "reloaded"; or "" */
-    Text event;     /* a message about the user's last action, with markup */
-    bool is_still;  /* changes are not animated */
+    bool is_restored; /* the saved actions have been replayed, and the user has not acted since */
+    char setup[96];   /* the label of free play's setup; "" in any other run */
+    char file[96];    /* the state of the scenario's file, such as "reloaded"; or "" */
+    Text event;       /* a message about the user's last action, with markup */
+    bool is_still;    /* changes are not animated */
 
     LiveFigure figure;
     ProtocolLayer protocol;

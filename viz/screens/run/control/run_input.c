@@ -297,7 +297,7 @@ void run_perform(App *app, Hit hit)
     else if (action == LESSON_ALL_LESSONS) lesson_return(app);
     else if (action == LESSON_WORK) learner_act(app, (uint32_t)hit.argument);
     else if (action == RUN_BRANCH) what_if_ask(app, app->time);
-    else if (action == RUN_SETUP_START) free_play_start(app);
+    else if (action == RUN_SETUP_START) free_play_start(app, hit.argument == SETUP_UNCHANGED);
     else if (action == RUN_ADD_NOTE && !app->ui.remark) begin_note(app);
     else if (action != RUN_NOTHING && action != RUN_SCRUB)
         run_command(app, (RunCommand){action, app->ui.selected, hit.argument});

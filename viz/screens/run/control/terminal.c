@@ -87,8 +87,10 @@ bool app_terminal_takes_input(const App *app)
 
 bool app_terminal_is_past(const App *app)
 {
+    /* While free play runs, its picture may stay slightly behind the simulation. */
+    SimSpan trail = app->ui.paused || app->ui.is_served ? 0 : RUN_TRAIL_MAX;
     return (app->run.screen.is_endless || app->ui.is_served) &&
-           app->time < source_end(&app->source);
+           app->time + trail < source_end(&app->source);
 }
 
 bool app_terminal_has_focus(const App *app)

@@ -8,14 +8,16 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define LABELS_MAX   8U   /* further messages in flight are discs */
-#define DRAWN_MAX    120U /* of a larger broadcast, a sample is drawn */
-#define EXAMINED_MAX 20000U
-#define ARROWS_MAX   8U
-#define LISTED_MAX   24U
-#define LABEL_HEIGHT 26.0F
-#define HEAD         16.0F /* the length of the arrow that forms the head of a route */
-#define FLIGHT_MAX   ((SimSpan)12 * SIM_SEC)
+#define LABELS_MAX    8U   /* further messages in flight are discs */
+#define DRAWN_MAX     120U /* of a larger broadcast, a sample is drawn */
+#define EXAMINED_MAX  20000U
+#define ARROWS_MAX    8U
+#define LISTED_MAX    24U
+#define LABEL_HEIGHT  26.0F
+#define HEAD          16.0F /* the length of the arrow that forms the head of a route */
+#define CROWD         14U   /* among more hosts, an arrow must be nearly whole */
+#define VISIBLE_LEAST 0.7F
+#define FLIGHT_MAX    ((SimSpan)12 * SIM_SEC)
 /* An episode begins with the effect of a message, so the messages from this time before it belong to it too. */
 #define LEAD ((SimSpan)100 * SIM_MS)
 
@@ -194,16 +196,45 @@ static void draw_in_flight(ProtocolLayer *layer)
 
 /* --- without motion --- */
 
+#define BIT(NAME) (1U << PURPOSE_##NAME)
+
+/* Returns the purposes of the messages that can bring about the event of an episode, as bits. */
+static unsigned purposes_of(EpisodeKind kind)
+{
+    unsigned election = BIT(REQUEST) | BIT(VOTE) | BIT(HANDOVER);
+    switch ((int)kind) {
+    case EPISODE_DETECTION: return election | BIT(REPORT) | BIT(FAIL);
+    case EPISODE_OUTAGE: return election | BIT(FAIL);
+    case EPISODE_FAULT:
+    case EPISODE_FAILOVER:
+    case EPISODE_HANDOVER:
+    case EPISODE_RECOVERY: return election;
+    case EPISODE_HEALING: return election | BIT(UPDATE) | BIT(OWNER);
+    case EPISODE_JOIN: return BIT(MEET);
+    case EPISODE_MIGRATION:
+    case EPISODE_LOSS: return 0;
+    default: return ~BIT(ALIVE);
+    }
+}
+
 /* Returns the purposes whose arrows the still picture of an episode has, as bits. Votes stand for their election. */
 static unsigned choose_purposes(const ProtocolLayer *layer, uint32_t first, uint32_t end)
 {
     const Transit *all = layer->index->decisive.messages.items;
     unsigned purposes = 0;
     for (uint32_t i = first; i < end; i++) purposes |= 1U << all[i].purpose;
-    if (purposes & 1U << PURPOSE_VOTE)
-        return purposes & (1U << PURPOSE_VOTE | 1U << PURPOSE_HANDOVER);
-    return purposes & 1U << PURPOSE_REQUEST ? 1U << PURPOSE_REQUEST
-                                            : purposes & ~(1U << PURPOSE_ALIVE);
+    purposes &= purposes_of(layer->kind);
+    if (purposes & BIT(VOTE)) return purposes & (BIT(VOTE) | BIT(HANDOVER));
+    return purposes & BIT(REQUEST) ? BIT(REQUEST) : purposes;
+}
+
+/* An arrow that passes many nodes and texts falls into pieces, and would seem to join other nodes. */
+static bool is_legible(const ProtocolLayer *layer, const Shown *shown)
+{
+    Point end = route_point(&shown->route, 0.92F);
+    return route_visible_share(layer, &shown->route) >=
+               (layer->places.count > CROWD ? 0.97F : VISIBLE_LEAST) &&
+           protocol_is_free(layer, diagram_box(end, end, 2));
 }
 
 /* The arrow ends at the last place where its head covers no text. */
@@ -239,8 +270,16 @@ static void draw_arrows(ProtocolLayer *layer)
                   count = 0;
     if (end > first + EXAMINED_MAX) first = end - EXAMINED_MAX;
     unsigned purposes = choose_purposes(layer, first, end);
-    for (uint32_t i = end; i-- > first && count < ARROWS_MAX;)
-        count += purposes >> all[i].purpose & 1 && find_route(layer, &all[i], &chosen[count]);
+    for (uint32_t i = end, tried = 0; i-- > first && count < ARROWS_MAX && tried < DRAWN_MAX;) {
+        /* A message about an owner matters if its receiver is what the caption is about. */
+        bool is_aside = (all[i].purpose == PURPOSE_UPDATE || all[i].purpose == PURPOSE_OWNER) &&
+                        layer->kind == EPISODE_HEALING && !hosts_has(&layer->named, all[i].to);
+        if (!(purposes >> all[i].purpose & 1) || is_aside ||
+            !find_route(layer, &all[i], &chosen[count]))
+            continue;
+        tried++;
+        count += is_legible(layer, &chosen[count]);
+    }
     uint32_t numbers[ARROWS_MAX], labelled = 0, steps = 0;
     for (uint32_t i = count; i-- > 0;) {
         steps += i + 1 == count || chosen[i].message->purpose != chosen[i + 1].message->purpose ||
@@ -248,11 +287,12 @@ static void draw_arrows(ProtocolLayer *layer)
         numbers[i] = steps;
     }
     for (uint32_t i = count; i-- > 0;) {
-        if (numbers[i] > labelled &&
+        if (!(labelled >> numbers[i] & 1) &&
             draw_label(layer, &chosen[i], 0.5F, 0.4F, steps > 1 ? numbers[i] : 0))
-            labelled = numbers[i];
+            labelled |= 1U << numbers[i];
     }
-    for (uint32_t i = count; i-- > 0;) draw_arrow(layer, &chosen[i]);
+    for (uint32_t i = count; i-- > 0;)
+        if (labelled >> numbers[i] & 1) draw_arrow(layer, &chosen[i]);
 }
 
 void protocol_draw_decisive(ProtocolLayer *layer)

@@ -20,9 +20,11 @@ static Rect between(Rect a, Rect b, float part)
                   a.h + (b.h - a.h) * part};
 }
 
-static void find_places(ProtocolLayer *layer, const Diagram *before, const Diagram *still,
+/* Returns whether a node is still on its way from its place in `before`, or is new. */
+static bool find_places(ProtocolLayer *layer, const Diagram *before, const Diagram *still,
                         float part)
 {
+    bool is_moving = false;
     array_clear(&layer->places);
     array_clear(&layer->programs);
     array_clear(&layer->obstacles);
@@ -43,6 +45,8 @@ static void find_places(ProtocolLayer *layer, const Diagram *before, const Diagr
             part < 1 ? diagram_find(before, object->kind, object->host, NULL) : NULL;
         Rect place = old ? between(old->bounds, object->bounds, part) : object->bounds;
         layer->places.items[object->host] = place;
+        float way = fabsf(place.x - object->bounds.x) + fabsf(place.y - object->bounds.y);
+        is_moving |= object->kind == OBJECT_NODE && (old ? way > CLEARANCE : part < 1);
         if (place.h >= NAMED_SIZE) array_push(NULL, &layer->obstacles, place);
     }
     for (uint32_t i = 0; i < still->list.items.count; i++) {
@@ -52,6 +56,7 @@ static void find_places(ProtocolLayer *layer, const Diagram *before, const Diagr
         array_push(NULL, &layer->texts, rect_inset(text, -1, -CLEARANCE));
         array_push(NULL, &layer->obstacles, rect_inset(text, -CLEARANCE, -CLEARANCE - 2));
     }
+    return is_moving;
 }
 
 /* A figure that gives the epochs of claims would seem to contradict the current epochs beside the same nodes. */
@@ -217,6 +222,16 @@ void route_draw(ProtocolLayer *layer, const Route *route, float from, float to, 
     }
 }
 
+float route_visible_share(const ProtocolLayer *layer, const Route *route)
+{
+    uint32_t visible = 0;
+    for (uint32_t i = 0; i < SAMPLES; i++) {
+        Point at = route_point(route, ((float)i + 0.5F) / SAMPLES);
+        visible += protocol_is_free(layer, diagram_box(at, at, 0.5F));
+    }
+    return (float)visible / SAMPLES;
+}
+
 /* --- the layer --- */
 
 /* Among few nodes, faint lines show the links of the cluster bus along which the heartbeats fly. */
@@ -253,8 +268,8 @@ void protocol_draw_over(ProtocolLayer *layer, const Diagram *before, const Diagr
     layer->diagram.background = layer->diagram.colors.hull1;
     layer->frame = frame;
     layer->is_zoomed = still->zoom_title[0] != '\0';
-    find_places(layer, before, still, part);
-    if (!has_config_epochs(still)) protocol_place_numbers(layer, still);
+    bool is_moving = find_places(layer, before, still, part);
+    if (!is_moving && !has_config_epochs(still)) protocol_place_numbers(layer, still);
     if (layer->mode != PROTOCOL_STILL) draw_links(layer);
     protocol_draw_timers(layer);
     protocol_draw_lights(layer);

@@ -85,19 +85,29 @@ static void take_timer(ProtocolLayer *layer, Rect *room)
     text_deinit(&text);
 }
 
-/* Explains the picture to a newcomer, while no failover needs the column. */
-static void take_introduction(Diagram *diagram, Rect *room)
+/* Explains the picture, while no failover needs the column. */
+static void take_introduction(ProtocolLayer *layer, Rect *room)
 {
-    static const char *const lines[] = {"Every key belongs to one of the 16,384 slots in the bar.",
-                                        "A square is a primary, which owns slots. The circle below "
-                                        "it is its replica, which copies its data.",
-                                        "Check marks are served requests of a client, the shop.",
-                                        "The dots between the nodes are their heartbeats."};
+    /* Each row has a text for the simplified screen, and one for the complete one. The last two need motion. */
+    static const char *const lines[][2] = {
+        {"Every key belongs to one of the 16,384 slots in the bar.",
+         "The epoch orders elections and claims of slots. Each node shows the highest that it "
+         "knows."},
+        {"A square is a primary, which owns slots. The circle below it is its replica, which "
+         "copies its data.",
+         "The offset counts the bytes of writes. A replica with a lower one than its primary lacks "
+         "some."},
+        {"Check marks are served requests of a client, the shop.",
+         "Check marks and crosses are the results of requests."},
+        {"The dots between the nodes are their heartbeats.",
+         "The dots are heartbeats: a PING, and the PONG that answers it. Both carry gossip about "
+         "other nodes."}};
+    Diagram *diagram = &layer->diagram;
     take_lines(diagram, room, 0, (TextStyle){17, .weight = WEIGHT_BOLD}, "What you see");
-    for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) {
+    for (size_t i = 0; i < (layer->mode == PROTOCOL_STILL ? 2 : ARRAY_LENGTH(lines)); i++) {
         rect_take_top(room, PADDING);
         take_lines(diagram, room, 0, (TextStyle){TEXT_SIZE_DENSE, .color = diagram->colors.text2},
-                   lines[i]);
+                   lines[i][!layer->ui->is_simplified]);
     }
 }
 
@@ -109,10 +119,6 @@ void protocol_draw_column(ProtocolLayer *layer, Rect column)
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "meters");
     draw_rect(&diagram->list, column, 12, diagram->background,
               stroke_solid(diagram->colors.line, 1));
-    if (progress->meter_count == 0) {
-        take_introduction(diagram, &room);
-        return;
-    }
     for (uint32_t i = 0; i < progress->meter_count; i++)
         take_meter(layer, &progress->meters[i], &room);
     Point center = {room.x + 11, room.y + 11};
@@ -125,6 +131,7 @@ void protocol_draw_column(ProtocolLayer *layer, Rect column)
         rect_take_top(&room, PADDING / 2);
     }
     take_timer(layer, &room);
+    if (progress->meter_count == 0) take_introduction(layer, &room);
 }
 
 /* --- the line --- */
@@ -156,7 +163,7 @@ static void take_bar(Diagram *page, const Voters *meter, Rect *row)
         *space = '\0';
     }
     float spare = row->w - diagram_text_width(page, style, answer) - BAR_WIDTH - 8;
-    if (meter->counts_votes && diagram_text_width(page, bold, meter->question) + 14 <= spare)
+    if (diagram_text_width(page, bold, meter->question) + 14 <= spare)
         take_text(page, row, 0, bold, meter->question);
     Rect bar = {row->x, rect_center(*row).y - 5, BAR_WIDTH, 10};
     bool has_bar = !meter->placeholder && spare >= 0;
@@ -202,15 +209,16 @@ void protocol_draw_line(const ProtocolLayer *layer, Diagram *page, Rect row)
             protocol_draw_key(layer, page, row);
         return;
     }
+    /* The counter comes first, because it is also the key to the lights on the nodes. */
+    Point center = {row.x + 5, rect_center(row).y};
+    if (progress->informed > 0 && !progress->is_settled &&
+        take_text(page, &row, 16, (TextStyle){TEXT_SIZE_DENSE, .color = page->colors.text2},
+                  progress->counter.chars)) {
+        diagram_object(page, OBJECT_SHAPE, HOST_NONE, "legend");
+        protocol_draw_light(page, progress->spread, center, 5);
+    }
     if (progress->meter_count > 0)
         take_bar(page, &progress->meters[progress->meter_count - 1], &row);
-    if (progress->is_settled) return;
-    Point center = {row.x + 5, rect_center(row).y};
-    if (!take_text(page, &row, 16, (TextStyle){TEXT_SIZE_DENSE, .color = page->colors.text2},
-                   progress->counter.chars))
-        return;
-    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "legend");
-    protocol_draw_light(page, progress->spread, center, 5);
 }
 
 /* --- as text --- */

@@ -9,7 +9,7 @@
 #define LINE  18.0F
 #define BADGE 16.0F /* how far a badge or a ring reaches above its node */
 #define GAP   9.0F
-/* Among more hosts, only the selected node and the candidates have their numbers. */
+/* Among more hosts, and on a slide, only the selected node and the candidates have their numbers. */
 #define HOSTS_MOST 14U
 /* The objects of the figure, besides its texts and hosts, that the numbers must not cover. */
 #define AVOIDED                                                                                    \
@@ -85,9 +85,10 @@ void protocol_place_numbers(ProtocolLayer *layer, const Diagram *still)
     for (uint32_t host = 0; host < layer->places.count; host++)
         drawn += protocol_has_host(layer, (HostId)host);
     for (uint32_t host = 0; host < layer->places.count; host++) {
-        bool is_wanted = host == layer->ui->selected ||
-                         (!layer->ui->is_simplified &&
-                          (drawn <= HOSTS_MOST || hosts_has(&layer->progress.candidates, host)));
+        bool is_wanted =
+            host == layer->ui->selected ||
+            (!layer->ui->is_simplified && ((drawn <= HOSTS_MOST && !layer->is_slide) ||
+                                           hosts_has(&layer->progress.candidates, host)));
         if (is_wanted && layer->places.items[host].h >= NAMED_SIZE &&
             state_runs_node(&state->hosts.items[host]) &&
             (layer->observer == HOST_NONE || layer->observer == host))
@@ -105,6 +106,10 @@ void protocol_draw_numbers(ProtocolLayer *layer)
         NumberTexts texts = texts_of(numbers);
         Point at = {numbers->bounds.x, numbers->bounds.y + LINE / 2};
         if (!protocol_has_room(layer, rect_inset(numbers->bounds, 0, 2))) continue;
+        /* Numbers at the left of their node end at it, so that they clearly belong to it. */
+        bool is_left = rect_right(numbers->bounds) <= layer->places.items[numbers->host].x;
+        style.align = is_left ? ALIGN_RIGHT : ALIGN_LEFT;
+        if (is_left) at.x = rect_right(numbers->bounds);
         diagram_object(diagram, OBJECT_LABEL, numbers->host, "numbers");
         diagram_text(diagram, at, style, texts.epoch.chars);
         if (numbers->bounds.h > LINE) at.y += LINE;

@@ -63,10 +63,18 @@ static HostId choose_subject(const ProtocolLayer *layer, const Caption *caption)
     HostId best = subject_for(layer, layer->ui->selected);
     HostId waiting = protocol_waiting_replica(model, layer->index);
     int best_rank = best == HOST_NONE ? 0 : INT_MAX;
+    bool names_node = false;
+    for (uint32_t host = 0; host < model->hosts.count; host++)
+        names_node |= bitset_has(caption->named.words, host) &&
+                      state_in_cluster(&model->state.hosts.items[host]);
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         bool is_named = bitset_has(caption->named.words, host);
         if (!is_named && model->hosts.items[host].slot_count == 0) continue;
         HostId subject = subject_for(layer, (HostId)host);
+        /* A finished failover gives way as soon as the caption is about another shard. */
+        if (names_node && !is_named && subject != host &&
+            !is_electing(layer, (HostId)host, waiting))
+            continue;
         int rank = subject == HOST_NONE
                        ? 0
                        : 1 + is_named + 2 * (model->hosts.items[subject].worst_flag == FLAG_FAIL) +
@@ -153,9 +161,10 @@ static void count_informed(ProtocolLayer *layer)
         bitset_add(progress->knows, host);
         progress->informed++;
     }
-    progress->is_settled = progress->spread == SPREAD_FAIL &&
-                           progress->informed == progress->listeners &&
-                           model->time > progress->failover.failed.time + SETTLE_SPAN;
+    progress->is_settled =
+        progress->informed == progress->listeners &&
+        (layer->is_slide || (progress->spread == SPREAD_FAIL &&
+                             model->time > progress->failover.failed.time + SETTLE_SPAN));
     snprintf(progress->counter.chars, sizeof(progress->counter.chars),
              "%.5s of %.5s nodes %s %.23s%s", count_text(progress->informed).chars,
              count_text(progress->listeners).chars, phrases[progress->spread][0],
@@ -172,6 +181,8 @@ void protocol_read(ProtocolLayer *layer, const Episode *episode, const Caption *
     array_clear(&layer->timers);
     array_clear(&layer->numbers);
     layer->has_column = layer->is_sample = layer->hides_wave = false;
+    layer->kind = episode ? episode->kind : EPISODE_END;
+    layer->named = caption->named;
     if (layer->mode == PROTOCOL_OFF || layer->observer != HOST_NONE ||
         trace_header(layer->model->trace)->level == 0)
         return;

@@ -72,7 +72,7 @@ typedef struct ProtocolProgress {
     HostId subject;
     uint64_t knows[BITSET_WORDS_HOSTS];
     uint32_t informed, listeners;
-    /* All nodes have known for a while, so the lights and the counter are left out. */
+    /* All nodes have known for a while, or all know on a slide, so the lights and the counter are left out. */
     bool is_settled;
     FigureText counter; /* such as "31 of 99 nodes suspect n25" */
 } ProtocolProgress;
@@ -81,6 +81,8 @@ typedef struct ProtocolLayer {
     /* The caller sets these before each frame. */
     ProtocolMode mode;
     SimSpan flight; /* the virtual time that passes in PROTOCOL_FLIGHT_MS */
+    bool
+        is_slide; /* the picture stands for a whole episode of a script, and has only what that needs */
     const Model *model;
     const RunIndex *index;
     const UiState *ui;
@@ -90,6 +92,8 @@ typedef struct ProtocolLayer {
     const struct Sim *sim;
 
     /* The results of the last frame, in the figure's px. */
+    EpisodeKind kind;
+    HostBits named; /* the hosts that the caption is about */
     Diagram diagram;
     ProtocolProgress progress;
     ARRAY_OF(DrawnMessage) messages;
@@ -159,6 +163,8 @@ Route route_between(const ProtocolLayer *layer, HostId from, HostId to, bool is_
 Point route_point(const Route *route, float part);
 /* Draws a part of a route into the current object, except where it would cross a text or a named host. */
 void route_draw(ProtocolLayer *layer, const Route *route, float from, float to, Stroke stroke);
+/* Returns the share of a route that route_draw would draw. */
+float route_visible_share(const ProtocolLayer *layer, const Route *route);
 bool protocol_is_free(const ProtocolLayer *layer, Rect rect);
 /* The same, but the numbers of the nodes do not count, because they give way to a label. */
 bool protocol_has_room(const ProtocolLayer *layer, Rect rect);

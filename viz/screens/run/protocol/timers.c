@@ -45,11 +45,16 @@ static bool find_corner(const ProtocolLayer *layer, HostId host, float radius, P
 static SimTime ping_of(const ProtocolLayer *layer, HostId host, NodeId node)
 {
     const Model *model = layer->model;
-    if (!layer->sim) return model_overdue_ping(model, host, node);
-    SimTime sent = sim_unanswered_ping(layer->sim, host, node);
-    bool is_overdue = sent < model->time && model->time - sent >= OVERDUE_SPAN &&
-                      !(state_belief(&model->state, host, node)->flags & (FLAG_PFAIL | FLAG_FAIL));
-    return is_overdue ? sent : SIM_TIME_NEVER;
+    SimTime sent = layer->sim ? sim_unanswered_ping(layer->sim, host, node)
+                              : model_overdue_ping(model, host, node);
+    if (sent >= model->time) return SIM_TIME_NEVER;
+    /* A node that receives other messages from the peer does not suspect it, however old the ping is (§5.1). */
+    SimSpan limit = model->state.hosts.items[host].node_timeout_ms * SIM_MS + OVERDUE_SPAN;
+    bool is_overdue =
+        !layer->sim ||
+        (model->time - sent >= OVERDUE_SPAN &&
+         !(state_belief(&model->state, host, node)->flags & (FLAG_PFAIL | FLAG_FAIL)));
+    return is_overdue && model->time - sent < limit ? sent : SIM_TIME_NEVER;
 }
 
 /* Returns the timer of the node's election, or else that of its oldest unanswered ping. */
@@ -132,6 +137,10 @@ void protocol_draw_timers(ProtocolLayer *layer)
             (layer->observer != HOST_NONE && layer->observer != host))
             continue;
         DrawnTimer timer = timer_of(layer, (HostId)host);
+        /* A slide has only the pings that count towards FAIL. */
+        if (layer->is_slide && timer.kind == DEADLINE_PONG && host != layer->ui->selected &&
+            !figure_is_voter(model, (HostId)host))
+            continue;
         if (timer.kind == DEADLINE_NONE ||
             !find_corner(layer, (HostId)host, RING + 1, &timer.center))
             continue;
