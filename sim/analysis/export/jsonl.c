@@ -11,7 +11,7 @@
 #include "sim/trace/report_change.h"
 #include "sim/trace/state/state.h"
 
-#include <string.h>
+#include <inttypes.h>
 
 #define PIECE_SIZE 65536
 
@@ -26,39 +26,9 @@ typedef struct Writer {
 
 /* --- JSON --- */
 
-static void put(Text *out, const char *chars)
-{
-    text_append_bytes(out, chars, (uint32_t)strlen(chars));
-}
-
-static void put_number(Text *out, uint64_t number)
-{
-    char digits[20];
-    uint32_t at = sizeof(digits);
-    do {
-        digits[--at] = (char)('0' + number % 10);
-        number /= 10;
-    } while (number > 0);
-    text_append_bytes(out, digits + at, (uint32_t)sizeof(digits) - at);
-}
-
-static void put_quoted_number(Text *out, uint64_t number)
-{
-    put(out, "\"");
-    put_number(out, number);
-    put(out, "\"");
-}
-
 static void put_text(Text *out, TraceText text)
 {
     quote_json(out, (Slice){text.chars, text.size});
-}
-
-static void put_word(Text *out, const char *word)
-{
-    put(out, "\"");
-    put(out, word);
-    put(out, "\"");
 }
 
 /* --- names --- */
@@ -67,13 +37,13 @@ static void put_host(Writer *writer, HostId host)
 {
     if (host < writer->names.hosts.count)
         put_text(&writer->out, trace_text(writer->names.hosts.items[host].name));
-    else put(&writer->out, "null");
+    else text_append(&writer->out, "null");
 }
 
 static void put_node(Writer *writer, NodeId node)
 {
     if (node >= writer->names.nodes.count) {
-        put(&writer->out, "null");
+        text_append(&writer->out, "null");
         return;
     }
     const NodeState *row = &writer->names.nodes.items[node];
@@ -81,17 +51,17 @@ static void put_node(Writer *writer, NodeId node)
         text_append(&writer->out, "\"node %.8s\"", row->id);
         return;
     }
-    put(&writer->out, "\"");
+    text_append(&writer->out, "\"");
     quote_json_contents(&writer->out, slice_of(writer->names.hosts.items[row->host].name));
     if (writer->numbers.items[node] > 1)
         text_append(&writer->out, "#%u", writer->numbers.items[node]);
-    put(&writer->out, "\"");
+    text_append(&writer->out, "\"");
 }
 
 static void put_addr(Writer *writer, AddrId addr)
 {
     if (addr == ADDR_NONE || addr >= writer->names.addrs.count) {
-        put(&writer->out, "null");
+        text_append(&writer->out, "null");
         return;
     }
     const AddrState *row = &writer->names.addrs.items[addr];
@@ -101,19 +71,19 @@ static void put_addr(Writer *writer, AddrId addr)
 static void put_slots(Writer *writer, SlotsId slots)
 {
     if (slots >= bitpool_count(writer->names.slots)) {
-        put(&writer->out, "null");
+        text_append(&writer->out, "null");
         return;
     }
-    put(&writer->out, "\"");
+    text_append(&writer->out, "\"");
     text_append_ranges(&writer->out, bitpool_words(writer->names.slots, slots), SLOT_COUNT, ' ');
-    put(&writer->out, "\"");
+    text_append(&writer->out, "\"");
 }
 
 static void put_flags(Text *out, uint16_t flags)
 {
-    put(out, "\"");
+    text_append(out, "\"");
     trace_flags_text(flags, out);
-    put(out, "\"");
+    text_append(out, "\"");
 }
 
 /* Remembers what the record defines. */
@@ -139,35 +109,36 @@ static void learn(Writer *writer, const TraceRecord *record)
 #define JSON_HOST(v) put_host(writer, v)
 #define JSON_NODE(v) put_node(writer, v)
 #define JSON_SLOTS(v) put_slots(writer, v)
-#define JSON_BOOL(v) put(out, (v) ? "true" : "false")
-#define JSON_U8(v) put_number(out, v)
-#define JSON_U16(v) put_number(out, v)
-#define JSON_U32(v) put_number(out, v)
-#define JSON_U64(v) put_quoted_number(out, v)
-#define JSON_EPOCH(v) put_quoted_number(out, v)
+#define JSON_BOOL(v) text_append(out, (v) ? "true" : "false")
+#define JSON_U8(v) text_append(out, "%u", (unsigned)(v))
+#define JSON_U16(v) text_append(out, "%u", (unsigned)(v))
+#define JSON_U32(v) text_append(out, "%u", (unsigned)(v))
+#define JSON_U64(v) text_append(out, "\"%" PRIu64 "\"", v)
+#define JSON_EPOCH(v) text_append(out, "\"%" PRIu64 "\"", v)
 #define JSON_FLAGS(v) put_flags(out, v)
-#define JSON_TIME(v) put_quoted_number(out, v)
-#define JSON_SPAN(v) put_quoted_number(out, v)
+#define JSON_TIME(v) text_append(out, "\"%" PRIu64 "\"", v)
+#define JSON_SPAN(v) text_append(out, "\"%" PRIu64 "\"", v)
 #define JSON_TEXT(v) put_text(out, v)
-#define JSON_ENUM_EXIT(v) put_word(out, exit_word(v))
-#define JSON_ENUM_MSG(v) put_word(out, msg_word(v))
-#define JSON_ENUM_LOST(v) put_word(out, lost_word(v))
-#define JSON_ENUM_STATE(v) put_word(out, state_word(v))
-#define JSON_ENUM_REPL(v) put_word(out, repl_word(v))
-#define JSON_ENUM_LINK(v) put_word(out, plink_word(v))
-#define JSON_ENUM_CLEAR(v) put_word(out, clear_word(v))
-#define JSON_ENUM_ELECT(v) put_word(out, elect_word(v))
-#define JSON_ENUM_VOTE(v) put_word(out, vote_word(v))
-#define JSON_ENUM_ROLE(v) put_word(out, role_word(v))
-#define JSON_ENUM_HANGUP(v) put_word(out, hangup_word(v))
-#define JSON_ENUM_WRITE(v) put_word(out, write_word(v))
-#define JSON_ENUM_READ(v) put_word(out, read_end_word(v))
-#define JSON_ENUM_PICTURE(v) put_word(out, picture_word(v))
-#define JSON_ENUM_ATOMIC(v) put_word(out, atomic_word(v))
-#define JSON_ENUM_FIGURE(v) put_word(out, figure_word(v))
-#define JSON_ENUM_KEY(v) put_word(out, key_change_word(v))
-#define JSON_ENUM_DECISION(v) put_word(out, decision_word(v))
-#define JSON_ENUM_REASON(v) put_word(out, reason_word(v))
+#define JSON_WORD(word) text_append(out, "\"%s\"", word)
+#define JSON_ENUM_EXIT(v) JSON_WORD(exit_word(v))
+#define JSON_ENUM_MSG(v) JSON_WORD(msg_word(v))
+#define JSON_ENUM_LOST(v) JSON_WORD(lost_word(v))
+#define JSON_ENUM_STATE(v) JSON_WORD(state_word(v))
+#define JSON_ENUM_REPL(v) JSON_WORD(repl_word(v))
+#define JSON_ENUM_LINK(v) JSON_WORD(plink_word(v))
+#define JSON_ENUM_CLEAR(v) JSON_WORD(clear_word(v))
+#define JSON_ENUM_ELECT(v) JSON_WORD(elect_word(v))
+#define JSON_ENUM_VOTE(v) JSON_WORD(vote_word(v))
+#define JSON_ENUM_ROLE(v) JSON_WORD(role_word(v))
+#define JSON_ENUM_HANGUP(v) JSON_WORD(hangup_word(v))
+#define JSON_ENUM_WRITE(v) JSON_WORD(write_word(v))
+#define JSON_ENUM_READ(v) JSON_WORD(read_end_word(v))
+#define JSON_ENUM_PICTURE(v) JSON_WORD(picture_word(v))
+#define JSON_ENUM_ATOMIC(v) JSON_WORD(atomic_word(v))
+#define JSON_ENUM_FIGURE(v) JSON_WORD(figure_word(v))
+#define JSON_ENUM_KEY(v) JSON_WORD(key_change_word(v))
+#define JSON_ENUM_DECISION(v) JSON_WORD(decision_word(v))
+#define JSON_ENUM_REASON(v) JSON_WORD(reason_word(v))
 /* clang-format on */
 
 /* The fields of PEER_ADDED and the like; none of the table's fields is called as one of the head.
@@ -176,7 +147,7 @@ static void put_fields(Writer *writer, const TraceRecord *record)
 {
     Text *out = &writer->out;
 #define F(kind, name)                                                                              \
-    put(out, ",\"" #name "\":");                                                                   \
+    text_append(out, ",\"" #name "\":");                                                           \
     JSON_##kind(payload->name);
 #define PAYLOAD const
 #include "sim/trace/each_field.def"
@@ -186,20 +157,14 @@ static void put_record(Writer *writer, const TraceRecord *record)
 {
     Text *out = &writer->out;
     learn(writer, record); /* first, so that a definition can show what it defines */
-    put(out, "{\"seq\":");
-    put_number(out, record->seq);
-    put(out, ",\"time\":");
-    put_number(out, record->time);
-    put(out, ",\"cause\":");
-    put_number(out, record->cause);
-    put(out, ",\"host\":");
+    text_append(out, "{\"seq\":%" PRIu64 ",\"time\":%" PRIu64 ",\"cause\":%" PRIu64 ",\"host\":",
+                record->seq, record->time, record->cause);
     put_host(writer, record->host);
-    put(out, ",\"type\":");
-    put_word(out, trace_type_name((TraceType)record->type));
+    text_append(out, ",\"type\":\"%s\"", trace_type_name((TraceType)record->type));
     put_fields(writer, record);
     const char *reason_id = record_reason_id(record);
     if (reason_id) text_append(out, ",\"reason_id\":\"%s\"", reason_id);
-    put(out, "}\n");
+    text_append(out, "}\n");
 }
 
 /* A REPORTS_CHANGED becomes a line for each of its reports. */
@@ -219,9 +184,7 @@ static void put_lines(Writer *writer, TraceRecord *record)
 
 static void put_named_text(Text *out, const char *name, const char *chars)
 {
-    put(out, ",\"");
-    put(out, name);
-    put(out, "\":");
+    text_append(out, ",\"%s\":", name);
     put_text(out, trace_text(chars));
 }
 
@@ -229,20 +192,16 @@ static void put_header(Writer *writer, const Trace *trace)
 {
     const TraceHeader *header = trace_header(trace);
     Text *out = &writer->out;
-    put(out, "{\"format\":\"slotscope-trace\",\"version\":1,\"seed\":");
-    put_quoted_number(out, header->seed);
-    put(out, ",\"level\":");
-    put_number(out, header->level);
+    text_append(out, "{\"format\":\"slotscope-trace\",\"version\":1,\"seed\":\"%" PRIu64 "\"",
+                header->seed);
+    text_append(out, ",\"level\":%u", header->level);
     put_named_text(out, "profile", header->profile);
     put_named_text(out, "program", header->program);
     put_named_text(out, "scenario", header->scenario);
-    put(out, ",\"unix_base_ms\":");
-    put_quoted_number(out, header->unix_base_ms);
-    put(out, ",\"end\":");
-    put_number(out, trace_end(trace));
-    put(out, ",\"records\":");
-    put_number(out, line_numbers_first(&writer->lines, trace_count(trace) + 1) - 1);
-    put(out, "}\n");
+    text_append(out, ",\"unix_base_ms\":\"%" PRIu64 "\"", header->unix_base_ms);
+    text_append(out, ",\"end\":%" PRIu64, trace_end(trace));
+    text_append(out, ",\"records\":%" PRIu64 "}\n",
+                line_numbers_first(&writer->lines, trace_count(trace) + 1) - 1);
 }
 
 static bool flush(Writer *writer, ExportSink *sink, Error *err)
