@@ -89,29 +89,12 @@ static void take_suspicion(Failovers *failovers, const TraceState *outline, cons
     failovers->failure_of.items[node] = failovers->failures.count;
 }
 
-static void note_last_suspicion(NodeFailure *failure, const TraceRecord *record)
-{
-    failure->is_cleared = false;
-    failure->last_seq = record->seq;
-    failure->last_time = record->time;
-    failure->last_silence = record->u.SUSPECTED.silence;
-    failure->last_observer = record->host;
-}
-
 /* Returns the fault that caused the latest suspicion of the failed node; an earlier suspicion may concern only one
  * link. If there is no such fault, returns the last fault of the run, or NULL. */
 static const Fault *cause_of(const NodeFailure *failure, const FaultList *faults)
 {
     const Fault *fault = NULL;
-    if (failure && !failure->is_cleared) {
-        TraceRecord suspicion = {
-            .seq = failure->last_seq,
-            .time = failure->last_time,
-            .host = failure->last_observer,
-            .type = TRACE_SUSPECTED,
-            .u.SUSPECTED = {.peer = failure->node, .silence = failure->last_silence}};
-        fault = faults_behind(faults, &suspicion);
-    }
+    if (failure && !failure->is_cleared) fault = faults_behind(faults, &failure->last_suspicion);
     return fault || faults->all.count == 0 ? fault : &faults->all.items[faults->all.count - 1];
 }
 
@@ -175,7 +158,9 @@ void failovers_take(Failovers *failovers, const Trace *trace, const TraceState *
     case TRACE_SUSPECTED:
         take_suspicion(failovers, outline, faults, record);
         failure = failure_of(failovers, record->u.SUSPECTED.peer);
-        if (failure) note_last_suspicion(failure, record);
+        if (!failure) break;
+        failure->is_cleared = false;
+        failure->last_suspicion = *record;
         break;
     case TRACE_FAILED:
         failure = failure_of(failovers, record->u.FAILED.peer);

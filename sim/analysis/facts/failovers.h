@@ -4,6 +4,7 @@
 #define ANALYSIS_FACTS_FAILOVERS_H
 
 #include "sim/trace/fault.h"
+#include "sim/trace/record.h"
 #include "sim/trace/state/state.h"
 
 #define FAILOVER_MANUAL_TIMEOUT (5 * SIM_SEC) /* CLUSTER_MF_TIMEOUT in Redis */
@@ -24,11 +25,8 @@ typedef struct NodeFailure {
     SimTime failed;   /* when a node first marked it FAIL */
     SimTime asked;    /* when a replica first requested votes */
     SimTime replaced; /* when a replica won the election */
-    /* The record in which the node was last flagged PFAIL. The other last_* fields are copied from that record. */
-    uint64_t last_seq;
-    SimTime last_time;
-    SimSpan last_silence;
-    HostId last_observer;
+    /* The record in which the node was last flagged PFAIL. */
+    TraceRecord last_suspicion;
     bool is_cleared; /* the node has answered since its last suspicion */
 } NodeFailure;
 

@@ -2,6 +2,7 @@
 #include "sim/analysis/facts/outline.h"
 
 #include "sim/trace/record.h"
+#include "sim/trace/state/peer_runs.h"
 
 bool record_is_definition(const TraceRecord *record)
 {
@@ -10,19 +11,16 @@ bool record_is_definition(const TraceRecord *record)
            record->type == TRACE_NODE_ADOPTED;
 }
 
-static bool is_self(const TraceState *outline, const TraceRecord *record, NodeId peer)
-{
-    return record->host < outline->hosts.count && outline->hosts.items[record->host].node == peer;
-}
-
 static bool affects_requests(const TraceState *outline, const TraceRecord *record)
 {
     switch ((unsigned)record->type) {
-    case TRACE_PEER_ADDED: return is_self(outline, record, record->u.PEER_ADDED.peer);
-    case TRACE_PEER_FLAGS: return is_self(outline, record, record->u.PEER_FLAGS.peer);
-    case TRACE_PEER_EPOCH: return is_self(outline, record, record->u.PEER_EPOCH.peer);
-    case TRACE_PEER_SLOTS: return is_self(outline, record, record->u.PEER_SLOTS.peer);
-    case TRACE_PEER_PRIMARY: return is_self(outline, record, record->u.PEER_PRIMARY.peer);
+    case TRACE_PEER_ADDED:
+    case TRACE_PEER_FLAGS:
+    case TRACE_PEER_EPOCH:
+    case TRACE_PEER_SLOTS:
+    case TRACE_PEER_PRIMARY:
+        return record->host < outline->hosts.count &&
+               outline->hosts.items[record->host].node == peer_runs_subject(record);
     case TRACE_PROCESS_STARTED:
     case TRACE_PROCESS_EXITED:
     case TRACE_PROCESS_FROZEN:

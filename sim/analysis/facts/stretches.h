@@ -9,10 +9,7 @@
 typedef struct Stretch {
     SimTime from, to;
 } Stretch;
-typedef struct Stretches {
-    Stretch *items;
-    uint32_t count, capacity;
-} Stretches;
+typedef ARRAY_OF(Stretch) Stretches;
 
 /* The maximum number of intervals. Beyond it, the neighbours with the smallest gaps between them are merged. */
 #define STRETCHES_MAX 1024u

@@ -60,10 +60,7 @@ typedef struct MetricsRow {
     SimSpan lag;        /* the longest time that a replica lacked a write; for nodes and ALL */
 } MetricsRow;
 
-typedef struct MetricsRows {
-    MetricsRow *items;
-    uint32_t count, capacity;
-} MetricsRows;
+typedef ARRAY_OF(MetricsRow) MetricsRows;
 
 /* An Annotation is an event in the cluster that plots and tables show beside the metrics. */
 typedef enum AnnotationKind {
