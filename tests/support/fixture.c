@@ -312,7 +312,7 @@ uint32_t fixture_losses(const Ledger *ledger, LossWindow window)
 
 Ledger *fixture_ledger(Fixture *fixture)
 {
-    Ledger *ledger = ledger_create(NULL, 50 * SIM_MS);
+    Ledger *ledger = ledger_create(50 * SIM_MS);
     const Trace *trace = sim_trace(fixture->sim);
     ledger_read(ledger, trace);
     for (uint32_t i = 0; i < ledger_key_count(ledger); i++) {

@@ -40,7 +40,7 @@ static void print_contents(const Trace *trace)
 
 static int judge(const Trace *trace)
 {
-    Check *check = check_create(NULL);
+    Check *check = check_create();
     uint32_t violations = check_trace(check, trace);
     printf("integrity  all records and keyframes are consistent\n"); /* trace_read saw to it */
     if (violations == 0) printf("rules      no violations\n");

@@ -287,7 +287,7 @@ static const Ledger *judge(Script *script, const LedgerQuery *query)
         return script->ledger;
     script->ledger_query = *query;
     ledger_destroy(script->ledger);
-    script->ledger = ledger_create(NULL, query->margin);
+    script->ledger = ledger_create(query->margin);
     if (query->is_limited) ledger_limit(script->ledger, query->clients);
     losses_judge(script->ledger, script->sim, query->is_limited ? query->hosts : NULL);
     return script->ledger;

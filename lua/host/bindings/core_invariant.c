@@ -83,7 +83,7 @@ static int l_broken(lua_State *L)
     if (trace_header(sim_trace(script->sim))->level == 0)
         return host_error(
             L, "invariant: trace level 0 does not record protocol decisions; run with --level 1");
-    if (!script->check) script->check = check_create(NULL);
+    if (!script->check) script->check = check_create();
     check_trace(script->check, sim_trace(script->sim));
     CheckFinding finding = check_finding(script->check, (CheckRule)(rule - 1));
     if (finding.seq == 0) return 0;

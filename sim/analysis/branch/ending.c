@@ -7,7 +7,7 @@
 RunEnd ending_read(const Sim *sim)
 {
     RunEnd end = {.events = sim_event_count(sim), .bus_bytes = sim_bus_bytes(sim)};
-    Check *check = check_create(NULL);
+    Check *check = check_create();
     end.broken = check_trace(check, sim_trace(sim));
     check_destroy(check);
     end.has_lost = losses_count(sim, &end.lost);

@@ -102,7 +102,7 @@ bool losses_count(const Sim *sim, uint64_t *lost)
     for (uint32_t i = 1; i <= clients; i++)
         if (sim_workload_weight(sim, i) > 1) return false; /* single writes cannot be followed */
     if (clients == 0 && !has_real_writes) return false;
-    Ledger *ledger = ledger_create(NULL, LOSSES_MARGIN);
+    Ledger *ledger = ledger_create(LOSSES_MARGIN);
     losses_judge(ledger, sim, NULL);
     *lost = ledger_lost_count(ledger) + count_real(sim);
     bool has_writes = ledger_acked(ledger) > 0 || has_real_writes;

@@ -31,26 +31,19 @@ typedef struct Seen {
     uint16_t size;
 } Seen;
 
-/* Somebody was marked as failing: the message must leave at the same moment. */
-typedef struct Marked {
-    HostId host;
-    NodeId peer;
-    TraceRecord record;
-} Marked;
-
 typedef struct Finding {
     uint64_t seq, earlier;
     uint32_t at, size; /* in the text */
 } Finding;
 
 struct Check {
-    Mem *mem;
     TraceState state;
     uint64_t next; /* seq of the record to take next in check_trace */
     ARRAY_OF(Vote) votes;
     ARRAY_OF(Win) wins;
     ARRAY_OF(Seen) seen; /* by NodeId */
-    ARRAY_OF(Marked) marked;
+    /* Somebody was marked as failing: the message must leave at the same moment. */
+    ARRAY_OF(TraceRecord) marked;
     TraceRecord cleared; /* SELF_EPOCHS with both epochs 0, until the next record */
     bool has_cleared;
     Finding findings[CHECK_RULE_COUNT];
@@ -58,27 +51,24 @@ struct Check {
     Text text;
 };
 
-Check *check_create(Mem *mem)
+Check *check_create(void)
 {
-    Check *check = mem_alloc(mem, sizeof(*check));
-    check->mem = mem;
+    Check *check = mem_alloc(NULL, sizeof(*check));
     check->next = 1;
-    check->text.mem = mem;
-    state_init(&check->state, mem);
+    state_init(&check->state, NULL);
     return check;
 }
 
 void check_destroy(Check *check)
 {
     if (!check) return;
-    Mem *mem = check->mem;
     state_deinit(&check->state);
-    array_deinit(mem, &check->votes);
-    array_deinit(mem, &check->wins);
-    array_deinit(mem, &check->seen);
-    array_deinit(mem, &check->marked);
+    array_deinit(NULL, &check->votes);
+    array_deinit(NULL, &check->wins);
+    array_deinit(NULL, &check->seen);
+    array_deinit(NULL, &check->marked);
     text_deinit(&check->text);
-    mem_free(mem, check, sizeof(*check));
+    mem_free(NULL, check, sizeof(*check));
 }
 
 /* The host's name, for messages. */
@@ -109,7 +99,7 @@ __attribute__((format(printf, 5, 6))) static void broken(Check *check, const Tra
 
 static Seen *seen_of(Check *check, NodeId node)
 {
-    while (check->seen.count <= node) array_push(check->mem, &check->seen, (Seen){0});
+    while (check->seen.count <= node) array_push(NULL, &check->seen, (Seen){0});
     return &check->seen.items[node];
 }
 
@@ -134,7 +124,7 @@ static void check_vote(Check *check, const TraceRecord *record)
                  .epoch = record->u.VOTE_GRANTED.epoch,
                  .seq = record->seq};
     const Vote *old = find_vote(check, vote.voter, vote.epoch);
-    if (!old) array_push(check->mem, &check->votes, vote);
+    if (!old) array_push(NULL, &check->votes, vote);
     else
         broken(check, record, CHECK_VOTE, old->seq,
                "%s votes for %s in epoch %" PRIu64 " after it voted for %s",
@@ -180,7 +170,7 @@ static void check_win(Check *check, const TraceRecord *record)
                win.epoch, name_of(check, old->winner));
         return;
     }
-    array_push(check->mem, &check->wins, win);
+    array_push(NULL, &check->wins, win);
 }
 
 static void fell(Check *check, const TraceRecord *record, const char *what, uint64_t from,
@@ -358,16 +348,15 @@ static bool has_link(const Check *check, HostId host, NodeId but)
 static void expect_message(Check *check, const TraceRecord *record)
 {
     NodeId peer = record->u.FAILED.peer;
-    Marked marked = {record->host, peer, *record};
-    if (has_link(check, record->host, peer)) array_push(check->mem, &check->marked, marked);
+    if (has_link(check, record->host, peer)) array_push(NULL, &check->marked, *record);
 }
 
 /* A link that is closed in the same step discards the message in its buffer. */
 static void take_link(Check *check, const TraceRecord *record)
 {
     for (uint32_t i = check->marked.count; i-- > 0;) {
-        const Marked *marked = &check->marked.items[i];
-        if (marked->host == record->host && !has_link(check, marked->host, marked->peer))
+        const TraceRecord *marked = &check->marked.items[i];
+        if (marked->host == record->host && !has_link(check, marked->host, marked->u.FAILED.peer))
             array_remove(&check->marked, i);
     }
 }
@@ -387,14 +376,13 @@ static void take_message(Check *check, const TraceRecord *record)
 static void check_told(Check *check, SimTime now)
 {
     for (uint32_t i = 0; i < check->marked.count;) {
-        const Marked *marked = &check->marked.items[i];
-        if (marked->record.time == now) {
+        const TraceRecord *marked = &check->marked.items[i];
+        if (marked->time == now) {
             i++;
             continue;
         }
-        broken(check, &marked->record, CHECK_TOLD, 0,
-               "%s marks %s as failing and does not broadcast FAIL",
-               check->state.hosts.items[marked->host].name, name_of(check, marked->peer));
+        broken(check, marked, CHECK_TOLD, 0, "%s marks %s as failing and does not broadcast FAIL",
+               check->state.hosts.items[marked->host].name, name_of(check, marked->u.FAILED.peer));
         array_remove(&check->marked, i);
     }
 }

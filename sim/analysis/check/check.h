@@ -37,7 +37,7 @@ typedef struct CheckFinding {
     uint32_t size;
 } CheckFinding;
 
-Check *check_create(Mem *mem);
+Check *check_create(void);
 void check_destroy(Check *check);
 
 /* Checks the next record. Returns false if the record breaks a rule; check_text describes the violation. */

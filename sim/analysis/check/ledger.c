@@ -18,10 +18,9 @@ const char *loss_word(LossWindow window)
     return window < LOSS_WINDOWS ? words[window] : "?";
 }
 
-Ledger *ledger_create(Mem *mem, SimSpan margin)
+Ledger *ledger_create(SimSpan margin)
 {
-    Ledger *ledger = mem_alloc(mem, sizeof(*ledger));
-    ledger->mem = mem;
+    Ledger *ledger = mem_alloc(NULL, sizeof(*ledger));
     ledger->margin = margin;
     ledger->next = 1;
     return ledger;
@@ -30,12 +29,11 @@ Ledger *ledger_create(Mem *mem, SimSpan margin)
 void ledger_destroy(Ledger *ledger)
 {
     if (!ledger) return;
-    Mem *mem = ledger->mem;
     for (uint32_t i = 0; i < ledger->keys.count; i++) text_deinit(&ledger->keys.items[i].name);
-    array_deinit(mem, &ledger->keys);
-    array_deinit(mem, &ledger->lost);
-    mem_free(mem, ledger->table, ledger->table_size * sizeof(*ledger->table));
-    mem_free(mem, ledger, sizeof(*ledger));
+    array_deinit(NULL, &ledger->keys);
+    array_deinit(NULL, &ledger->lost);
+    mem_free(NULL, ledger->table, ledger->table_size * sizeof(*ledger->table));
+    mem_free(NULL, ledger, sizeof(*ledger));
 }
 
 void ledger_limit(Ledger *ledger, const uint64_t *clients)
@@ -62,8 +60,8 @@ static void grow_table(Ledger *ledger)
 {
     if (ledger->table_size > 2 * ledger->keys.count) return;
     uint32_t size = ledger->table_size ? 2 * ledger->table_size : 1024;
-    mem_free(ledger->mem, ledger->table, ledger->table_size * sizeof(*ledger->table));
-    ledger->table = mem_alloc(ledger->mem, size * sizeof(*ledger->table));
+    mem_free(NULL, ledger->table, ledger->table_size * sizeof(*ledger->table));
+    ledger->table = mem_alloc(NULL, size * sizeof(*ledger->table));
     ledger->table_size = size;
     for (uint32_t i = 0; i < ledger->keys.count; i++) {
         const Text *name = &ledger->keys.items[i].name;
@@ -76,9 +74,9 @@ static uint32_t key_of(Ledger *ledger, TraceText name)
     grow_table(ledger);
     uint32_t place = place_of(ledger, name.chars, name.size);
     if (ledger->table[place] == 0) {
-        LedgerKey key = {.name = {.mem = ledger->mem}};
+        LedgerKey key = {0};
         text_append_bytes(&key.name, name.chars, name.size);
-        array_push(ledger->mem, &ledger->keys, key);
+        array_push(NULL, &ledger->keys, key);
         ledger->table[place] = ledger->keys.count;
     }
     return ledger->table[place] - 1;
@@ -197,7 +195,7 @@ static void list_lost(Ledger *ledger, const Trace *trace)
         TraceRecord record;
         const LedgerKey *key = read_write(ledger, trace, seq, &record);
         if (!key || !is_acked(record.u.WRITE_ENDED.end)) continue;
-        while (acked_of.count <= record.host) array_push(ledger->mem, &acked_of, 0);
+        while (acked_of.count <= record.host) array_push(NULL, &acked_of, 0);
         uint32_t number = ++acked_of.items[record.host];
         if (!is_lost(key, sent_of(&record))) continue;
         Lost lost = {.seq = seq,
@@ -208,9 +206,9 @@ static void list_lost(Ledger *ledger, const Trace *trace)
                                .by = record.u.WRITE_ENDED.to,
                                .sent = sent_of(&record),
                                .acked = record.time}};
-        array_push(ledger->mem, &ledger->lost, lost);
+        array_push(NULL, &ledger->lost, lost);
     }
-    array_deinit(ledger->mem, &acked_of);
+    array_deinit(NULL, &acked_of);
 }
 
 void ledger_judge(Ledger *ledger, const Trace *trace)
@@ -226,7 +224,7 @@ void ledger_judge(Ledger *ledger, const Trace *trace)
 void ledger_explain(const Trace *trace, SimSpan margin, LostWrite *writes, uint32_t count)
 {
     if (count == 0) return;
-    Ledger *ledger = ledger_create(NULL, margin);
+    Ledger *ledger = ledger_create(margin);
     for (uint32_t i = 0; i < count; i++) {
         Lost lost = {.write = writes[i], .seq = trace_last_at(trace, writes[i].acked)};
         lost.write.key = i;

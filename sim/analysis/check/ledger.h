@@ -1,7 +1,7 @@
 /* ledger.h -- A Ledger finds the acknowledged writes that a run has lost in the end, and the *window* through which
  * each was lost: one of the cases in which the protocol permits a loss (protocol.md §10.5).
  *
- *     Ledger *ledger = ledger_create(NULL, 50 * SIM_MS);
+ *     Ledger *ledger = ledger_create(50 * SIM_MS);
  *     ledger_read(ledger, trace);                      every WRITE_ENDED of the run so far
  *     for (i...) ledger_set_final(ledger, i, ...)      what the owners of the slots hold now
  *     ledger_judge(ledger, trace);
@@ -51,7 +51,7 @@ typedef struct Ledger Ledger; /* finds the acknowledged writes that a run has lo
 
 /* Creates a ledger. `margin` is the time after its acknowledgement by which a write has certainly reached every replica
  * with an undisturbed connection to the primary. It must exceed one round trip. */
-Ledger *ledger_create(Mem *mem, SimSpan margin);
+Ledger *ledger_create(SimSpan margin);
 void ledger_destroy(Ledger *ledger);
 /* Counts only the writes of the clients in this bit set, such as those of one of several clusters. Call it before the
  * first ledger_read. */

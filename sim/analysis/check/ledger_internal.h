@@ -27,7 +27,6 @@ typedef struct Lost {
 } Lost;
 
 struct Ledger {
-    Mem *mem;
     SimSpan margin;
     uint64_t next; /* record to read next */
     uint64_t acked;

@@ -257,12 +257,12 @@ static void begin_trail(Judge *judge, Lost *lost)
         return;
     }
     trail.owner_epoch = epoch;
-    trail.holds_since = mem_alloc(judge->ledger->mem, judge->hosts * sizeof(SimTime));
+    trail.holds_since = mem_alloc(NULL, judge->hosts * sizeof(SimTime));
     /* An answer that was under way when its sender died comes from the process before. */
     trail.emptied = judge->pasts.items[by].started_at > lost->write.sent;
     trail.emptied_at = now;
     if (!trail.emptied) trail.holds_since[by] = now > 0 ? now : 1;
-    array_push(judge->ledger->mem, &judge->trails, trail);
+    array_push(NULL, &judge->trails, trail);
 }
 
 /* A process claims the slot. */
@@ -282,7 +282,6 @@ static void follow_claim(const Judge *judge, Trail *trail, HostId host, uint16_t
     if (epoch <= trail->owner_epoch && !gone) return;
     bool promoted = judge->pasts.items[host].promoted_at == now ||
                     judge->pasts.items[host].promoted_at > trail->lost->write.acked;
-    bool was_lost = !lives(judge, trail->owner) || gone;
     if (trail->holds_since[host] == 0 && promoted) {
         conclude(trail, window_of_promotion(judge, trail, host, now), host, now);
         return;
@@ -293,7 +292,7 @@ static void follow_claim(const Judge *judge, Trail *trail, HostId host, uint16_t
         return;
     }
     if (trail->holds_since[host] == 0) { /* by SETSLOT: its keys went before */
-        trail->migrated = was_lost || !promoted;
+        trail->migrated = true;
         memset(trail->holds_since, 0, judge->hosts * sizeof(SimTime));
         trail->holds_since[host] = now;
     }
@@ -506,7 +505,7 @@ static void take(Judge *judge, const TraceRecord *record)
     bool follows = state_apply(&judge->state, record, NULL);
     SIM_ASSERT(follows); /* whoever made or read the trace has seen to it */
     while (judge->pasts.count < judge->state.hosts.count)
-        array_push(judge->ledger->mem, &judge->pasts, ((Past){.link_since = SIM_TIME_NEVER}));
+        array_push(NULL, &judge->pasts, ((Past){.link_since = SIM_TIME_NEVER}));
     if (!counts) return;
     note_since(judge, record);
     for (uint32_t i = 0; i < judge->trails.count; i++) {
@@ -518,13 +517,13 @@ static void take(Judge *judge, const TraceRecord *record)
 void ledger_classify(Ledger *ledger, const Trace *trace)
 {
     Judge judge = {.ledger = ledger, .trace = trace};
-    state_init(&judge.state, ledger->mem);
+    state_init(&judge.state, NULL);
     trace_state_at(trace, trace_count(trace), &judge.state);
     judge.hosts = judge.state.hosts.count;
     state_reset(&judge.state);
     size_t pairs = (size_t)judge.hosts * judge.hosts * sizeof(SimTime);
     uint32_t next = 0;
-    judge.apart_until = mem_alloc(ledger->mem, pairs);
+    judge.apart_until = mem_alloc(NULL, pairs);
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
@@ -534,10 +533,10 @@ void ledger_classify(Ledger *ledger, const Trace *trace)
     }
     for (uint32_t i = 0; i < judge.trails.count; i++) {
         end_trail(&judge, &judge.trails.items[i]);
-        mem_free(ledger->mem, judge.trails.items[i].holds_since, judge.hosts * sizeof(SimTime));
+        mem_free(NULL, judge.trails.items[i].holds_since, judge.hosts * sizeof(SimTime));
     }
-    mem_free(ledger->mem, judge.apart_until, pairs);
-    array_deinit(ledger->mem, &judge.trails);
-    array_deinit(ledger->mem, &judge.pasts);
+    mem_free(NULL, judge.apart_until, pairs);
+    array_deinit(NULL, &judge.trails);
+    array_deinit(NULL, &judge.pasts);
     state_deinit(&judge.state);
 }

@@ -232,7 +232,6 @@ static void sort_places(Drill *drill)
     uint32_t *ranks = mem_alloc(NULL, count * sizeof(*ranks));
     memcpy(found, places, count * sizeof(*found));
     for (uint32_t i = 0; i < count; i++) {
-        ranks[i] = 0;
         for (uint32_t k = 0; k < count; k++)
             ranks[i] += k < i ? !is_worse(&found[i], &found[k]) : is_worse(&found[k], &found[i]);
         places[ranks[i]] = found[i];

@@ -186,10 +186,9 @@ static ServiceRange range_at(Survey *self, HostId from, uint16_t slot)
                           found.host,
                           found.result,
                           state_of(self, from, found, slot),
-                          .replaced = false};
+                          .is_partial = false};
     range.is_partial = range.state >= SERVICE_WAITING && end == slot + 1U && entry != HOST_NONE &&
                        serves_remaining_keys(state, from, entry, slot);
-    range.replaced = range.state == SERVICE_AT_RISK && is_replaced(self, found.host, slot);
     return range;
 }
 

@@ -23,7 +23,6 @@ typedef struct ServiceRange {
     HostId host;  /* the host at which the request ends, after redirects */
     RequestResult result;
     ServiceState state;
-    bool replaced; /* with SERVICE_AT_RISK: another primary has the slots already */
     /* The slots are open and the write fails at their target, but the source still serves the keys that it has. */
     bool is_partial;
 } ServiceRange;

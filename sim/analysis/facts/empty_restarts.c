@@ -11,7 +11,6 @@ void empty_restarts_take(EmptyRestarts *all, const TraceState *outline, const Tr
         EmptyRestart restart = {.seq = record->seq,
                                 .end_seq = has_copy ? UINT64_MAX : record->seq,
                                 .keys = empty->keys,
-                                .replica_keys = empty->replica_keys,
                                 .host = record->host,
                                 .replica = has_copy ? empty->replica : HOST_NONE};
         array_push(NULL, all, restart);

@@ -10,7 +10,7 @@ typedef struct EmptyRestart {
     uint64_t seq;
     /* The record at which `replica` synchronized, exited or was promoted; UINT64_MAX until then. */
     uint64_t end_seq;
-    uint32_t keys, replica_keys; /* key counts of the primary and of `replica` before the restart */
+    uint32_t keys; /* the key count of the primary before the restart */
     HostId host;
     HostId replica;    /* the replica with the most keys; HOST_NONE if there was none */
     bool is_recovered; /* a replica was promoted before it copied the empty primary */

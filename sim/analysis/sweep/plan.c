@@ -21,7 +21,6 @@ static void free_group(SweepGroup *group)
         free_text(group->items[i].value);
     }
     mem_free(NULL, group->items, group->count * sizeof(*group->items));
-    *group = (SweepGroup){0};
 }
 
 void plan_set(SweepGroup *group, const char *name, const char *value, size_t value_size)

@@ -393,7 +393,7 @@ static bool run_seed(const char *profile, uint64_t seed, uint64_t *counts)
         ok = must_converge(&sweep) && close_book(&sweep);
     }
     const Trace *trace = sim_trace(sweep.fixture.sim);
-    Check *check = check_create(NULL);
+    Check *check = check_create();
     if (check_trace(check, trace) > 0) {
         tell(&sweep, "breaks an invariant", check_text(check));
         ok = false;

@@ -50,7 +50,7 @@ static uint32_t take(Judge *judge, TraceRecord record)
  * 200-300. */
 static Judge new_judge(void)
 {
-    Judge judge = {.check = check_create(NULL)};
+    Judge judge = {.check = check_create()};
     uint32_t broken = 0;
     static const char *const names[3] = {"n1", "n2", "n3"}, *const ids[3] = {ID_A, ID_B, ID_C};
     static const char *const sets[3] = {"0-99", "50-60", "200-300"};
@@ -317,7 +317,7 @@ static void two_clusters_break_no_rule(void)
         1);
     CU_ASSERT_EQUAL(run.status, SCRIPT_FINISHED);
     CU_ASSERT_EQUAL(script_expects(&run, true), 1);
-    Check *check = check_create(NULL);
+    Check *check = check_create();
     CU_ASSERT_EQUAL(check_trace(check, sim_trace(script_sim(run.script))), 0);
     check_destroy(check);
     script_run_close(&run);

@@ -100,7 +100,7 @@ static void lost_writes_are_those_of_the_definition(void)
     for (int round = 0; round < 500; round++) {
         History history = draw_history(&rng);
         Trace *trace = trace_of(&history);
-        Ledger *ledger = ledger_create(NULL, SIM_MS);
+        Ledger *ledger = ledger_create(SIM_MS);
 
         ledger_read(ledger, trace);
         for (uint32_t i = 0; i < ledger_key_count(ledger); i++) {

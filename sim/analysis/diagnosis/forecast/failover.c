@@ -60,7 +60,6 @@ SimSpan survey_suspects_in(const Survey *survey, NodeId observer, NodeId node)
         bool is_closed =
             !survey->nodes[node].has_process && !survey_details(survey, node)->has_no_power;
         ping_ms = is_closed ? times.data_ms : times.pong_ms + cron_ping_interval_ms(config);
-        if (!is_closed) ping_ms = span_max(ping_ms, times.data_ms);
     }
     return until_ms(survey, observer, span_max(ping_ms, times.data_ms) + timeout_ms) + TICK;
 }

@@ -3,21 +3,16 @@
 #include "sim/base/text/duration.h"
 
 #include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
-
-#define REMARK_SIZE 640
 
 Text *remarks_add(Remarks *remarks, const char *id, const char *format, ...)
 {
-    char sentence[REMARK_SIZE];
-    va_list args;
-    va_start(args, format);
-    vsnprintf(sentence, sizeof(sentence), format, args);
-    va_end(args);
     array_push(NULL, remarks, (Remark){.id = id});
     Text *text = &remarks->items[remarks->count - 1].text;
-    text_append(text, "%s", sentence);
+    va_list args;
+    va_start(args, format);
+    text_vappend(text, format, args);
+    va_end(args);
     return text;
 }
 

@@ -209,7 +209,7 @@ static uint32_t count_writes(const Trial *trial, const Holdings *before)
             bitset_add(clients, sim_workload_host(trial->sim, i));
     }
     if (bitset_count(clients, BITSET_WORDS_HOSTS) == 0) return 0;
-    Ledger *ledger = ledger_create(NULL, LOSSES_MARGIN);
+    Ledger *ledger = ledger_create(LOSSES_MARGIN);
     ledger_limit(ledger, clients);
     losses_judge(ledger, trial->sim, trial->hosts);
     for (uint32_t i = 0; i < ledger_lost_count(ledger); i++) {

@@ -112,12 +112,6 @@ static void restart(Planner *planner, const Hosts *hosts)
     array_deinit(NULL, &down);
 }
 
-static void act_on_each(Planner *planner, const Cause *cause, ActionKind kind, const char *verb)
-{
-    for (uint32_t i = 0; i < cause->hosts.count; i++)
-        act_on(planner, cause->hosts.items[i], kind, verb);
-}
-
 static void free_disk(Planner *planner, HostId host)
 {
     if (host_of(planner, host)->disk_full)
@@ -324,7 +318,10 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_DEGRADED_LINK: heal(planner, cause, subject); break;
     case CAUSE_LOST_REPLICA:
     case CAUSE_CRASHED: restart(planner, &cause->hosts); break;
-    case CAUSE_FROZEN: act_on_each(planner, cause, ACTION_THAW, "resume"); break;
+    case CAUSE_FROZEN:
+        for (uint32_t i = 0; i < cause->hosts.count; i++)
+            act_on(planner, cause->hosts.items[i], ACTION_THAW, "resume");
+        break;
     case CAUSE_SLOW_NODE:
         act_on(planner, subject, ACTION_FULL_SPEED, "restore the speed of");
         break;

@@ -44,7 +44,6 @@ void trial_close(Trial *trial)
 {
     sim_load(trial->sim, trial->image);
     sim_image_destroy(trial->image);
-    trial->image = NULL;
 }
 
 static void spend(Trial *trial, uint64_t events)
