@@ -126,8 +126,7 @@ static void examine_handover(DefectScan *scan, const TraceRecord *record)
 
 static bool has_lost_slot(const DefectScan *scan, HostId host)
 {
-    for (uint32_t i = 0; i < scan->events.count; i++) {
-        const DefectEvent *event = &scan->events.items[i];
+    for (EACH_ITEM(DefectEvent, event, &scan->events)) {
         if (event->defect == DEFECT_LOST_SLOT && event->host == host && !event->is_over)
             return true;
     }

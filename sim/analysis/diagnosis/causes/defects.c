@@ -155,8 +155,7 @@ static void check_dropped_import(DefectScan *scan, const TraceRecord *record)
             trace_state_at(scan->trace, scan->hosts[source].exit_seq - 1, &before_exit);
             marks = &before_exit.hosts.items[source].open_slots;
         }
-        for (uint32_t i = 0; i < marks->count; i++) {
-            const OpenSlotState *mark = &marks->items[i];
+        for (EACH_ITEM(OpenSlotState, mark, marks)) {
             if (!mark->importing && mark->peer == target &&
                 !service_open_slot(&state.hosts.items[record->host], mark->slot, true))
                 bitset_add(slots, mark->slot);

@@ -246,8 +246,7 @@ static void find_handshakes(Findings *findings, NodeId node)
 {
     const Survey *survey = findings->survey;
     const HostState *state = survey_state(survey, node);
-    for (uint32_t i = 0; i < state->handshakes.count; i++) {
-        const HandshakeState *handshake = &state->handshakes.items[i];
+    for (EACH_ITEM(HandshakeState, handshake, &state->handshakes)) {
         if (survey_handshake_partner(survey, node, handshake) != NODE_NONE) continue;
         HostId host = survey_route(survey, survey->nodes[node].host, handshake->addr, PORT_BUS);
         const AddrState *addr = &survey->input->state.addrs.items[handshake->addr];

@@ -177,8 +177,7 @@ static void find_open_slots(Findings *findings, NodeId node)
     const Survey *survey = findings->survey;
     const OpenSlotStates *all = survey_marks(survey, node);
     unsigned lasts = survey->input->operations > 0 ? PASSES : LASTS;
-    for (uint32_t i = 0; i < all->count; i++) {
-        const OpenSlotState *open = &all->items[i];
+    for (EACH_ITEM(OpenSlotState, open, all)) {
         if (open->peer >= survey->node_count) continue;
         if (!open->importing) {
             find_migrating(findings, node, open, lasts);

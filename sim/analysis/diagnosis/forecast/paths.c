@@ -73,8 +73,7 @@ static HostId route_to(const Survey *survey, HostId from, const AddrState *at, S
     Route route = {.to = HOST_NONE};
     if (published->count == 0) return direct;
     uint32_t ip = at->ip;
-    for (uint32_t i = 0; i < published->count; i++) {
-        const Published *row = &published->items[i];
+    for (EACH_ITEM(Published, row, published)) {
         const AddrState *announced = &survey->input->details[row->host].announced;
         if (addr_same_ip(addr_is_name(at) ? announced : &row->addr, at)) ip = row->addr.ip;
     }

@@ -13,8 +13,7 @@
 static uint64_t newest_time(const TwinView *view)
 {
     uint64_t newest = 0;
-    for (uint32_t i = 0; i < view->rows.count; i++) {
-        const TwinRow *row = &view->rows.items[i];
+    for (EACH_ITEM(TwinRow, row, &view->rows)) {
         newest = span_max(newest, span_max(row->ping_sent_ms, row->pong_received_ms));
     }
     return newest;
@@ -157,8 +156,7 @@ static void read_rows(Lists *lists, uint32_t index)
     const NodeList *previous = index > 0 ? list - 1 : NULL;
     list->entries = mem_alloc(NULL, lists->node_count * sizeof(*list->entries));
     for (uint32_t i = 0; i < lists->node_count; i++) list->entries[i].belief = belief_blank();
-    for (uint32_t i = 0; i < list->view->rows.count; i++) {
-        const TwinRow *row = &list->view->rows.items[i];
+    for (EACH_ITEM(TwinRow, row, &list->view->rows)) {
         if (row->node == TWIN_NO_NODE || row->flags & FLAG_HANDSHAKE) continue;
         ListedNode *node = &lists->nodes[row->node];
         list->entries[row->node] =

@@ -175,8 +175,7 @@ static void compare_owners(const Comparison *comparison)
 static void compare_unused(const Survey *survey, const TwinView *view)
 {
     const Lists *lists = survey->input->lists;
-    for (uint32_t i = 0; i < view->rows.count; i++) {
-        const TwinRow *row = &view->rows.items[i];
+    for (EACH_ITEM(TwinRow, row, &view->rows)) {
         if (row->node == TWIN_NO_NODE || !(row->flags & (FLAG_PFAIL | FLAG_FAIL)) ||
             lists_flags(lists, (NodeId)row->node) & (FLAG_PFAIL | FLAG_FAIL))
             continue;
@@ -204,8 +203,7 @@ static bool is_confirmed(const Lists *lists, const TwinView *view, const TwinRow
 static void compare_partial(const Survey *survey, const TwinView *view)
 {
     const Lists *lists = survey->input->lists;
-    for (uint32_t i = 0; i < view->rows.count; i++) {
-        const TwinRow *row = &view->rows.items[i];
+    for (EACH_ITEM(TwinRow, row, &view->rows)) {
         if (row->node == TWIN_NO_NODE || is_confirmed(lists, view, row)) continue;
         Text *text =
             remarks_add(&lists->out->disagreements, "role",

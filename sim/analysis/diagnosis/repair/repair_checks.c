@@ -304,8 +304,7 @@ static bool check_all_unchanged(RepairScript *script)
 void checks_write_start(RepairScript *script)
 {
     ShellFunction compare = check_all_unchanged(script) ? SHELL_CHECK_COPY : SHELL_CHECK_CUT_COPY;
-    for (uint32_t i = 0; i < script->overwrites.count; i++) {
-        const Overwrite *overwrite = &script->overwrites.items[i];
+    for (EACH_ITEM(Overwrite, overwrite, &script->overwrites)) {
         if (overwrite->action) continue;
         announce_checks(script);
         text_append(shell_call(&script->shell, compare), "%s %s",

@@ -18,8 +18,7 @@ static void cover_causes(const Diagnosis *diagnosis, Plan *plan, const Remedies 
     for (uint32_t cause = 0; cause < diagnosis->causes.count; cause++) {
         const Remedy *best = NULL;
         bool is_covered = plan->remedies.count == REMEDIES_MOST;
-        for (uint32_t i = 0; i < offered->count; i++) {
-            const Remedy *remedy = &offered->items[i];
+        for (EACH_ITEM(Remedy, remedy, offered)) {
             if (remedy->cause != cause) continue;
             is_covered = is_covered || remedies_have(&plan->remedies, remedy);
             if (suits(diagnosis, plan, remedy) && (!best || remedy->harm < best->harm))
@@ -86,8 +85,7 @@ void repairs_guess(Diagnosis *diagnosis, const Survey *survey, const uint64_t *h
     Plans plans = {0};
     Remedies offered = {0};
     remedies_list(&offered, diagnosis, survey->input, hosts);
-    for (uint32_t i = 0; i < offered.count; i++) {
-        const Remedy *first = &offered.items[i];
+    for (EACH_ITEM(Remedy, first, &offered)) {
         bool is_decisive = diagnosis->causes.items[first->cause].is_decisive;
         if (first->cause != offered.items[0].cause && !(is_decisive && remedy_starts_node(first)))
             continue;

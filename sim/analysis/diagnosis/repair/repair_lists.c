@@ -163,8 +163,7 @@ static bool is_adopted(const Proposal *proposal, const Remedy *remedy)
 static void adopt(Proposal *proposal, const Remedies *offered, uint32_t cause)
 {
     const Remedy *chosen = NULL;
-    for (uint32_t i = 0; i < offered->count; i++) {
-        const Remedy *remedy = &offered->items[i];
+    for (EACH_ITEM(Remedy, remedy, offered)) {
         if (remedy->cause != cause || !is_adopted(proposal, remedy)) continue;
         if (!chosen || (proposal->approach == APPROACH_DISCARD && remedy->harm > chosen->harm))
             chosen = remedy;

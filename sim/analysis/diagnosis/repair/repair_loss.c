@@ -99,8 +99,7 @@ static void read_created(const Trial *trial, HostId host, KeyMarks *created)
 {
     const Tombstones *tombstones = sim_tombstones(trial->sim);
     array_clear(created);
-    for (uint32_t i = 0; i < tombstones->creations.count; i++) {
-        const KeyCreation *creation = &tombstones->creations.items[i];
+    for (EACH_ITEM(KeyCreation, creation, &tombstones->creations)) {
         if (creation->host == host) array_push(NULL, created, (KeyMark){.hash = creation->key});
     }
     sort_keys(created);

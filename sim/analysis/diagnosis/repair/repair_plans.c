@@ -13,8 +13,7 @@ bool remedy_stands_for(const Remedy *remedy, const Remedy *other)
 
 bool plan_includes(const Plan *plan, const Plan *part)
 {
-    for (uint32_t i = 0; i < part->remedies.count; i++) {
-        const Remedy *remedy = &part->remedies.items[i];
+    for (EACH_REMEDY(remedy, part)) {
         bool is_included = remedies_have(&plan->remedies, remedy);
         for (uint32_t k = 0; k < plan->remedies.count; k++)
             is_included = is_included || remedy_stands_for(&plan->remedies.items[k], remedy);

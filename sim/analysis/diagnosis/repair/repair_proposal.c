@@ -294,8 +294,7 @@ static void warn_of_moves(const Proposal *proposal, Text *warning)
     const Survey *survey = proposal->survey;
     NodeId evicting = NODE_NONE;
     bool returns = false, reveals = false;
-    for (uint32_t i = 0; i < proposal->plan.remedies.count; i++) {
-        const Remedy *remedy = &proposal->plan.remedies.items[i];
+    for (EACH_REMEDY(remedy, &proposal->plan)) {
         for (uint32_t k = 0; k < remedy->actions.count; k++) {
             const Action *move = &remedy->actions.items[k];
             if (move->kind != ACTION_MIGRATE_KEYS) continue;

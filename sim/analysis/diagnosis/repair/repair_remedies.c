@@ -146,8 +146,7 @@ static void open_port(Planner *planner, const Cause *cause, ServerPort port)
         HostId host = cause->hosts.items[i];
         remedy_begin(planner, HARM_NONE, "open the %s port of *%s*",
                      port == PORT_BUS ? "bus" : "client", name_of(planner, host));
-        for (uint32_t k = 0; k < planner->state->rules.count; k++) {
-            const NetRuleState *rule = &planner->state->rules.items[k];
+        for (EACH_ITEM(NetRuleState, rule, &planner->state->rules)) {
             if (rule->port == port && bitset_has(rule->to, host))
                 remedy_add(planner,
                            (Action){.kind = ACTION_HEAL, .host = HOST_NONE, .number = rule->rule});
@@ -170,8 +169,7 @@ static bool is_within(const Planner *planner, const uint64_t *side, const Hosts 
 static uint32_t add_heals(Planner *planner, const Cause *cause, HostId subject, bool is_own)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < planner->state->rules.count; i++) {
-        const NetRuleState *rule = &planner->state->rules.items[i];
+    for (EACH_ITEM(NetRuleState, rule, &planner->state->rules)) {
         if (rule->port != PORT_ANY || rule_cuts(rule) == (cause->kind == CAUSE_DEGRADED_LINK))
             continue;
         const uint64_t *side = bitset_has(rule->from, subject) ? rule->from : rule->to;

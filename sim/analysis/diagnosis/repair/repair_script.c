@@ -83,8 +83,7 @@ static void write_remedy(RepairScript *script, const Remedy *remedy, Repair *rep
 static bool needs_script(const Repair *repair)
 {
     bool has_command = false;
-    for (uint32_t i = 0; i < repair->steps.count; i++) {
-        const RepairStep *step = &repair->steps.items[i];
+    for (EACH_ITEM(RepairStep, step, &repair->steps)) {
         if (step->after > 0) return true;
         has_command |= text_chars(&step->command)[0] != '#';
     }
