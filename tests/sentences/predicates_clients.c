@@ -219,6 +219,16 @@ SENTENCE_HOLDS(UNREADABLE)
     return sentence_holds_UNSERVED_FOR(claim);
 }
 
+SENTENCE_HOLDS(CLIENT_CUT_OFF)
+{
+    HostMask majority = 0, clients = 0;
+    for (EACH_HOST(host, cluster_running(&claim->now)))
+        majority |= cluster_has_majority(&claim->now, host) ? mask_of(host) : 0;
+    for (EACH_HOST(client, working_clients(claim)))
+        clients |= cluster_linked(&claim->now, client) & majority ? 0 : mask_of(client);
+    return majority != 0 && who_is_among(claim, clients);
+}
+
 /* Every working client is served or, without any, a client beside some node. */
 SENTENCE_HOLDS(SLOTS_SERVED)
 {

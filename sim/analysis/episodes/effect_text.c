@@ -232,6 +232,23 @@ static bool say_at_risk(const Captioning *self)
     return writes.n > 0 || has_keys;
 }
 
+/* A client that is cut off from the majority fails for that reason, whatever else the episode is about. */
+static bool say_cut_off_clients(const Captioning *self)
+{
+    const HostBits *majority = &self->query.majority;
+    Clause clients = {.names_max = 2};
+    uint32_t owners = 0, present = 0;
+    for (uint32_t i = 0; i < self->state->hosts.count; i++) {
+        owners += self->roles[i] == HOST_OWNER;
+        present += self->roles[i] == HOST_OWNER && hosts_has(majority, i);
+        if (self->roles[i] == HOST_CLIENT && !hosts_has(&self->out->named, i) &&
+            sides_count_reached(self->state, (HostId)i, majority->words) == 1)
+            bitset_add(clients.who.words, i);
+    }
+    return hosts_count(&clients.who) > 0 && present >= sides_quorum(owners) &&
+           captioning_say(self, SENTENCE_CLIENT_CUT_OFF, clients, &self->out->effect);
+}
+
 /* Names an earlier fault that remains or, after a fault that clients do not notice, the primaries without a replica.
  * With `is_slot_named`, it names the open slot instead. */
 static void say_remaining(const Captioning *self, bool is_slot_named)
@@ -260,7 +277,9 @@ void effect_text(const Captioning *self, bool is_whole)
     bool is_observed = trace_has_observations(self->episodes->trace);
     Sentence served = is_observed ? SENTENCE_SLOTS_SERVED : SENTENCE_UNOBSERVED;
     if (out->effect.size == 0) captioning_say(self, served, (Clause){0}, &out->effect);
+    bool is_cut_off = out->is_harmful && say_cut_off_clients(self);
     out->is_harmful |= say_at_risk(self);
+    if (is_cut_off) return;
     say_remaining(self,
                   unserved > 0 && unserved <= FEW_SLOTS && !captioning_event(self, VERB_CAUSE));
 }

@@ -92,6 +92,7 @@ static bool say_row(Captioning *self, const ReasonRow *row, const Statement *sta
     if (!hosts_equal(&subjects, &self->query.subjects))
         recorded_set_subjects(&self->query, &subjects);
     self->query.since = event->since;
+    self->query.event = event->at.time;
     if (row->source == SOURCE_CAUSE) return reason_text_cause(self, row->question);
     if (row->source == SOURCE_OPERATION) return reason_text_operation(self, row->verb);
     return say_rule(self, row->source == SOURCE_EVENT ? event->rule : row->rule, event);

@@ -115,8 +115,11 @@ static void count_hosts(MigrationProgress *progress)
 {
     uint64_t sources[BITSET_WORDS(HOSTS_MAX)] = {0}, targets[BITSET_WORDS(HOSTS_MAX)] = {0};
     for (uint32_t i = 0; i < progress->pairs.count; i++) {
-        bitset_add(sources, progress->pairs.items[i].from);
-        bitset_add(targets, progress->pairs.items[i].to);
+        /* A replica that has inherited an open slot is no further source or target of the plan. */
+        const PairProgress *pair = &progress->pairs.items[i];
+        if (progress->planned > 0 && pair->planned == 0 && pair->moved == 0) continue;
+        bitset_add(sources, pair->from);
+        bitset_add(targets, pair->to);
     }
     progress->sources = bitset_count(sources, ARRAY_LENGTH(sources));
     progress->targets = bitset_count(targets, ARRAY_LENGTH(targets));

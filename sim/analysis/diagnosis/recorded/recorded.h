@@ -43,6 +43,7 @@ typedef struct CauseQuery {
     /* The facts of the run up to `state` or beyond. If NULL, the questions about the past have no answer. */
     const struct RunFacts *facts;
     SimTime since; /* earlier votes and failovers are ignored */
+    SimTime event; /* when the event happened that is to be explained */
     HostBits subjects;
     HostBits majority; /* the nodes that reach a quorum */
     /* The node whose table says who owns slots: the best informed one, on the majority side if possible. HOST_NONE if

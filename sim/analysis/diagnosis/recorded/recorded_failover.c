@@ -5,7 +5,9 @@
 #include "sim/analysis/facts/run_facts.h"
 
 #define FEW_SUBJECTS 8U /* reading all tables for more subjects than this is too slow for a frame */
-#define TICK         (100 * SIM_MS) /* a node notices the end of a delay within this time */
+#define RECOVERY_MAX                                                                               \
+    (5 * SIM_SEC)           /* an outage that outlasts a failover by more has another cause */
+#define TICK (100 * SIM_MS) /* a node notices the end of a delay within this time */
 
 static HostId host_of(const CauseQuery *query, uint32_t node)
 {
@@ -374,7 +376,8 @@ void recorded_failover_times(const CauseQuery *query, RecordedCause *best)
     const Failovers *failovers = query->facts ? &query->facts->failovers : NULL;
     const Promotion *last =
         failovers ? failovers_last(failovers, query->state->seq, HOST_NONE) : NULL;
-    for (uint32_t i = 0; last && last->time >= query->since && i < failovers->failures.count; i++) {
+    if (!last || last->time < query->since || last->time + RECOVERY_MAX < query->event) return;
+    for (uint32_t i = 0; i < failovers->failures.count; i++) {
         const NodeFailure *failure = &failovers->failures.items[i];
         if (failure->host != last->replaced || failure->replaced != last->time ||
             failure->failed == 0 || failure->failed > last->time)
