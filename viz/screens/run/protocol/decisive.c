@@ -8,16 +8,17 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define LABELS_MAX    8U   /* further messages in flight are discs */
-#define DRAWN_MAX     120U /* of a larger broadcast, a sample is drawn */
-#define EXAMINED_MAX  20000U
-#define ARROWS_MAX    8U
-#define LISTED_MAX    24U
-#define LABEL_HEIGHT  26.0F
-#define HEAD          16.0F /* the length of the arrow that forms the head of a route */
-#define CROWD         14U   /* among more hosts, an arrow must be nearly whole */
-#define VISIBLE_LEAST 0.7F
-#define FLIGHT_MAX    ((SimSpan)12 * SIM_SEC)
+#define LABELS_MAX      8U   /* further messages in flight are discs */
+#define DRAWN_MAX       120U /* of a larger broadcast, a sample is drawn */
+#define EXAMINED_MAX    20000U
+#define ARROWS_MAX      8U
+#define LISTED_MAX      24U
+#define LABEL_HEIGHT    26.0F
+#define HEAD            16.0F /* the length of the arrow that forms the head of a route */
+#define CROWD           14U   /* among more hosts, an arrow must be nearly whole */
+#define VISIBLE_LEAST   0.7F
+#define LABELLED_LENGTH 130.0F /* a label would hide most of a shorter arrow */
+#define FLIGHT_MAX      ((SimSpan)12 * SIM_SEC)
 /* An episode begins with the effect of a message, so the messages from this time before it belong to it too. */
 #define LEAD ((SimSpan)100 * SIM_MS)
 
@@ -287,7 +288,8 @@ static void draw_arrows(ProtocolLayer *layer)
         numbers[i] = steps;
     }
     for (uint32_t i = count; i-- > 0;) {
-        if (!(labelled >> numbers[i] & 1) &&
+        Point ends[] = {route_point(&chosen[i].route, 0), route_point(&chosen[i].route, 1)};
+        if (!(labelled >> numbers[i] & 1) && path_length(ends, 2) >= LABELLED_LENGTH &&
             draw_label(layer, &chosen[i], 0.5F, 0.4F, steps > 1 ? numbers[i] : 0))
             labelled |= 1U << numbers[i];
     }

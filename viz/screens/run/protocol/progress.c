@@ -12,6 +12,7 @@
 #define RESULT_SPAN     ((SimSpan)2 * SIM_SEC) /* how long the meters stay after a promotion */
 #define SETTLE_SPAN     ((SimSpan)1200 * SIM_MS)
 #define SEARCHED_SHARDS 64U
+#define CROWD           48U /* among fewer nodes, the lights of a slide show only suspicions */
 #define JOIN_SPAN       ((SimSpan)30 * SIM_SEC) /* how long a node counts as new */
 
 /* Returns the primary that has been replaced just now in the shard of `host`, or HOST_NONE. */
@@ -161,10 +162,13 @@ static void count_informed(ProtocolLayer *layer)
         bitset_add(progress->knows, host);
         progress->informed++;
     }
-    progress->is_settled =
-        progress->informed == progress->listeners &&
-        (layer->is_slide || (progress->spread == SPREAD_FAIL &&
-                             model->time > progress->failover.failed.time + SETTLE_SPAN));
+    bool is_known = progress->informed == progress->listeners;
+    if (layer->is_slide)
+        progress->is_settled =
+            is_known || (progress->spread != SPREAD_SUSPICION && progress->listeners < CROWD);
+    else
+        progress->is_settled = is_known && progress->spread == SPREAD_FAIL &&
+                               model->time > progress->failover.failed.time + SETTLE_SPAN;
     snprintf(progress->counter.chars, sizeof(progress->counter.chars),
              "%.5s of %.5s nodes %s %.23s%s", count_text(progress->informed).chars,
              count_text(progress->listeners).chars, phrases[progress->spread][0],

@@ -72,7 +72,7 @@ typedef struct ProtocolProgress {
     HostId subject;
     uint64_t knows[BITSET_WORDS_HOSTS];
     uint32_t informed, listeners;
-    /* All nodes have known for a while, or all know on a slide, so the lights and the counter are left out. */
+    /* The lights and the counter are left out, because all nodes have known for a while, or a slide does not need them. */
     bool is_settled;
     FigureText counter; /* such as "31 of 99 nodes suspect n25" */
 } ProtocolProgress;
