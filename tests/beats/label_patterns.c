@@ -50,7 +50,8 @@ typedef struct LabelPattern {
 
 static const LabelPattern patterns[] = {
     NODE("down|all down", is_down, 0),
-    NODE("crashed|crashed at # s|stopped|stopped at # s|failed to start|failed to start at # "
+    NODE("crashed|crashed at # s|exited|exited at # s|"
+         "stopped|stopped at # s|failed to start|failed to start at # "
          "s|restarts",
          has_exited, false),
     NODE("lost power|lost power at # s", has_exited, true),
@@ -111,7 +112,7 @@ static const LabelPattern patterns[] = {
     NODE("migrates slot #|migrates slot # to @", has_open_slot, false),
     NODE("imports slot #|imports slot # from @", has_open_slot, true),
     NODE("@ asks @|@ still asks @", is_bypassed, 0),
-    NODE("last copy: # key|last copy: # keys", stores_keys, 0),
+    NODE("still has # key|still has # keys", stores_keys, 0),
     NODE("kept 0 of # key|kept 0 of # keys|lost # key|lost # keys", had_keys, 0),
     NODE("cut", has_link_fault, LINK_CUT),
     NODE("cut one way", has_link_fault, LINK_ONE_WAY),

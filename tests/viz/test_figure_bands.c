@@ -36,6 +36,26 @@ static const Diagram *open_at(Bench *bench, const char *script, SimTime time)
     return draw(bench, "show\tservice\n");
 }
 
+static void a_replication_link_begins_at_the_primary_and_not_at_its_neighbour(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench, "cluster { primaries = 3, replicas = 2, zones = 2, formed = true } wait '2s'",
+        SIM_SEC);
+    const Model *model = &bench.app.model;
+    uint32_t links = 0;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *link = &still->objects.items[i];
+        if (link->kind != OBJECT_LINK) continue;
+        HostId primary = figure_host_of(model, model->hosts.items[link->host].primary);
+        Rect node = diagram_find(still, OBJECT_NODE, primary, NULL)->bounds;
+        CU_ASSERT(rect_meets(rect_inset(link->bounds, 0, -6), node));
+        links++;
+    }
+    CU_ASSERT_EQUAL(links, 3);
+    bench_close(&bench);
+}
+
 static void each_state_has_its_words(void)
 {
     static const struct {
@@ -51,12 +71,13 @@ static void each_state_has_its_words(void)
          {"Slots 0\xE2\x80\x93"
           "233",
           "69 shards, 16,150 slots"}},
-        {SIX "c.n2:kill() c.n2:restart { delete_data = true }", {"kept 0 of", "last copy:"}},
+        {SIX "c.n2:kill() c.n2:restart { delete_data = true }", {"kept 0 of", "still has"}},
         {MANY "one_way(c.n2, { c.n1, c.n3, c.n4, c.n5 })",
          {"7 of 7 voters up, but 1 reaches no majority", "reaches 3"}},
         {MANY "link(shop, c.n2, { latency = '300ms' })", {"14% slow", "latency +300 ms"}},
         {MANY "c.n2:freeze() c.n3:slow(4)", {"slowed", "14% slow", "14% waiting"}},
         {MANY "for i = 1, 4 do isolate(c[i]) end", {"4 more sides", "3 of 7 voters: no majority"}},
+        {"profile 'redis-8.6' " SIX "c.n1:fill_disk() c.n5:failover()", {"exited"}},
         {SIX "c:del_node(c.n6)", {"5 nodes", "removed"}},
         {MANY "node {}:meet(c.n1)", {"15 nodes", "new nodes"}},
         {SIX "c.n2:call 'CONFIG SET maxmemory 1'", {"out of memory", "refused by n2"}},
@@ -486,6 +507,7 @@ static void a_cut_between_two_of_three_zones_lies_between_their_rows(void)
 void test_figure_bands_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_bands", NULL, NULL);
+    CU_ADD_TEST(suite, a_replication_link_begins_at_the_primary_and_not_at_its_neighbour);
     CU_ADD_TEST(suite, each_state_has_its_words);
     CU_ADD_TEST(suite, later_stages_of_a_fault_have_their_words);
     CU_ADD_TEST(suite, a_click_enlarges_a_group_or_a_range_and_the_totals_stay);

@@ -254,9 +254,8 @@ static void every_action_has_a_button_that_the_keyboard_reaches(void)
     }
     bench_close(&bench);
     bench_open(&bench, "local c = cluster { primaries = 3, replicas = 1, formed = true }\n"
-                       "c:reshard { slots = 1000, from = c.n1, to = c.n2, background = true }\n"
-                       "wait '0.1s'\n"
-                       "c.n2:kill()\n"
+                       "c:reshard { slots = 1, from = c.n1, to = c.n2 }\n"
+                       "c.n2:setslot(100, 'importing', c.n1)\n"
                        "wait '2s'\n");
     go(&bench, SIM_SEC);
     check_menus(&bench, seen);

@@ -11,10 +11,10 @@ typedef enum ActionCondition {
     IF_NET_FAULT,
     IF_CLUSTERED,
     IF_PRIMARY,
-    IF_SELECTION,  /* slots are selected */
-    IF_UNFINISHED, /* the last operation has left a slot open, or has stopped within its plan */
-    IF_STEPPING,   /* an operation in steps, such as a rolling restart, is not done */
-    IF_UNSERVED    /* no real clients use the cluster */
+    IF_SELECTION, /* slots are selected */
+    IF_LEFT_OPEN, /* a slot is open, and no migration runs that would close it */
+    IF_STEPPING,  /* an operation in steps, such as a rolling restart, is not done */
+    IF_UNSERVED   /* no real clients use the cluster */
 } ActionCondition;
 
 static const struct {
@@ -69,10 +69,7 @@ bool user_action_is_enabled(ViewAction action, const Model *model, const UiState
         return state_runs_node(&model->state.hosts.items[host]) &&
                model->hosts.items[host].is_primary;
     case IF_SELECTION: return ui->has_choice;
-    case IF_UNFINISHED:
-        return model->operation.ended > 0 &&
-               (model->open_slots.count > 0 ||
-                (!model->operation.done && model->operation.moved < model->operation.planned));
+    case IF_LEFT_OPEN: return model->open_slots.count > 0 && model->operation.ended > 0;
     case IF_STEPPING:
         return procedure && !procedure->done && (action == RUN_KILL_STEPS || !procedure->ended);
     case IF_UNSERVED: return !ui->is_served;

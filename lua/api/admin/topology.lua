@@ -222,7 +222,9 @@ function topology.await_sync(state, replica, primary)
   session.await(state, format("%s has caught up with %s", replica, primary), SYNC_TIMEOUT, function()
     local info = session.info(state, replica, "replication")
     return format("%s is not synchronized with %s after %s: %s%s.", replica, primary, duration.from_ns(SYNC_TIMEOUT), not info and "it is unreachable" or
-      info.role ~= "slave" and "it is not a replica" or "its replication link is " .. info.master_link_status, credentials.replication_advice(replica, primary))
+      info.role ~= "slave" and "it is not a replica" or
+      not addresses.leads_to(info.master_host, primary) and "it now replicates another node, as after a failover" or
+      "its replication link is " .. info.master_link_status, credentials.replication_advice(replica, primary))
   end, function() return topology.is_synced(state, replica, primary, mark) end)
 end
 

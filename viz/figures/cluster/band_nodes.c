@@ -103,6 +103,7 @@ static void draw_connections(Bands *self, const NodePlace *first, const NodePlac
     for (const NodePlace *place = first + 1; place < end; place++) {
         const NodePlace *upper =
             self->rows == ROWS_ROLES && self->detail != DETAIL_GROUPED ? first : place - 1;
+        if (leader && leader->row == upper->row) upper = leader; /* and not a replica beside it */
         if (upper->row < place->row) draw_link(self, upper, place, leader);
     }
 }

@@ -37,7 +37,7 @@ FigureText bands_keys_text(const Bands *self, const Member *member)
     const EmptyRestart *restart = member->emptied;
     if (!restart) return (FigureText){""};
     uint64_t count = self->model->state.hosts.items[member->look.host].observed.keys_at_risk;
-    const char *label = "last copy:";
+    const char *label = "still has";
     if (restart->host == member->look.host) {
         count = restart->keys;
         label = "kept 0 of";

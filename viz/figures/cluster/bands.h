@@ -365,7 +365,7 @@ void bands_draw_key(const Bands *self);
 Remarks bands_conditions(const Bands *self, const Member *member);
 /* Returns the node's version if versions are mixed or an upgrade is running, else "". */
 FigureText bands_version(const Bands *self, const Member *member);
-/* Returns a text such as "last copy: 6,667 keys" after a restart without data, else "". */
+/* Returns a text such as "still has 6,667 keys" after a restart without data, else "". */
 FigureText bands_keys_text(const Bands *self, const Member *member);
 /* Returns a short text for a recorded reason of cluster_state:fail, such as "n2 is FAIL", or "" if there is none. */
 FigureText bands_refusal_text(const Bands *self, Reason reason);

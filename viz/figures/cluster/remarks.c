@@ -39,6 +39,7 @@ static Remark exit_remark(const FigureInput *input, HostId host)
         ExitReason reason = record.u.PROCESS_EXITED.reason;
         const char *verb = reason == EXIT_POWER      ? "lost power"
                            : reason == EXIT_SHUTDOWN ? "stopped"
+                           : reason == EXIT_FAILED   ? "exited"
                            : reason == EXIT_REFUSED  ? "failed to start"
                                                      : "crashed";
         return (Remark){TONE_HARM,

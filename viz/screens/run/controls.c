@@ -26,7 +26,7 @@ void controls_add_setup(const RunScreen *screen, Content *content)
     bool is_narrow = run_screen_is_upright(screen) && !lesson_screen_is_bare(screen->lesson);
     if (screen->setup[0] && !screen->ui->is_simplified)
         add_menu(content, is_narrow ? "Setup" : screen->setup, MENU_SETUP);
-    if (screen->setup[0] && screen->is_restored && !is_narrow)
+    if (screen->setup[0] && screen->is_restored && !run_screen_is_upright(screen))
         content_add_button(content, "Start over", RUN_SETUP_START, SETUP_UNCHANGED);
 }
 
@@ -99,7 +99,7 @@ void controls_add_views(const RunScreen *screen, Content *content)
                            screen->figure.terminal != NULL);
     bool can_fix = user_action_is_enabled(RUN_FIX, model_of(screen), screen->ui, HOST_NONE);
     if ((screen->caption.is_harmful || can_fix) && !screen->ui->has_panel &&
-        !screen->ui->question_open && screen->grid.w > screen->grid.h)
+        !screen->ui->question_open && !run_screen_is_upright(screen))
         content_add_button(content, "Why?", DOCK_ACTION_TAB, DOCK_WHY);
 }
 
@@ -147,7 +147,7 @@ void controls_add_actions(const RunScreen *screen, Content *content)
         ViewAction action = listed;
         if (listed == RUN_REBALANCE &&
             user_action_is_enabled(RUN_FIX, model, screen->ui, HOST_NONE))
-            action = RUN_FIX; /* redis-cli refuses to rebalance until then */
+            action = RUN_FIX; /* redis-cli refuses to rebalance while a slot is open */
         bool is_enabled = user_action_is_enabled(action, model, screen->ui, HOST_NONE);
         bool stays =
             action == RUN_HEAL ? can_heal || !has_few : action == RUN_CUT_MODE && !can_heal;
@@ -212,10 +212,10 @@ FigureText controls_clock(const RunScreen *screen)
     bool is_slowed = screen->protocol.model && protocol_is_in_wave(&screen->protocol);
     FigureText text;
     snprintf(text.chars, sizeof(text.chars), "%.*f s",
-             screen->grid.w <= screen->grid.h ? 1
-             : is_slowed                      ? 4
-             : is_exact                       ? 3
-                                              : 1,
+             run_screen_is_upright(screen) ? 1
+             : is_slowed                   ? 4
+             : is_exact                    ? 3
+                                           : 1,
              (double)model_of(screen)->time / 1e9);
     return text;
 }
@@ -232,8 +232,8 @@ FigureText controls_status(const RunScreen *screen)
     if (screen->ui->is_served) return (FigureText){"live"};
     if (speed <= 0 || fabs(speed / (chosen > 0 ? chosen : 1) - 1) < 0.2) return text;
     if (speed < 0.001)
-        return figure_text(trace_text(screen->grid.w > screen->grid.h ? "slow motion for a message"
-                                                                      : "slow motion"));
+        return figure_text(trace_text(!run_screen_is_upright(screen) ? "slow motion for a message"
+                                                                     : "slow motion"));
     if (speed > 1) snprintf(text.chars, sizeof(text.chars), "%.*f× speed", speed < 10, speed);
     else
         snprintf(text.chars, sizeof(text.chars),

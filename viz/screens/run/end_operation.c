@@ -47,6 +47,8 @@ static void add_procedure(OperationSummary *summary, const ProcedureModel *proce
         uint32_t count = 0;
         for (uint32_t i = 0; i < (procedure->done ? procedure->steps.count : procedure->now); i++)
             count += procedure->steps.items[i].kind == kind;
+        /* A step that has failed may still have restarted its node. */
+        if (kind == STEP_RESTART) count = bitset_count(procedure->restarted, BITSET_WORDS_HOSTS);
         if (verbs[kind] && count > 0)
             add_item(summary, false, "%u node%s %s", count, plural(count), verbs[kind]);
     }

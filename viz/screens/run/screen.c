@@ -5,11 +5,12 @@
 #include "viz/screens/lesson/work_card.h"
 #include "viz/screens/run/lab.h"
 
-#define PHONE        ((Rect){0, 0, 390, 664})
-#define ROW          32.0F /* the height of a row of small buttons */
-#define STAGE_TOP    58.0F
-#define STAGE_BOTTOM 520.0F
-#define PANEL_GAP    24.0F /* includes the margin of the figure's background */
+#define PHONE           ((Rect){0, 0, 390, 664})
+#define PHONE_WIDTH_MAX 480.0F
+#define ROW             32.0F /* the height of a row of small buttons */
+#define STAGE_TOP       58.0F
+#define STAGE_BOTTOM    520.0F
+#define PANEL_GAP       24.0F /* includes the margin of the figure's background */
 
 typedef void ControlList(const RunScreen *screen, Content *content);
 
@@ -42,7 +43,8 @@ bool run_screen_is_end(const RunScreen *screen)
 
 bool run_screen_is_upright(const RunScreen *screen)
 {
-    return screen->grid.h > screen->grid.w;
+    /* On a phone, a long caption can leave a page a stage that is wider than tall. */
+    return screen->grid.h > screen->grid.w || screen->grid.w < PHONE_WIDTH_MAX;
 }
 
 bool run_screen_has_terminal(const RunScreen *screen)

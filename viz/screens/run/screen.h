@@ -98,7 +98,7 @@ bool run_screen_has_terminal(const RunScreen *screen);
 
 const Episode *run_screen_episode(const RunScreen *screen);
 bool run_screen_is_end(const RunScreen *screen);     /* the end card is shown */
-bool run_screen_is_upright(const RunScreen *screen); /* taller than wide, as on a phone */
+bool run_screen_is_upright(const RunScreen *screen); /* taller than wide, or as narrow as a phone */
 /* Returns the slot whose migration the figure shows step by step, or NULL if it shows the whole cluster. */
 const SlotWalk *run_screen_slot(const RunScreen *screen);
 /* Returns the slot under a point of the window, in the figure's slot bar or in the slot map; -1 if there is none. */
