@@ -34,3 +34,12 @@ expect(shop.acked > 3000 and book.lost == 0, "%d of %d acknowledged writes are l
 -- With a restart every 180 ms, an operation sometimes meets a node that is down at each of its attempts.
 expect(shop.failed < shop.acked / 50, "%d operations failed", shop.failed)
 expect(#c:primaries() == 3 and #c:replicas() == 3, "each shard has its two nodes")
+
+step "A replica is waited for until the timeout if its primary has been replaced meanwhile"
+shop:stop()
+local replaced = cluster { prefix = "r", primaries = 3, replicas = 2, node_timeout = "1s", formed = true }
+local rolling = replaced:rolling_restart { background = true }
+wait "20ms"
+replaced[1]:kill()
+local finished, reason = rolling:wait "700s"
+expect(not finished and reason:find("it now replicates another node", 1, true) ~= nil, "%s", reason)
