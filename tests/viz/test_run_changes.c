@@ -60,6 +60,26 @@ static void the_preview_of_a_cut_counts_no_crashed_voter(void)
     bench_close(&bench);
 }
 
+static void a_replaced_primary_is_no_voter_in_a_preview_or_a_meter(void)
+{
+    open_free_play();
+    bench_command(&bench, RUN_ISOLATE, N1);
+    bench_play(&bench, 30000);
+    CU_ASSERT_FATAL(app->model.hosts.items[N4].is_primary && app->model.hosts.items[N1].is_primary);
+
+    act(&bench, RUN_CUT_MODE, 0);
+    act(&bench, RUN_SELECT, N2);
+    frame(&bench);
+    CU_ASSERT(bench_says(&bench, "This side has 1 of 3 voters, the other side 2."));
+
+    act(&bench, RUN_CUT_MODE, 0);
+    bench_command(&bench, RUN_CRASH, N3);
+    bench_play(&bench, 1000);
+    frame(&bench);
+    CU_ASSERT(bench_says(&bench, "counts 0 of 3. A quorum is 2."));
+    bench_close(&bench);
+}
+
 static void a_line_cuts_off_the_hosts_of_its_preview(void)
 {
     open_free_play();
@@ -730,6 +750,7 @@ void test_run_changes_suite(void)
 {
     CU_pSuite suite = CU_add_suite("changing a run", NULL, NULL);
     CU_ADD_TEST(suite, the_preview_of_a_cut_counts_no_crashed_voter);
+    CU_ADD_TEST(suite, a_replaced_primary_is_no_voter_in_a_preview_or_a_meter);
     CU_ADD_TEST(suite, a_line_cuts_off_the_hosts_of_its_preview);
     CU_ADD_TEST(suite, a_loop_cuts_off_the_hosts_of_its_preview);
     CU_ADD_TEST(suite, clicks_cut_in_one_or_both_directions);

@@ -88,6 +88,17 @@ void bands_read_caption(Bands *self)
     }
 }
 
+/* Whether many shards are in the same bad condition on the same side of a partition, so that this is only an example. */
+static bool is_example(const Bands *self, const BandShard *shard)
+{
+    uint32_t alike = 0;
+    if (self->sides.count < 2 || shard->phase >= SHARD_WEAKENED) return false;
+    for (const BandShard *other = self->shards.items;
+         other < self->shards.items + self->shards.count; other++)
+        alike += other->phase < SHARD_WEAKENED && other->members->side == shard->members->side;
+    return alike > BAND_FEW;
+}
+
 /* Features the shards of these hosts as well. If that would be too many, it changes nothing and returns false. */
 static bool feature(Bands *self, const HostBits *hosts)
 {
@@ -98,7 +109,9 @@ static bool feature(Bands *self, const HostBits *hosts)
         if (!hosts_has(hosts, self->members.items[i].look.host) || shard->is_featured ||
             (count > 0 && added[count - 1] == shard))
             continue;
-        if (self->featured + count == BAND_FEATURED || shard->count > BAND_ROWS_MAX) return false;
+        if (self->featured + count == BAND_FEATURED || shard->count > BAND_ROWS_MAX ||
+            is_example(self, shard))
+            return false;
         added[count++] = shard;
     }
     self->featured += count;

@@ -305,8 +305,8 @@ static HostId next_candidate(const Model *model, HostId subject)
     return best;
 }
 
-/* Returns the running voter that holds the most failure reports about `subject`. On a tie, one on the side of the
- * majority is preferred, and then `first`. */
+/* Returns the running voter that holds the most failure reports about `subject`. Only one on the side of the majority
+ * can reach a quorum, so that comes first. On a tie, `first` is preferred. */
 static HostId leading_observer(const Model *model, HostId subject, HostId first)
 {
     uint64_t unused[BITSET_WORDS_HOSTS] = {0};
@@ -318,9 +318,9 @@ static HostId leading_observer(const Model *model, HostId subject, HostId first)
             !figure_is_voter(model, (HostId)host))
             continue;
         uint32_t count = failover_reporters(model, (HostId)host, subject, unused);
+        bool is_with = has_majority(model, (HostId)host);
         bool is_better =
-            best == HOST_NONE || count > most ||
-            (count == most && has_majority(model, (HostId)host) && !has_majority(model, best));
+            best == HOST_NONE || (is_with == has_majority(model, best) ? count > most : is_with);
         if (!is_better) continue;
         best = (HostId)host;
         most = count;

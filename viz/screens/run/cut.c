@@ -150,8 +150,12 @@ void cut_describe(const Cut *cut, const Model *model, Text *who, Text *voters)
     text_append(who, cut->is_one_way ? "Drop all packets from " : "Cut off ");
     cut_append_names(cut, model, who);
     text_append(who, cut->is_one_way ? " to the others." : ".");
+    /* A replaced primary may still claim its slots, but the others no longer count it. */
+    uint64_t owners[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
+        if (model->holder_host[slot] != HOST_NONE) bitset_add(owners, model->holder_host[slot]);
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        if (!figure_is_voter(model, (HostId)host)) continue;
+        if (!bitset_has(owners, host)) continue;
         all++;
         if (sides_is_responsive(&model->state.hosts.items[host]))
             ++*(bitset_has(cut->side, host) ? &own : &other);

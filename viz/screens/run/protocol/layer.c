@@ -20,7 +20,7 @@ static Rect between(Rect a, Rect b, float part)
                   a.h + (b.h - a.h) * part};
 }
 
-/* Returns whether a node is still on its way from its place in `before`, or is new. */
+/* Returns whether a node is still on its way from its place in `before`, or is fading in. */
 static bool find_places(ProtocolLayer *layer, const Diagram *before, const Diagram *still,
                         float part)
 {
@@ -44,7 +44,8 @@ static bool find_places(ProtocolLayer *layer, const Diagram *before, const Diagr
         const DiagramObject *old =
             part < 1 ? diagram_find(before, object->kind, object->host, NULL) : NULL;
         Rect place = old ? between(old->bounds, object->bounds, part) : object->bounds;
-        layer->places.items[object->host] = place;
+        /* A node that is still fading in gets no ring or message, which would float over the old figure. */
+        if (old || part >= 1) layer->places.items[object->host] = place;
         float way = fabsf(place.x - object->bounds.x) + fabsf(place.y - object->bounds.y);
         is_moving |= object->kind == OBJECT_NODE && (old ? way > CLEARANCE : part < 1);
         if (place.h >= NAMED_SIZE) array_push(NULL, &layer->obstacles, place);

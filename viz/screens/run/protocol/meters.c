@@ -163,7 +163,7 @@ static void take_bar(Diagram *page, const Voters *meter, Rect *row)
         *space = '\0';
     }
     float spare = row->w - diagram_text_width(page, style, answer) - BAR_WIDTH - 8;
-    if (diagram_text_width(page, bold, meter->question) + 14 <= spare)
+    if (answer[0] && diagram_text_width(page, bold, meter->question) + 14 <= spare)
         take_text(page, row, 0, bold, meter->question);
     Rect bar = {row->x, rect_center(*row).y - 5, BAR_WIDTH, 10};
     bool has_bar = !meter->placeholder && spare >= 0;

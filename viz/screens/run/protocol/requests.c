@@ -159,6 +159,7 @@ static void draw_keys(ProtocolLayer *layer, SimTime from)
         if (moves[i].keys == 0 || !protocol_shows_traffic(layer, moves[i].from, moves[i].to))
             continue;
         Route route = route_between(layer, moves[i].from, moves[i].to, false);
+        route.bend = point_between(route.from, route.to, 0.5F); /* as the migration's arrow runs */
         Point at = route_point(&route, part_of(layer, moves[i].time));
         Rect key = {at.x - 9, at.y - 6, 18, 12};
         if (!protocol_is_free(layer, key)) continue;

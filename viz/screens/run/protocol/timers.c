@@ -196,6 +196,10 @@ void protocol_draw_lights(ProtocolLayer *layer)
         bool is_named =
             place.h >= NAMED_SIZE || rect_meets_any(place, layer->texts.items, layer->texts.count);
         if (is_named && place.h < NAMED_SIZE) radius = 3;
+        /* A large light would cover the badge of a close neighbour. */
+        Rect beside = {rect_right(place) + 1, place.y, 2 * RING, RING};
+        if (radius == RING && rect_meets_any(beside, layer->places.items, layer->places.count))
+            radius = 4;
         if (is_named && !find_corner(layer, (HostId)host, radius, &center)) continue;
         protocol_draw_light(&layer->diagram, layer->progress.spread, center, radius);
         if (radius < RING) continue;
