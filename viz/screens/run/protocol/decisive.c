@@ -17,7 +17,7 @@
 #define HEAD            16.0F /* the length of the arrow that forms the head of a route */
 #define CROWD           14U   /* among more hosts, an arrow must be nearly whole */
 #define VISIBLE_LEAST   0.7F
-#define LABELLED_LENGTH 130.0F /* a label would hide most of a shorter arrow */
+#define LABELLED_LENGTH 130.0F /* in a crowd, a label would hide most of a shorter arrow */
 #define FLIGHT_MAX      ((SimSpan)12 * SIM_SEC)
 /* An episode begins with the effect of a message, so the messages from this time before it belong to it too. */
 #define LEAD ((SimSpan)100 * SIM_MS)
@@ -287,11 +287,15 @@ static void draw_arrows(ProtocolLayer *layer)
                  chosen[i].message->sent > transit_flight(chosen[i + 1].message, 0).to;
         numbers[i] = steps;
     }
-    for (uint32_t i = count; i-- > 0;) {
+    /* A step whose label finds no room is left out, and gets no number. */
+    for (uint32_t i = count, shown = 0; i-- > 0;) {
         Point ends[] = {route_point(&chosen[i].route, 0), route_point(&chosen[i].route, 1)};
-        if (!(labelled >> numbers[i] & 1) && path_length(ends, 2) >= LABELLED_LENGTH &&
-            draw_label(layer, &chosen[i], 0.5F, 0.4F, steps > 1 ? numbers[i] : 0))
-            labelled |= 1U << numbers[i];
+        bool is_short = layer->places.count > CROWD && path_length(ends, 2) < LABELLED_LENGTH;
+        if (labelled >> numbers[i] & 1 || is_short ||
+            !draw_label(layer, &chosen[i], 0.5F, 0.4F, steps > 1 ? shown + 1 : 0))
+            continue;
+        labelled |= 1U << numbers[i];
+        shown++;
     }
     for (uint32_t i = count; i-- > 0;)
         if (labelled >> numbers[i] & 1) draw_arrow(layer, &chosen[i]);
