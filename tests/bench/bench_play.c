@@ -1,6 +1,7 @@
 /* bench_play.c -- plays a scenario or a trace on the run screen, from start to end, and times every frame.
  *
- *     build/bench_play [FILE] [--small] [--walkthrough] [--keys] [--messages] [--no-messages] [--reload] [NAME=VALUE ...]
+ *     build/bench_play [FILE] [--small] [--walkthrough] [--keys] [--messages] [--no-messages] [--reload]
+ *                      [NAME=VALUE ...]
  *
  * Without a file, a third of the primaries crash at once; nodes=N sets the size of the cluster (default 400).
  *
@@ -17,8 +18,8 @@
  * With --messages it draws moments from all over the run with and without messages, and compares the median frames.
  * With --no-messages it plays the run with Messages turned off.
  *
- * With --reload it pauses after three quarters of the run, saves a changed copy of the scenario, and times the return to
- * that moment. */
+ * With --reload it pauses after three quarters of the run, saves a changed copy of the scenario, and times the return
+ * to that moment. */
 #include "sim/world/query/bus_log.h"
 #include "tests/bench/measure.h"
 #include "viz/app/app.h"

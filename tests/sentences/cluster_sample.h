@@ -69,7 +69,7 @@ typedef struct UnservedSlots {
     uint32_t count, paused;
     uint32_t unmapped; /* further slots that are served, but for which the client knows no node */
 } UnservedSlots;
-/* Counts the slots that `from` cannot write to, or read. A client follows its slot map, and a node asks the best primary. */
+/* Counts the slots that fail for `from`. A client follows its slot map, and a node asks the best primary. */
 UnservedSlots cluster_unserved(const ClusterSample *cluster, HostId from, Access access);
 
 #endif

@@ -484,6 +484,24 @@ static void a_restored_action_is_undone_with_its_printed_command(void)
     end();
 }
 
+static void start_over_discards_restored_actions(void)
+{
+    restart_free_play(NULL);
+    run_command(app, (RunCommand){RUN_CRASH, 2, 0});
+    frame(&bench);
+    CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_SETUP_START, SETUP_UNCHANGED));
+    restart_free_play(NULL);
+    frame(&bench);
+
+    click_on(&bench, RUN_SETUP_START, SETUP_UNCHANGED);
+    live_bench_pass(&bench, 100);
+    frame(&bench);
+
+    CU_ASSERT_EQUAL(status(&bench, 2), PROCESS_RUNNING);
+    CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_SETUP_START, SETUP_UNCHANGED));
+    end();
+}
+
 void test_learner_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the learner's work", NULL, NULL);
@@ -503,5 +521,6 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, an_edited_lab_resumes_only_if_its_goals_are_still_met);
     CU_ADD_TEST(suite, a_skipped_goal_can_be_finished_later);
     CU_ADD_TEST(suite, free_play_resumes_in_turns_and_starts_again);
+    CU_ADD_TEST(suite, start_over_discards_restored_actions);
     CU_ADD_TEST(suite, a_restored_action_is_undone_with_its_printed_command);
 }

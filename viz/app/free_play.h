@@ -31,7 +31,8 @@ void free_play_append_settings(const App *app, Text *out);
 uint32_t free_play_settings(const App *app, ScriptSetting settings[SETUP_ROWS]);
 /* Appends the scenario of free play with the run's settings in place. Returns false in any other run. */
 bool free_play_append_script(const App *app, Text *out);
-/* Starts a new run with the chosen settings. A page is asked to do so instead, because its address has the settings. */
+/* Starts a new run with the chosen settings or, with `keeps_setup`, with the present ones. A page is asked to apply new
+ * settings itself, because its address has them. */
 void free_play_start(App *app, bool keeps_setup);
 
 #endif

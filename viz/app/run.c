@@ -13,7 +13,7 @@
 #include <stdarg.h>
 
 #define SLOT_STEP_MS    2500U
-#define PROGRESS_MS     400U
+#define PROGRESS_MS     400U /* the time between two frames on the way to a moment */
 #define EVENT_MS        6000U
 #define PATIENCE_MS     300U   /* the progress of a replay is shown if it takes longer */
 #define INSTANT         SIM_MS /* a step shorter than this is one still picture */

@@ -5,9 +5,10 @@
 
 #include "viz/scene/scene.h"
 
-/* A comment after an action describes its argument. */
+/* With this argument, RUN_SETUP_START ignores the choices that were made in the setup. */
 #define SETUP_UNCHANGED 1
 
+/* A comment after an action describes its argument. */
 typedef enum ViewAction {
     LESSON_NEXT = 1,
     LESSON_BACK,
@@ -77,7 +78,7 @@ typedef enum ViewAction {
     RUN_CUT_ZONE, /* a host of the zone */
     RUN_CUT_ONE_WAY,
     RUN_SETUP_CHOICE, /* packs a row of the setup and one of its choices */
-    RUN_SETUP_START,  /* with the choices of the setup, or else with SETUP_UNCHANGED */
+    RUN_SETUP_START,  /* 0 or SETUP_UNCHANGED */
     RUN_NOTHING,      /* a click that has no effect, such as on the background of a menu */
 
     DOCK_ACTION_TAB, /* a DockTab */

@@ -19,7 +19,7 @@ static uint64_t percent_of(uint64_t part, uint64_t whole)
 
 /* The requests of some clients. */
 typedef struct ClientGroup {
-    HostBits clients, waiters; /* the waiters have requests without a reply */
+    HostBits clients, waiting_clients;
     RequestCounts counts;
     uint64_t waiting;
 } ClientGroup;
@@ -33,7 +33,7 @@ static void add_client(ClientGroup *group, HostId client, RequestCounts counts, 
     group->counts.redirects += counts.redirects;
     if (counts.slowest > group->counts.slowest) group->counts.slowest = counts.slowest;
     group->waiting += waiting;
-    if (waiting > 0) bitset_add(group->waiters.words, client);
+    if (waiting > 0) bitset_add(group->waiting_clients.words, client);
 }
 
 /* Returns the moment up to which requests are counted. Its `seq` is UINT64_MAX if only its time is a limit. */
@@ -117,9 +117,9 @@ static bool say_requests(const Captioning *self, bool is_whole)
     if (!is_affected && has_others) say_unaffected(self, &others.counts, span);
     self->out->measured_size = self->out->effect.size;
     clause.n = affected.waiting;
-    clause.text =
-        name_clients(self, &affected.waiters,
-                     !has_others && hosts_equal(&affected.waiters, &affected.clients), &whose);
+    clause.text = name_clients(
+        self, &affected.waiting_clients,
+        !has_others && hosts_equal(&affected.waiting_clients, &affected.clients), &whose);
     if (clause.n > 0) captioning_say(self, SENTENCE_WAITING, clause, &self->out->effect);
     text_deinit(&whose);
     return is_affected;

@@ -6,7 +6,6 @@
 
 #include "sim/analysis/facts/slot_request.h"
 #include "sim/base/hash/hash.h"
-#include "sim/trace/clusters.h"
 
 static bool passes(RuleList rules, uint32_t a, uint32_t b)
 {
@@ -33,13 +32,13 @@ typedef struct Classes {
     uint32_t count;
     uint32_t first[HOSTS_MAX]; /* one host for each set of hosts that all cuts treat alike */
     uint64_t signatures[HOSTS_MAX];
-    Acquaintance links[HOSTS_MAX];
-    uint16_t side_of[HOSTS_MAX];
+    uint32_t parent[HOSTS_MAX];
     uint16_t class_of[HOSTS_MAX];
 } Classes;
 
 static void classify(Classes *classes, RuleList rules, const uint64_t *clients, uint32_t hosts)
 {
+    classes->count = 0;
     for (uint32_t host = 0; host < hosts; host++) {
         if (bitset_has(clients, host)) continue;
         uint64_t signature = signature_of(rules, host);
@@ -48,10 +47,17 @@ static void classify(Classes *classes, RuleList rules, const uint64_t *clients, 
         if (i == classes->count) {
             classes->first[i] = host;
             classes->signatures[i] = signature;
+            classes->parent[i] = i;
             classes->count++;
         }
         classes->class_of[host] = (uint16_t)i;
     }
+}
+
+static uint32_t root_of(Classes *classes, uint32_t i)
+{
+    while (classes->parent[i] != i) i = classes->parent[i] = classes->parent[classes->parent[i]];
+    return i;
 }
 
 static bool has_cut(RuleList rules)
@@ -94,20 +100,24 @@ uint32_t sides_find(RuleList rules, const uint64_t *clients, uint32_t hosts, uin
     }
     Classes *classes = mem_alloc(NULL, sizeof(*classes));
     classify(classes, rules, clients, hosts);
-    uint32_t size = classes->count, words = BITSET_WORDS(size);
-    uint64_t *met = mem_alloc(NULL, (size_t)size * words * sizeof(*met));
-    for (uint32_t a = 0; a < size; a++) {
-        uint64_t *row = met + (size_t)a * words;
-        classes->links[a] = (Acquaintance){(NodeId)a, row};
-        for (uint32_t b = 0; b < a; b++)
-            if (meets(rules, classes->first[a], classes->first[b])) bitset_add(row, b);
+    for (uint32_t a = 0; a < classes->count; a++) {
+        for (uint32_t b = 0; b < a; b++) {
+            uint32_t one = root_of(classes, a), other = root_of(classes, b);
+            if (one == other) continue;
+            if (meets(rules, classes->first[a], classes->first[b])) classes->parent[one] = other;
+        }
     }
-
-    uint32_t count = clusters_find(classes->links, size, size, classes->side_of);
-    for (uint32_t host = 0; host < hosts; host++)
-        if (!bitset_has(clients, host)) side_of[host] = classes->side_of[classes->class_of[host]];
+    uint32_t count = 0;
+    uint16_t *number = mem_alloc(NULL, HOSTS_MAX * sizeof(*number));
+    memset(number, 0xFF, HOSTS_MAX * sizeof(*number));
+    for (uint32_t host = 0; host < hosts; host++) {
+        if (bitset_has(clients, host)) continue;
+        uint32_t root = root_of(classes, classes->class_of[host]);
+        if (number[root] == 0xFFFF) number[root] = (uint16_t)count++;
+        side_of[host] = number[root];
+    }
     place_clients(classes, rules, clients, hosts, side_of, &count);
-    mem_free(NULL, met, (size_t)size * words * sizeof(*met));
+    mem_free(NULL, number, HOSTS_MAX * sizeof(*number));
     mem_free(NULL, classes, sizeof(*classes));
     return count;
 }

@@ -88,7 +88,7 @@ void bands_read_caption(Bands *self)
     }
 }
 
-/* Whether many shards are in the same bad condition on the same side of a partition, so that this is only an example. */
+/* Whether a fault affects many shards on this side of a partition, so that this shard is only an example. */
 static bool is_example(const Bands *self, const BandShard *shard)
 {
     uint32_t alike = 0;

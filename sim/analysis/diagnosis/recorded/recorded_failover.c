@@ -5,9 +5,9 @@
 #include "sim/analysis/facts/run_facts.h"
 
 #define FEW_SUBJECTS 8U /* reading all tables for more subjects than this is too slow for a frame */
-#define RECOVERY_MAX                                                                               \
-    (5 * SIM_SEC)           /* an outage that outlasts a failover by more has another cause */
-#define TICK (100 * SIM_MS) /* a node notices the end of a delay within this time */
+#define TICK         (100 * SIM_MS) /* a node notices the end of a delay within this time */
+/* An outage that outlasts a failover by more than this has another cause. */
+#define RECOVERY_MAX (5 * SIM_SEC)
 
 static HostId host_of(const CauseQuery *query, uint32_t node)
 {

@@ -14,9 +14,9 @@
 #define ARROWS_MAX      8U
 #define LISTED_MAX      24U
 #define LABEL_HEIGHT    26.0F
-#define HEAD            16.0F /* the length of the arrow that forms the head of a route */
-#define CROWD           14U   /* among more hosts, an arrow must be nearly whole */
-#define VISIBLE_LEAST   0.7F
+#define HEAD            16.0F  /* the length of the arrow that forms the head of a route */
+#define CROWD_HOSTS     14U    /* among more hosts, an arrow must be nearly whole */
+#define VISIBLE_LEAST   0.7F   /* the share of an arrow that must be visible otherwise */
 #define LABELLED_LENGTH 130.0F /* in a crowd, a label would hide most of a shorter arrow */
 #define FLIGHT_MAX      ((SimSpan)12 * SIM_SEC)
 /* An episode begins with the effect of a message, so the messages from this time before it belong to it too. */
@@ -234,7 +234,7 @@ static bool is_legible(const ProtocolLayer *layer, const Shown *shown)
 {
     Point end = route_point(&shown->route, 0.92F);
     return route_visible_share(layer, &shown->route) >=
-               (layer->places.count > CROWD ? 0.97F : VISIBLE_LEAST) &&
+               (layer->places.count > CROWD_HOSTS ? 0.97F : VISIBLE_LEAST) &&
            protocol_is_free(layer, diagram_box(end, end, 2));
 }
 
@@ -273,9 +273,9 @@ static void draw_arrows(ProtocolLayer *layer)
     unsigned purposes = choose_purposes(layer, first, end);
     for (uint32_t i = end, tried = 0; i-- > first && count < ARROWS_MAX && tried < DRAWN_MAX;) {
         /* A message about an owner matters if its receiver is what the caption is about. */
-        bool is_aside = (all[i].purpose == PURPOSE_UPDATE || all[i].purpose == PURPOSE_OWNER) &&
-                        layer->kind == EPISODE_HEALING && !hosts_has(&layer->named, all[i].to);
-        if (!(purposes >> all[i].purpose & 1) || is_aside ||
+        bool is_unrelated = (all[i].purpose == PURPOSE_UPDATE || all[i].purpose == PURPOSE_OWNER) &&
+                            layer->kind == EPISODE_HEALING && !hosts_has(&layer->named, all[i].to);
+        if (!(purposes >> all[i].purpose & 1) || is_unrelated ||
             !find_route(layer, &all[i], &chosen[count]))
             continue;
         tried++;
@@ -290,7 +290,7 @@ static void draw_arrows(ProtocolLayer *layer)
     /* A step whose label finds no room is left out, and gets no number. */
     for (uint32_t i = count, shown = 0; i-- > 0;) {
         Point ends[] = {route_point(&chosen[i].route, 0), route_point(&chosen[i].route, 1)};
-        bool is_short = layer->places.count > CROWD && path_length(ends, 2) < LABELLED_LENGTH;
+        bool is_short = layer->places.count > CROWD_HOSTS && path_length(ends, 2) < LABELLED_LENGTH;
         if (labelled >> numbers[i] & 1 || is_short ||
             !draw_label(layer, &chosen[i], 0.5F, 0.4F, steps > 1 ? shown + 1 : 0))
             continue;

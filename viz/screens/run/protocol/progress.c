@@ -12,7 +12,7 @@
 #define RESULT_SPAN     ((SimSpan)2 * SIM_SEC) /* how long the meters stay after a promotion */
 #define SETTLE_SPAN     ((SimSpan)1200 * SIM_MS)
 #define SEARCHED_SHARDS 64U
-#define CROWD           48U /* among fewer nodes, the lights of a slide show only suspicions */
+#define LIT_NODES_MIN   48U /* among fewer nodes, the lights of a slide show only suspicions */
 #define JOIN_SPAN       ((SimSpan)30 * SIM_SEC) /* how long a node counts as new */
 
 /* Returns the primary that has been replaced just now in the shard of `host`, or HOST_NONE. */
@@ -164,8 +164,8 @@ static void count_informed(ProtocolLayer *layer)
     }
     bool is_known = progress->informed == progress->listeners;
     if (layer->is_slide)
-        progress->is_settled =
-            is_known || (progress->spread != SPREAD_SUSPICION && progress->listeners < CROWD);
+        progress->is_settled = is_known || (progress->spread != SPREAD_SUSPICION &&
+                                            progress->listeners < LIT_NODES_MIN);
     else
         progress->is_settled = is_known && progress->spread == SPREAD_FAIL &&
                                model->time > progress->failover.failed.time + SETTLE_SPAN;

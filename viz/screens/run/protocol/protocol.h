@@ -72,7 +72,7 @@ typedef struct ProtocolProgress {
     HostId subject;
     uint64_t knows[BITSET_WORDS_HOSTS];
     uint32_t informed, listeners;
-    /* The lights and the counter are left out, because all nodes have known for a while, or a slide does not need them. */
+    /* All nodes have known for a while, or a slide does not need the lights and the counter, so they are left out. */
     bool is_settled;
     FigureText counter; /* such as "31 of 99 nodes suspect n25" */
 } ProtocolProgress;
@@ -81,8 +81,8 @@ typedef struct ProtocolLayer {
     /* The caller sets these before each frame. */
     ProtocolMode mode;
     SimSpan flight; /* the virtual time that passes in PROTOCOL_FLIGHT_MS */
-    bool
-        is_slide; /* the picture stands for a whole episode of a script, and has only what that needs */
+    /* The picture stands for a whole episode of a script, so it has only what its caption is about. */
+    bool is_slide;
     const Model *model;
     const RunIndex *index;
     const UiState *ui;
@@ -92,8 +92,8 @@ typedef struct ProtocolLayer {
     const struct Sim *sim;
 
     /* The results of the last frame, in the figure's px. */
-    EpisodeKind kind;
-    HostBits named; /* the hosts that the caption is about */
+    EpisodeKind kind; /* of the episode */
+    HostBits named;   /* the hosts that the caption is about */
     Diagram diagram;
     ProtocolProgress progress;
     ARRAY_OF(DrawnMessage) messages;

@@ -40,16 +40,17 @@ static bool find_corner(const ProtocolLayer *layer, HostId host, float radius, P
     return false;
 }
 
-/* Returns when `host` sent its unanswered ping to a node that it does not suspect yet, or SIM_TIME_NEVER. A slide has only the pings to the nodes that its caption names. A ping that
- * is still unanswered in the simulator was so at every moment since it was sent. */
+/* Returns when `host` sent its unanswered ping to a node that it does not suspect yet, or SIM_TIME_NEVER. A ping that
+ * is still unanswered in the simulator was so at every moment since it was sent. A slide has only the pings to the
+ * nodes that its caption names. */
 static SimTime ping_of(const ProtocolLayer *layer, HostId host, NodeId node)
 {
     const Model *model = layer->model;
     SimTime sent = layer->sim ? sim_unanswered_ping(layer->sim, host, node)
                               : model_overdue_ping(model, host, node);
-    bool is_aside = layer->is_slide && host != layer->ui->selected &&
-                    !hosts_has(&layer->named, figure_host_of(model, node));
-    if (sent >= model->time || is_aside) return SIM_TIME_NEVER;
+    bool is_unrelated = layer->is_slide && host != layer->ui->selected &&
+                        !hosts_has(&layer->named, figure_host_of(model, node));
+    if (sent >= model->time || is_unrelated) return SIM_TIME_NEVER;
     /* A node that receives other messages from the peer does not suspect it, however old the ping is (§5.1). */
     SimSpan limit = model->state.hosts.items[host].node_timeout_ms * SIM_MS + OVERDUE_SPAN;
     bool is_overdue =
