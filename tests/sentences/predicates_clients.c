@@ -222,8 +222,12 @@ SENTENCE_HOLDS(UNREADABLE)
 SENTENCE_HOLDS(CLIENT_CUT_OFF)
 {
     HostMask majority = 0, clients = 0;
-    for (EACH_HOST(host, cluster_running(&claim->now)))
-        majority |= cluster_has_majority(&claim->now, host) ? mask_of(host) : 0;
+    for (EACH_HOST(host, cluster_running(&claim->now))) {
+        /* A node that is joining may know only one primary, which is then a majority of its table. */
+        const HostSample *node = claim->now.hosts[host];
+        bool is_member = node->slot_count > 0 || !node->is_primary;
+        majority |= is_member && cluster_has_majority(&claim->now, host) ? mask_of(host) : 0;
+    }
     for (EACH_HOST(client, working_clients(claim)))
         clients |= cluster_linked(&claim->now, client) & majority ? 0 : mask_of(client);
     return majority != 0 && who_is_among(claim, clients);

@@ -37,11 +37,12 @@ bool reason_text_operation(const Captioning *self, Verb verb)
         (!is_atomic(self, migration) && array_until(&migration->moves, self->state->seq) == 0))
         return false;
     Clause drained = {.noun = "former primaries", .names_max = 3};
-    for (uint32_t i = 0; i < migration->plan.count; i++) {
-        const PlannedRange *range = &migration->plan.items[i];
-        if (state_host_of(self->state, state_own_entry(self->state, range->from)->primary) ==
-            range->to)
-            bitset_add(drained.who.words, range->from);
+    for (uint32_t i = array_until(&migration->moves, self->state->seq); i-- > 0;) {
+        const MovedSlot *move = &migration->moves.items[i];
+        if (i > 0 && move[-1].from == move->from && move[-1].to == move->to) continue;
+        if (state_host_of(self->state, state_own_entry(self->state, move->from)->primary) ==
+            move->to)
+            bitset_add(drained.who.words, move->from);
     }
     if (hosts_count(&drained.who) > 0)
         return captioning_say(self, SENTENCE_DRAINED, drained, &self->out->reason);
