@@ -610,14 +610,15 @@ static void heal_and_undo_stay_in_place_beside_meters_and_panels(void)
     static const uint32_t panels[] = {RUN_TOGGLE_DETAILS, RUN_TOGGLE_TERMINAL, RUN_TOGGLE_SCRIPT,
                                       RUN_TOGGLE_SCRIPT},
                           buttons[] = {RUN_HEAL, RUN_UNDO};
-    Rect first[ARRAY_LENGTH(buttons)];
+    Rect first[ARRAY_LENGTH(buttons)] = {{0}};
     open_free_play();
     bench_command(&bench, RUN_ISOLATE, N1);
     for (uint32_t second = 0; second < 30; second++) {
         frame(&bench);
         for (size_t i = 0; i < ARRAY_LENGTH(buttons); i++) {
             const Hit *hit = find_hit(&bench, buttons[i], 0);
-            CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+            CU_ASSERT_PTR_NOT_NULL(hit);
+            if (!hit) continue;
             if (second == 0) first[i] = hit->rect;
             CU_ASSERT(fabsf(hit->rect.x - first[i].x) + fabsf(hit->rect.y - first[i].y) < 0.01F);
         }

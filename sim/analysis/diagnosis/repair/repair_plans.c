@@ -13,7 +13,8 @@ bool remedy_stands_for(const Remedy *remedy, const Remedy *other)
 
 bool plan_includes(const Plan *plan, const Plan *part)
 {
-    for (EACH_REMEDY(remedy, part)) {
+    for (uint32_t i = 0; i < part->remedies.count; i++) {
+        const Remedy *remedy = &part->remedies.items[i];
         bool is_included = remedies_have(&plan->remedies, remedy);
         for (uint32_t k = 0; k < plan->remedies.count; k++)
             is_included = is_included || remedy_stands_for(&plan->remedies.items[k], remedy);

@@ -281,7 +281,7 @@ static void draw_arrows(ProtocolLayer *layer)
         tried++;
         count += is_legible(layer, &chosen[count]);
     }
-    uint32_t numbers[ARROWS_MAX], labelled = 0, steps = 0;
+    uint32_t numbers[ARROWS_MAX] = {0}, labelled = 0, steps = 0;
     for (uint32_t i = count; i-- > 0;) {
         steps += i + 1 == count || chosen[i].message->purpose != chosen[i + 1].message->purpose ||
                  chosen[i].message->sent > transit_flight(chosen[i + 1].message, 0).to;

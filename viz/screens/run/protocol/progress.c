@@ -192,7 +192,7 @@ void protocol_read(ProtocolLayer *layer, const Episode *episode, const Caption *
         return;
     HostId subject = choose_subject(layer, caption);
     if (subject != HOST_NONE) read_failover(layer, subject);
-    if (progress->spread == SPREAD_NONE && episode->kind == EPISODE_JOIN) {
+    if (progress->spread == SPREAD_NONE && layer->kind == EPISODE_JOIN) {
         progress->subject = newest_node(layer);
         if (progress->subject != HOST_NONE) progress->spread = SPREAD_NODE;
     }
