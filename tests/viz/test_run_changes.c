@@ -60,6 +60,23 @@ static void the_preview_of_a_cut_counts_no_crashed_voter(void)
     bench_close(&bench);
 }
 
+static void a_preview_counts_only_the_voters_that_stay_connected(void)
+{
+    open_free_play();
+    bench_command(&bench, RUN_ISOLATE, N1);
+    bench_play(&bench, 500);
+
+    act(&bench, RUN_CUT_MODE, 0);
+    act(&bench, RUN_SELECT, N2);
+    frame(&bench);
+    CU_ASSERT(bench_says(&bench, "1 of 3 voters, the other side 1. Neither side has a majority."));
+
+    act(&bench, RUN_SELECT, N1);
+    frame(&bench);
+    CU_ASSERT(bench_says(&bench, "1 of 3 voters, the other side 1. Neither side has a majority."));
+    bench_close(&bench);
+}
+
 static void a_replaced_primary_is_no_voter_in_a_preview_or_a_meter(void)
 {
     open_free_play();
@@ -751,6 +768,7 @@ void test_run_changes_suite(void)
 {
     CU_pSuite suite = CU_add_suite("changing a run", NULL, NULL);
     CU_ADD_TEST(suite, the_preview_of_a_cut_counts_no_crashed_voter);
+    CU_ADD_TEST(suite, a_preview_counts_only_the_voters_that_stay_connected);
     CU_ADD_TEST(suite, a_replaced_primary_is_no_voter_in_a_preview_or_a_meter);
     CU_ADD_TEST(suite, a_line_cuts_off_the_hosts_of_its_preview);
     CU_ADD_TEST(suite, a_loop_cuts_off_the_hosts_of_its_preview);

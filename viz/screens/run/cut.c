@@ -137,9 +137,28 @@ void cut_append_names(const Cut *cut, const Model *model, Text *out)
     if (named < count) text_append(out, " and %u more", count - named);
 }
 
+/* Counts the voters on the other side of the cut, in counts[0], and on the chosen side. If a partition already divides
+ * a side, its largest group counts. Only owners of slots are asked, since a replaced primary may still count itself. */
+static void count_voters(const Cut *cut, const Model *model, VoterCount counts[2])
+{
+    uint16_t side_of[HOSTS_MAX];
+    uint64_t asked[2 * BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t host = 0; host < model->hosts.count; host++)
+        side_of[host] =
+            (uint16_t)(2 * model->hosts.items[host].island + bitset_has(cut->side, host));
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        HostId owner = model->holder_host[slot];
+        if (owner == HOST_NONE || bitset_has(asked, side_of[owner]) ||
+            !state_runs_node(&model->state.hosts.items[owner]))
+            continue;
+        bitset_add(asked, side_of[owner]);
+        VoterCount count = sides_count_voters(&model->state, side_of, owner);
+        if (count.present >= counts[side_of[owner] % 2].present) counts[side_of[owner] % 2] = count;
+    }
+}
+
 void cut_describe(const Cut *cut, const Model *model, Text *who, Text *voters)
 {
-    uint32_t all = 0, own = 0, other = 0;
     if (!cut_is_ready(cut, model)) {
         text_append(who, cut->is_choosing
                              ? "Click the nodes of one side, or cut at once by a line or a loop."
@@ -150,21 +169,16 @@ void cut_describe(const Cut *cut, const Model *model, Text *who, Text *voters)
     text_append(who, cut->is_one_way ? "Drop all packets from " : "Cut off ");
     cut_append_names(cut, model, who);
     text_append(who, cut->is_one_way ? " to the others." : ".");
-    /* A replaced primary may still claim its slots, but the others no longer count it. */
-    uint64_t owners[BITSET_WORDS_HOSTS] = {0};
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
-        if (model->holder_host[slot] != HOST_NONE) bitset_add(owners, model->holder_host[slot]);
-    for (uint32_t host = 0; host < model->hosts.count; host++) {
-        if (!bitset_has(owners, host)) continue;
-        all++;
-        if (sides_is_responsive(&model->state.hosts.items[host]))
-            ++*(bitset_has(cut->side, host) ? &own : &other);
-    }
+    VoterCount counts[2] = {{0}};
+    count_voters(cut, model, counts);
+    VoterCount own = counts[1], other = counts[0];
+    uint32_t all = own.all > 0 ? own.all : other.all;
     if (all == 0) return;
-    text_append(voters, "This side has %u of %u voters, the other side %u. ", own, all, other);
-    text_append(voters, own >= sides_quorum(all)     ? "This side has the **majority**."
-                        : other >= sides_quorum(all) ? "This side has **no majority**."
-                                                     : "**Neither side has a majority.**");
+    text_append(voters, "This side has %u of %u voters, the other side %u. ", own.present, all,
+                other.present);
+    text_append(voters, own.has_quorum     ? "This side has the **majority**."
+                        : other.has_quorum ? "This side has **no majority**."
+                                           : "**Neither side has a majority.**");
 }
 
 void cut_draw(DrawList *list, const Cut *cut, const Diagram *still)
