@@ -41,15 +41,16 @@ static bool find_corner(const ProtocolLayer *layer, HostId host, float radius, P
 }
 
 /* Returns when `host` sent its unanswered ping to a node that it does not suspect yet, or SIM_TIME_NEVER. A ping that
- * is still unanswered in the simulator was so at every moment since it was sent. A slide has only the pings to the
- * nodes that its caption names. */
+ * is still unanswered in the simulator was so at every moment since it was sent. A slide has only the pings that
+ * count towards FAIL for the nodes that its caption names. */
 static SimTime ping_of(const ProtocolLayer *layer, HostId host, NodeId node)
 {
     const Model *model = layer->model;
     SimTime sent = layer->sim ? sim_unanswered_ping(layer->sim, host, node)
                               : model_overdue_ping(model, host, node);
-    bool is_unrelated = layer->is_slide && host != layer->ui->selected &&
-                        !hosts_has(&layer->named, figure_host_of(model, node));
+    bool is_unrelated =
+        layer->is_slide && host != layer->ui->selected &&
+        (!figure_is_voter(model, host) || !hosts_has(&layer->named, figure_host_of(model, node)));
     if (sent >= model->time || is_unrelated) return SIM_TIME_NEVER;
     /* A node that receives other messages from the peer does not suspect it, however old the ping is (§5.1). */
     SimSpan limit = model->state.hosts.items[host].node_timeout_ms * SIM_MS + OVERDUE_SPAN;
@@ -140,10 +141,6 @@ void protocol_draw_timers(ProtocolLayer *layer)
             (layer->observer != HOST_NONE && layer->observer != host))
             continue;
         DrawnTimer timer = timer_of(layer, (HostId)host);
-        /* A slide has only the pings that count towards FAIL. */
-        if (layer->is_slide && timer.kind == DEADLINE_PONG && host != layer->ui->selected &&
-            !figure_is_voter(model, (HostId)host))
-            continue;
         if (timer.kind == DEADLINE_NONE ||
             !find_corner(layer, (HostId)host, RING + 1, &timer.center))
             continue;
