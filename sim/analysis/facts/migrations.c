@@ -51,6 +51,18 @@ static void add_range(SlotMigration *migration, PlannedRange range)
     migration->planned += range.last - range.first + 1U;
 }
 
+/* Returns how many slots come before the move of `slot` to the host `to` in the plan, or UINT32_MAX if it has no such move. */
+static uint32_t place_in_plan(const SlotMigration *migration, uint32_t slot, HostId to)
+{
+    for (uint32_t k = 0, before = 0; k < migration->plan.count; k++) {
+        const PlannedRange *range = &migration->plan.items[k];
+        if (range->to == to && range->first <= slot && slot <= range->last)
+            return before + slot - range->first;
+        before += range->last - range->first + 1U;
+    }
+    return UINT32_MAX;
+}
+
 /* Returns the last migration that plans to move the slot to the host `to`, or NULL. Concurrent plans can overlap, so it
  * prefers a running one that has reported the slot before this one. */
 static SlotMigration *find_planned(const Migrations *migrations, uint32_t slot, HostId to)
@@ -59,18 +71,11 @@ static SlotMigration *find_planned(const Migrations *migrations, uint32_t slot, 
     for (uint32_t i = migrations->list.count; i-- > 0;) {
         SlotMigration *migration = &migrations->list.items[i];
         if (last && migration->status != MIGRATION_RUNNING) continue;
-        for (uint32_t k = 0, before = 0; k < migration->plan.count; k++) {
-            const PlannedRange *range = &migration->plan.items[k];
-            if (range->to == to && range->first <= slot && slot <= range->last) {
-                uint32_t moved = migration->moves.count;
-                bool is_next =
-                    before + slot - range->first == moved &&
-                    (moved == 0 || migration->moves.items[moved - 1].reported != UINT64_MAX);
-                if (is_next && migration->status == MIGRATION_RUNNING) return migration;
-                if (!last) last = migration;
-            }
-            before += range->last - range->first + 1U;
-        }
+        uint32_t place = place_in_plan(migration, slot, to), moved = migration->moves.count;
+        if (place == moved && migration->status == MIGRATION_RUNNING &&
+            (moved == 0 || migration->moves.items[moved - 1].reported != UINT64_MAX))
+            return migration;
+        if (!last && place != UINT32_MAX) last = migration;
     }
     return last;
 }
@@ -233,14 +238,25 @@ static SlotMigration *find_running(const Migrations *migrations, const SlotTrans
     return NULL;
 }
 
-/* Returns whether the last migration has stopped at this slot, and the mark only follows a failover. Valkey then sets
- * IMPORTING again, and replaces MIGRATING in one step. */
-static bool was_left_open(const Migrations *migrations, const TraceSLOT_OPENED *mark, SimTime now)
+/* Returns whether a node has opened the slot for another reason than the start of a migration. */
+static bool is_side_effect(const Migrations *migrations, const TraceState *outline,
+                           const TraceRecord *record)
 {
+    const TraceSLOT_OPENED *mark = &record->u.SLOT_OPENED;
+    /* A starting node opens the slots of its nodes.conf, and those in which it has loaded keys without owning them. */
+    const HostState *host = &outline->hosts.items[record->host];
+    if (record->time > 0 &&
+        (host->since == record->time || host->observed.condition & CONDITION_LOADING))
+        return true;
+    /* `--cluster fix` sets IMPORTING only to move a node's keys to the slot's owner. */
+    const RunningOperation *fix = running_fix(migrations);
+    if (fix && strcmp(fix->name, "fix") == 0) return true;
+    /* After a failover, Valkey opens the slots of the former primary on the new one, and reopens them on their peers. */
+    if (record->cause > 0 && record->cause == migrations->role_change) return true;
     const SlotMigration *last = migrations_last(migrations, UINT64_MAX);
     if (!last || last->status != MIGRATION_STOPPED || last->transfers.count == 0) return false;
     const SlotTransfer *left = &last->transfers.items[last->transfers.count - 1];
-    return left->slot == mark->slot && (mark->importing || left->closed.time == now);
+    return left->slot == mark->slot && (mark->importing || left->closed.time == record->time);
 }
 
 static void take_opened(Migrations *migrations, const TraceState *outline,
@@ -257,17 +273,7 @@ static void take_opened(Migrations *migrations, const TraceState *outline,
     SlotTransfer *earlier = open_transfer(migrations, mark->slot);
     if (earlier && (!migration || migration == of_open_slot(migrations, mark->slot))) return;
     if (earlier) close_transfer(migrations, earlier, record);
-    /* A starting node opens the slots of its nodes.conf, and those in which it has loaded keys without owning them. */
-    const HostState *host = &outline->hosts.items[record->host];
-    if (!migration && record->time > 0 &&
-        (host->since == record->time || host->observed.condition & CONDITION_LOADING))
-        return;
-    /* A Valkey replica opens the slots of its former primary when it is promoted. */
-    if (!migration && record->cause > 0 && record->cause == migrations->role_change) return;
-    if (!migration && was_left_open(migrations, mark, record->time)) return;
-    /* `--cluster fix` sets IMPORTING only to move a node's keys to the slot's owner, which is no migration. */
-    const RunningOperation *fix = running_fix(migrations);
-    if (!migration && fix && strcmp(fix->name, "fix") == 0) return;
+    if (!migration && is_side_effect(migrations, outline, record)) return;
     if (!migration) migration = need_unplanned(migrations, record);
     if (!migrations->open) migrations->open = mem_alloc(NULL, SLOT_COUNT * sizeof(TransferIndex));
     migrations->open[mark->slot] = (TransferIndex){
@@ -358,12 +364,21 @@ static void take_fixed(Migrations *migrations, const TraceState *outline, const 
 }
 
 /* Counts the keys of a slot that a failed operation has moved but not reported. It can fail while it informs the other
- * nodes. */
-static void take_last_slot(const SlotMigration *migration, const TraceRecord *record)
+ * nodes. If a concurrent operation plans the same move and goes on, the move was that operation's. */
+static void take_last_slot(const Migrations *migrations, SlotMigration *migration,
+                           const TraceRecord *record)
 {
     MovedSlot *last =
         migration->moves.count > 0 ? &migration->moves.items[migration->moves.count - 1] : NULL;
-    if (last && last->reported == UINT64_MAX) last->reported = record->seq;
+    if (!last || last->reported != UINT64_MAX) return;
+    last->reported = record->seq;
+    for (uint32_t i = 0; i < migrations->list.count; i++) {
+        const SlotMigration *other = &migrations->list.items[i];
+        uint32_t place = place_in_plan(other, last->slot, last->to);
+        if (other->status != MIGRATION_RUNNING || place > other->moves.count) continue;
+        migration->moves.count--;
+        return;
+    }
 }
 
 static void take_ended(Migrations *migrations, const TraceState *outline, const TraceRecord *record)
@@ -373,8 +388,8 @@ static void take_ended(Migrations *migrations, const TraceState *outline, const 
     if (!operation) return;
     if (operation == running_fix(migrations)) take_fixed(migrations, outline, record);
     SlotMigration *migration = migrations_of_operation(migrations, operation->seq);
-    if (migration) take_last_slot(migration, record);
     if (migration) end(migration, record->u.OPERATION_ENDED.done, record);
+    if (migration) take_last_slot(migrations, migration, record);
     array_remove(&migrations->operations, (uint32_t)(operation - migrations->operations.items));
 }
 
