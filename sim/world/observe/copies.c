@@ -219,6 +219,25 @@ static void list_arrival(const Sim *sim, const NetHappening *arrival, Lineages *
         array_push(NULL, messages, message->lineage);
 }
 
+/* Returns true if a primary in `awaited` has sent data that is still undelivered and no longer in its own memory. */
+static bool has_unique_message(const Sim *sim, const uint64_t *awaited)
+{
+    const Provenance *provenance = sim->observer.provenance;
+    Lineages messages = {0};
+    bool is_found = false;
+    replpool_list_copies(sim->repl_msgs, &messages);
+    for (uint32_t i = 0; i < messages.count && !is_found; i++) {
+        HostId writer = provenance_writer(provenance, messages.items[i]);
+        if (writer == HOST_NONE || !bitset_has(awaited, writer)) continue;
+        const Host *host = &sim->hosts.items[writer];
+        is_found = !copies_has_memory(host) ||
+                   !provenance_contains(provenance, keyspace_origin(host->keys)->lineage,
+                                        messages.items[i]);
+    }
+    array_deinit(NULL, &messages);
+    return is_found;
+}
+
 /* Appends the data that is in transit from the primaries in `awaited`, since it may arrive even after their crash. A
  * message does not count once its receiver has closed the connection. */
 static void list_messages(const Sim *sim, const uint64_t *awaited, Lineages *copies)
@@ -269,7 +288,8 @@ void copies_classify(const Sim *sim, DataCopies *copies)
         if (primary && repl_state(host->repl) >= REPL_CONNECTING)
             bitset_add(awaited, (uint32_t)(primary - sim->hosts.items));
     }
-    list_messages(sim, awaited, &copies->outdated);
+    /* The network of a large cluster holds so many segments that it is searched only if that can add a copy. */
+    if (has_unique_message(sim, awaited)) list_messages(sim, awaited, &copies->outdated);
 }
 
 void copies_list_current(const Sim *sim, Lineages *copies)
