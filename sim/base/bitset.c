@@ -3,10 +3,18 @@
 
 #include <string.h>
 
+static bool are_empty(const uint64_t words[4])
+{
+    return (words[0] | words[1] | words[2] | words[3]) == 0;
+}
+
 WordSpan bitset_span(const uint64_t *words, uint32_t word_count)
 {
     WordSpan span = {0, word_count};
+    /* Most sets of slots are empty or narrow, so empty words are skipped four at a time. */
+    while (span.end >= 4 && are_empty(words + span.end - 4)) span.end -= 4;
     while (span.end > 0 && words[span.end - 1] == 0) span.end--;
+    while (span.first + 4 <= span.end && are_empty(words + span.first)) span.first += 4;
     while (span.first < span.end && words[span.first] == 0) span.first++;
     return span;
 }

@@ -219,12 +219,14 @@ static void list_arrival(const Sim *sim, const NetHappening *arrival, Lineages *
         array_push(NULL, messages, message->lineage);
 }
 
-/* Returns true if a primary in `awaited` has sent data that is still undelivered and no longer in its own memory. */
+/* Returns true if a primary in `awaited` has sent data that is still undelivered, and may lack it in its own memory. */
 static bool has_unique_message(const Sim *sim, const uint64_t *awaited)
 {
     const Provenance *provenance = sim->observer.provenance;
     Lineages messages = {0};
     bool is_found = false;
+    for (uint32_t i = 1; i < provenance->branches.count; i++)
+        if (provenance->branches.items[i].dropped != 0) return true;
     replpool_list_copies(sim->repl_msgs, &messages);
     for (uint32_t i = 0; i < messages.count && !is_found; i++) {
         HostId writer = provenance_writer(provenance, messages.items[i]);
