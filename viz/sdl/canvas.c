@@ -131,6 +131,22 @@ static inline void blend_run(uint32_t *pixels, uint32_t rgb, uint32_t weight)
     memcpy(pixels, under, sizeof(under));
 }
 
+/* A translucent box mostly covers a plain background. Of each series of equal rows, only the first is blended. */
+static void fill_translucent(Canvas *canvas, Box box, uint32_t rgb, uint32_t weight)
+{
+    int width = box.right - box.left;
+    size_t size = (size_t)width * sizeof(uint32_t);
+    for (int y = box.top, count; y < box.bottom; y += count) {
+        uint32_t *row = canvas->pixels + (ptrdiff_t)y * canvas->stride + box.left;
+        for (count = 1; width >= 2 * RUN && y + count < box.bottom; count++)
+            if (memcmp(row, row + (ptrdiff_t)count * canvas->stride, size) != 0) break;
+        int x = 0;
+        for (; x + RUN <= width; x += RUN) blend_run(row + x, rgb, weight);
+        for (; x < width; x++) row[x] = blend(row[x], rgb, weight);
+        for (int i = 1; i < count; i++) memcpy(row + (ptrdiff_t)i * canvas->stride, row, size);
+    }
+}
+
 void canvas_fill_box(Canvas *canvas, Box box, Color color)
 {
     Box inside = box_intersect(box, canvas->clip);
@@ -148,12 +164,7 @@ void canvas_fill_box(Canvas *canvas, Box box, Color color)
         fill_opaque(canvas, inside, rgb);
         return;
     }
-    for (int y = inside.top; y < inside.bottom; y++) {
-        uint32_t *row = canvas->pixels + (ptrdiff_t)y * canvas->stride;
-        int x = inside.left;
-        for (; x + RUN <= inside.right; x += RUN) blend_run(row + x, rgb, weight);
-        for (; x < inside.right; x++) row[x] = blend(row[x], rgb, weight);
-    }
+    fill_translucent(canvas, inside, rgb, weight);
 }
 
 /* A colour that is already multiplied by its alpha, over the destination; `part` is 0..256. */
