@@ -109,7 +109,7 @@ static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detec
                       (won && won->replaced == host_of(query, belief->primary) &&
                        failovers_successor(all, host, query->state->seq) == HOST_NONE);
     if (!sides_is_voter(belief) && belief->flags & FLAG_REPLICA && !is_primary)
-        return RECORDED_REPLICA;
+        return query_host(query, host)->node == suspect->node ? RECORDED_REPLICA : RECORDED_NONE;
     if (suspect->isolated > 0) {
         data->n -= suspect->isolated;
         if (data->n > 0) return RECORDED_MAJORITY_SUSPECTS;
