@@ -223,11 +223,13 @@ static inline void blend_quad(uint32_t *pixels, const uint8_t *coverage, uint32_
 static void blend_row(uint32_t *pixels, const uint8_t *coverage, int count, uint32_t rgb,
                       uint32_t alpha)
 {
+    Quad opaque = (Quad){0} + rgb;
     int x = 0;
     for (; x + QUAD <= count; x += QUAD) {
         uint32_t any;
         memcpy(&any, coverage + x, sizeof(any));
-        if (any != 0) blend_quad(pixels + x, coverage + x, rgb, alpha);
+        if (any == UINT32_MAX && alpha == 256) memcpy(pixels + x, &opaque, sizeof(opaque));
+        else if (any != 0) blend_quad(pixels + x, coverage + x, rgb, alpha);
     }
     for (; x < count; x++) {
         if (coverage[x] != 0)
