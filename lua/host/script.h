@@ -142,6 +142,7 @@ typedef struct ScriptWarning {
     Error problem; /* its last part, such as "reshard failed" */
     uint32_t line; /* 0 if it is not about one line */
     Error reason;
+    SimTime time;   /* when it arose */
     bool is_logged; /* the warning's reason already appears as an event in the trace */
     bool is_said;   /* the script's own narration has already shown the warning's reason */
 } ScriptWarning;

@@ -37,6 +37,7 @@ static void add(Script *script, ScriptWarning warning, int line, const char *sum
         error_set(&warning.summary, "%s: warning: %s", script->name, warning.problem.text);
         error_set(&warning.reason, "there are more than %u", WARNINGS_MAX);
     }
+    warning.time = script->sim ? sim_now(script->sim) : 0;
     array_push(NULL, &script->warnings, warning);
 }
 

@@ -60,6 +60,27 @@ static void the_preview_of_a_cut_counts_no_crashed_voter(void)
     bench_close(&bench);
 }
 
+static void a_failure_is_not_announced_before_it_happens(void)
+{
+    bench_open_at(&bench,
+                  "local c = cluster { primaries = 3, formed = true }\n"
+                  "wait '20s' c.n2:kill()\n"
+                  "c:reshard { slots = 9, from = c.n2, to = c.n1, background = true } wait '9s'",
+                  SIM_SEC);
+    bench_command(&bench, RUN_FREEZE, N3);
+    bench_command(&bench, RUN_FREEZE, N3);
+    app->ui.speed_permille = 1000;
+    bench_play(&bench, 1000);
+    frame(&bench);
+    CU_ASSERT(app->time < 20 * SIM_SEC && source_end(&app->source) > 20 * SIM_SEC);
+    CU_ASSERT_FALSE(bench_says(&bench, "Reshard failed"));
+
+    while (app->time <= 20 * SIM_SEC + 100 * SIM_MS) bench_play(&bench, 100);
+    frame(&bench);
+    CU_ASSERT(bench_says(&bench, "Reshard failed"));
+    bench_close(&bench);
+}
+
 static void a_preview_counts_only_the_voters_that_stay_connected(void)
 {
     open_free_play();
@@ -768,6 +789,7 @@ void test_run_changes_suite(void)
 {
     CU_pSuite suite = CU_add_suite("changing a run", NULL, NULL);
     CU_ADD_TEST(suite, the_preview_of_a_cut_counts_no_crashed_voter);
+    CU_ADD_TEST(suite, a_failure_is_not_announced_before_it_happens);
     CU_ADD_TEST(suite, a_preview_counts_only_the_voters_that_stay_connected);
     CU_ADD_TEST(suite, a_replaced_primary_is_no_voter_in_a_preview_or_a_meter);
     CU_ADD_TEST(suite, a_line_cuts_off_the_hosts_of_its_preview);

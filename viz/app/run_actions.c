@@ -44,6 +44,8 @@ void run_report_warnings(App *app)
     uint32_t count;
     const ScriptWarning *warnings = script_warnings(app->source.script, &count);
     const OperationModel *operation = &app->model.operation;
+    /* The simulation is ahead of the picture. */
+    while (count > app->run.warning_count && warnings[count - 1].time > app->time) count--;
     /* The caption says itself that a migration has stopped, and why. */
     if (count > app->run.warning_count) text_clear(&app->run.screen.event);
     if (count > app->run.warning_count &&
