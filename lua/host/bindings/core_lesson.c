@@ -33,19 +33,16 @@ void host_note_settings(lua_State *L, TraceType next)
 void host_record_settings(lua_State *L)
 {
     Script *script = host_of(L);
-    Text rows = {0};
-    sim_changed_settings(script->sim, &rows);
-    uint64_t hash = hash_bytes(HASH_START, text_chars(&rows), rows.size);
+    Text *rows = host_scratch(L);
+    sim_changed_settings(script->sim, rows);
+    uint64_t hash = hash_bytes(HASH_START, text_chars(rows), rows->size);
     Command command = {.kind = CMD_NOTE,
                        .host = HOST_NONE,
-                       .text = {rows.chars, rows.size},
+                       .text = {rows->chars, rows->size},
                        .u.note.type = TRACE_SETTINGS};
-    Error err = {{0}};
-    uint32_t seq;
-    bool ok = rows.size == 0 || hash == script->settings_hash || host_try(L, &command, &seq, &err);
+    bool is_new = rows->size > 0 && hash != script->settings_hash;
     script->settings_hash = hash;
-    text_deinit(&rows);
-    if (!ok) host_error(L, "%s", err.text);
+    if (is_new) host_submit(L, &command);
 }
 
 bool script_has_beats(const Script *script)
