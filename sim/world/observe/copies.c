@@ -116,6 +116,11 @@ void copies_note_record(Sim *sim, const TraceRecord *record)
     case TRACE_PEER_SLOTS:
         note_slots(sim, world_host(sim, record->host), &record->u.PEER_SLOTS);
         return;
+    case TRACE_PEER_REMOVED:
+        world_host(sim, record->host)->removed_peer =
+            sim_node_host(sim, record->u.PEER_REMOVED.peer);
+        world_host(sim, record->host)->removed_at = sim->now;
+        return;
     case TRACE_ATOMIC_MIGRATION:
         if (record->u.ATOMIC_MIGRATION.step < ATOMIC_DONE) return;
         break;

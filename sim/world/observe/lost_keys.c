@@ -115,6 +115,16 @@ Key *lost_keys_track_on(Sim *sim, HostId host, const RemovedKey *key)
 
 /* --- the search --- */
 
+/* CLUSTER RESET removes a replica's peers together with its keys, whose other copies are still among those peers. */
+static bool is_related(const KeySearch *search, HostId other)
+{
+    const Sim *sim = search->sim;
+    const Host *host = &sim->hosts.items[search->host];
+    return copies_are_related(sim, search->host, other) ||
+           (sim->now > 0 && host->removed_at == sim->now && host->removed_peer != HOST_NONE &&
+            copies_are_related(sim, host->removed_peer, other));
+}
+
 static void list_slots(KeySearch *search)
 {
     for (uint32_t i = search->span.first; i < search->span.end; i++) search->slots[i] = 0;
@@ -148,9 +158,7 @@ static void search_memories(KeySearch *search, bool of_primaries, bool has_migra
         if (!copies_has_memory(host) || !has_used_slots(search, host) ||
             of_primaries != !copies_primary_of(sim, host))
             continue;
-        if (!(of_primaries && has_migrated) &&
-            !copies_are_related(sim, search->host, (HostId)number))
-            continue;
+        if (!(of_primaries && has_migrated) && !is_related(search, (HostId)number)) continue;
         uint32_t kept = 0;
         for (uint32_t i = 0; i < search->keys.count; i++) {
             RemovedKey *key = &search->keys.items[i];
@@ -202,8 +210,7 @@ static void search_transit(KeySearch *search)
     uint32_t before = tracker->pending.count;
     uint64_t senders[BITSET_WORDS_HOSTS] = {0};
     for (uint32_t i = 0; i < sim->hosts.count; i++)
-        if (has_used_slots(search, &sim->hosts.items[i]) &&
-            copies_are_related(sim, search->host, (HostId)i))
+        if (has_used_slots(search, &sim->hosts.items[i]) && is_related(search, (HostId)i))
             bitset_add(senders, i);
     Keyspace *names = keyspace_create(NULL);
     search->read_count += stored_keys_read_transit(sim, senders, search->slots, names);
@@ -225,7 +232,7 @@ static void search_files(KeySearch *search, HostId number)
     const Host *host = world_host(sim, number), *primary = copies_primary_of(sim, host);
     if (!host->tracker || (!host->data->rdb.exists && !host->data->aof.exists) ||
         (!has_used_slots(search, host) && !has_used_slots(search, primary)) ||
-        !copies_are_related(sim, search->host, number))
+        !is_related(search, number))
         return;
     RemovedKeys *saved = &host->tracker->saved;
     uint32_t before = saved->count;
