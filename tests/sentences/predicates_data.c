@@ -269,10 +269,12 @@ static bool is_lost_with_file(const Claim *claim, const HostSample *after)
     return after->before->has_file || (exit && exit->has_file);
 }
 
+/* A replica deletes the keys of the slots that its primary has lost. */
 static bool is_lost_with_slots(const Claim *claim, const HostSample *after)
 {
+    if (!after->is_primary && after->primary != HOST_NONE && after->link == REPL_CONNECTED)
+        after = cluster_at(claim->log, after->at.last, true).hosts[after->primary];
     const HostSample *past = after;
-    (void)claim;
     while (past->before && past->at.last.time + SAMPLE_SPACING >= after->at.last.time)
         past = past->before;
     return after->slot_count < past->slot_count ||

@@ -118,8 +118,9 @@ static void read_file(RunLog *log, const Host *host, HostId number, bool is_save
     mem_destroy(mem);
 }
 
-static bool has_lost_slots(const HostSample *now)
+static bool has_dropped_data(const HostSample *now)
 {
+    if (now->full_syncs > 0) return true;
     for (const HostSample *past = now; past && now->is_primary; past = past->before)
         if (past->slot_count > now->slot_count) return true;
     return false;
@@ -139,9 +140,10 @@ void runlog_count_keys(RunLog *log, const ClusterSample *cluster, bool is_kept)
         const Host *host = world_host(log->sim, number);
         bool has_memory = host_has_process(host) && !host->loading;
         if (has_memory) read_keyspace(log, host->keys, number, false);
-        /* An append-only file has further keys only if its node has dropped data, at a reset or with lost slots. */
+        /* An append-only file has further keys only if its node has dropped data: at a reset, by a full
+         * synchronization, or with lost slots. */
         if (!has_memory || !host->config.appendonly || keyspace_count(host->keys) == 0 ||
-            has_lost_slots(cluster->hosts[number]))
+            has_dropped_data(cluster->hosts[number]))
             read_file(log, host, number, has_memory);
     }
     if (is_kept) cluster_owners(cluster, owners);
