@@ -151,20 +151,6 @@ static uint32_t count_unserved(const TraceState *state, const Availability *slot
     return SLOT_COUNT - bitset_count(served, BITSET_WORDS(SLOT_COUNT));
 }
 
-/* Returns whether a read succeeds for any of the slots to which a write of the client fails. */
-static bool can_read(const TraceState *state, const Availability *slots, HostId client)
-{
-    for (uint32_t i = 0; i < slots->ranges.count; i++) {
-        const ServiceRange *range = &slots->ranges.items[i];
-        SlotRequest read = {client, range->first, ACCESS_READ};
-        if (range->state >= SERVICE_PAUSED && range->entry != HOST_NONE &&
-            (range->is_partial ||
-             service_through(state, read, range->entry).result == RESULT_SERVED))
-            return true;
-    }
-    return false;
-}
-
 uint32_t effect_text_slots(const Captioning *self, Text *out)
 {
     Availability slots = {0};
@@ -187,7 +173,7 @@ uint32_t effect_text_slots(const Captioning *self, Text *out)
             worst = (Clause){.n = count, .k = percent_of(count, SLOT_COUNT), .names_max = 2};
         }
         if (has_client && count == worst.n) bitset_add(worst.who.words, i);
-        has_reads = has_reads || (has_client && can_read(self->state, &slots, from));
+        has_reads |= has_client && slots.serves_more_reads;
     }
     availability_deinit(&slots);
     Sentence sentence = has_client ? SENTENCE_UNREADABLE : SENTENCE_UNSERVED;

@@ -33,7 +33,8 @@ bool reason_text_operation(const Captioning *self, Verb verb)
 {
     if (verb == VERB_INTERRUPT) return say_interruption(self);
     const SlotMigration *migration = migration_of(self, verb);
-    if (strcmp(migration->name, "fix") == 0 ||
+    /* If another migration has stopped in this episode, it would be unclear which of them the rule is about. */
+    if (strcmp(migration->name, "fix") == 0 || captioning_event(self, VERB_INTERRUPT) ||
         (!is_atomic(self, migration) && array_until(&migration->moves, self->state->seq) == 0))
         return false;
     Clause drained = {.noun = "former primaries", .names_max = 3};

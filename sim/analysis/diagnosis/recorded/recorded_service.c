@@ -195,7 +195,8 @@ Clause recorded_unseen_keys(const TraceState *state)
     return keys;
 }
 
-/* A replica of the replaced primary may lack the writes too, so it is named only if it has keys at risk. */
+/* A replica of the replaced primary, or the target of a migration, may lack the writes too. It is named only if it has
+ * keys at risk. */
 void recorded_missing_data(const CauseQuery *query, RecordedCause *best)
 {
     Clause writes = {.noun = "nodes"}, keys = recorded_unseen_keys(query->state);
@@ -204,8 +205,9 @@ void recorded_missing_data(const CauseQuery *query, RecordedCause *best)
         if (query_host(query, (HostId)i)->observed.at_risk == 0) continue;
         WriteHolders holders = holders_find(query->facts, query->state, (HostId)i);
         if (holders.is_unsure || is_owner(query, holders.primary)) continue;
+        HostId primary = holders.primary == i || keys.n == 0 ? holders.primary : HOST_NONE;
         for (uint32_t k = 0; k < query->state->hosts.count; k++)
-            if (bitset_has(holders.hosts, k) && (k == holders.primary || hosts_has(&keys.who, k)))
+            if (bitset_has(holders.hosts, k) && (k == primary || hosts_has(&keys.who, k)))
                 bitset_add(writes.who.words, k);
         bitset_add(replaced.words, holders.primary);
         writes.n += query_host(query, (HostId)i)->observed.at_risk;
