@@ -658,9 +658,10 @@ static int enter_folder(void)
 static int leave_folder(void)
 {
     glob_t found = {0};
-    glob("*", 0, NULL, &found);
+    glob(".slotscope/*", 0, NULL, &found); /* the editor's completion for a new scenario */
+    glob("*", GLOB_APPEND, NULL, &found);
     glob(".[!.]*", GLOB_APPEND, NULL, &found);
-    for (size_t i = 0; i < found.gl_pathc; i++) unlink(found.gl_pathv[i]);
+    for (size_t i = 0; i < found.gl_pathc; i++) remove(found.gl_pathv[i]);
     globfree(&found);
     return chdir(root) != 0 || rmdir(folder) != 0;
 }
