@@ -33,7 +33,8 @@ typedef struct GradeReport {
     Text errors;          /* those lines of the report's notes that describe errors */
     bool is_ungraded;     /* the submission could not be graded, so its 0 points mean nothing */
     ARRAY_OF(QuestionGrade) marks;
-    Text appendix; /* extra text at the end of the report; grade_report_pack omits it */
+    uint32_t hints, tries; /* over all questions, if Gradebook.has_effort is set */
+    Text appendix;         /* extra text at the end of the report; grade_report_pack omits it */
 } GradeReport;
 
 /* Appends the result of the next item (card) of an exercise to its grade. Both texts are copied. */

@@ -60,7 +60,9 @@ void gradebook_table(const Gradebook *book, Text *out)
         append_cell(&table, &first->marks.items[i].name);
         text_append(&table, "%c", separator);
     }
-    text_append(&table, "points%cof%cnote\n", separator, separator);
+    text_append(&table, "points%cof%cnote", separator, separator);
+    if (book->has_effort) text_append(&table, "%chints%ctries", separator, separator);
+    text_append(&table, "\n");
     for (uint32_t i = 0; i < book->papers.count; i++) {
         const GradeReport *paper = &book->papers.items[i];
         for (uint32_t k = 0; k < book->headings.count; k++) {
@@ -76,18 +78,24 @@ void gradebook_table(const Gradebook *book, Text *out)
         if (!grade_report_is_open(paper)) text_append(&table, "%u", grade_report_points(paper));
         text_append(&table, "%c%u%c", separator, grade_report_most(paper), separator);
         append_cell(&table, &paper->note);
+        if (book->has_effort)
+            text_append(&table, "%c%u%c%u", separator, paper->hints, separator, paper->tries);
         text_append(&table, "\n");
     }
     gradebook_encode(&table, out);
     text_deinit(&table);
 }
 
-/* Its headings end with "points,of,note". A heading may have several lines. */
+/* Its headings end with "points,of,note", or with "hints,tries" after those. A heading may have several lines. */
 bool gradebook_is_table(const char *head)
 {
     bool is_quoted = false;
     const char *end = head;
     for (; *end && (is_quoted || (*end != '\n' && *end != '\r')); end++) is_quoted ^= *end == '"';
+    const size_t effort = sizeof(",hints,tries") - 1;
+    if ((size_t)(end - head) > effort && memcmp(end - effort + 1, "hints", 5) == 0 &&
+        memcmp(end - 5, "tries", 5) == 0)
+        end -= effort;
     const size_t size = sizeof(",points,of,note") - 1;
     if ((size_t)(end - head) < size) return false;
     const char *at = end - size;

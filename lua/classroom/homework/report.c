@@ -238,23 +238,19 @@ static void add_cell(Gradebook *book, const char *heading, const char *value)
 /* Points say little if a hint had the whole solution, or if every value of a knob was tried. */
 static void add_effort(const Homework *homework, const Student *student, Gradebook *book)
 {
-    uint32_t hints = 0, tries = 0;
-    char cell[16];
+    GradeReport *paper = &book->papers.items[book->papers.count - 1];
+    book->has_effort = true;
     for (uint32_t i = 0; i < student->work.count; i++) {
         const WorkQuestions *questions = &homework->scenarios->items[i].questions;
         const WorkRecord *record = student->work.items[i].record;
         for (uint32_t k = 0; record && k < questions->list.count; k++) {
             const WorkQuestion *question = &questions->list.items[k];
             WorkMark mark = work_mark(record, question);
-            hints += mark.hints;
+            paper->hints += mark.hints;
             if (question->kind == WORK_ASKS_TRY || question->kind == WORK_ASKS_EXERCISE)
-                tries += mark.tries;
+                paper->tries += mark.tries;
         }
     }
-    snprintf(cell, sizeof(cell), "%u", hints);
-    add_cell(book, "hints", cell);
-    snprintf(cell, sizeof(cell), "%u", tries);
-    add_cell(book, "tries", cell);
 }
 
 void homework_add_row(const Homework *homework, Student *student, Gradebook *book)

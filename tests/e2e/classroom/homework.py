@@ -99,6 +99,7 @@ class Homework(unittest.TestCase):
         row = next(csv.DictReader(self.read("marks/marks.csv").splitlines()))
         entries = [each["kind"] for record in (QUIZ, LAB) for each in record["entries"]]
         self.assertEqual((int(row["hints"]), int(row["tries"])), (entries.count("hint"), entries.count("try") + entries.count("answer")))
+        self.assertEqual(list(row)[-5:], ["points", "of", "note", "hints", "tries"])
 
     def test_the_report_needs_no_legend(self) -> None:
         self.grade(0, str(SAMPLES / "format-1.slotscope.json"))
