@@ -429,6 +429,9 @@ static void take_role(Episodes *self, const TraceRecord *record)
  * kept its disk since. */
 static bool awaited_fsync(const Episodes *self, HostId writer)
 {
+    const HostState *host = &self->facts->outline.hosts.items[writer];
+    if (!(host->observed.condition & CONDITION_DATA_ON_DISK) && host->status == PROCESS_DEAD)
+        return false;
     for (const RunEvent *event = self->events.items + self->events.count - 1;
          event > self->events.items; event--) {
         EpisodeKind kind = template_verb(event->verb)->kind;

@@ -254,9 +254,10 @@ static bool is_side_effect(const Migrations *migrations, const TraceState *outli
     /* After a failover, Valkey opens the slots of the former primary on the new one, and reopens them on their peers. */
     if (record->cause > 0 && record->cause == migrations->role_change) return true;
     const SlotMigration *last = migrations_last(migrations, UINT64_MAX);
-    if (!last || last->status != MIGRATION_STOPPED || last->transfers.count == 0) return false;
+    if (!last || last->status == MIGRATION_FINISHED || last->transfers.count == 0) return false;
     const SlotTransfer *left = &last->transfers.items[last->transfers.count - 1];
-    return left->slot == mark->slot && (mark->importing || left->closed.time == record->time);
+    bool is_resumed = mark->importing && last->status == MIGRATION_STOPPED;
+    return left->slot == mark->slot && (is_resumed || left->closed.time == record->time);
 }
 
 static void take_opened(Migrations *migrations, const TraceState *outline,
