@@ -13,7 +13,7 @@ typedef struct Survey {
     uint64_t voters[BITSET_WORDS_HOSTS];           /* running primaries with slots */
     uint64_t replaceable[BITSET_WORDS_HOSTS];
     uint64_t scanned[BITSET_WORDS_HOSTS]; /* hosts whose node tables have been read into `starts` */
-    uint64_t epoch[SLOT_COUNT];           /* the highest epoch with which the slot is claimed */
+    uint64_t claimed[BITSET_WORDS(SLOT_COUNT)], contested[BITSET_WORDS(SLOT_COUNT)]; /* by voters */
 } Survey;
 
 /* Finds the next range [*first, *end) of the slot set, starting at *end. Returns false if there is none. */
@@ -61,9 +61,16 @@ static void read_claims(Survey *self, HostId host)
     for (uint32_t i = 0; i < process->open_slots.count; i++)
         mark_range(self, process->open_slots.items[i].slot, process->open_slots.items[i].slot + 1U);
     if (claim == SLOTS_EMPTY) return;
-    if (state_runs_node(process)) bitset_add(self->voters, host);
     for (uint32_t first, end = 0; next_range(state, claim, &first, &end);)
         mark_range(self, first, end);
+    if (!state_runs_node(process)) return;
+    bitset_add(self->voters, host);
+    const uint64_t *words = bitpool_words(state->slots, claim);
+    WordSpan span = bitpool_difference(state->slots, SLOTS_EMPTY, claim);
+    for (uint32_t i = span.first; i < span.end; i++) {
+        self->contested[i] |= self->claimed[i] & words[i];
+        self->claimed[i] |= words[i];
+    }
 }
 
 /* Splits the slot ranges to be evaluated at each point where the owner changes in the node table of `host`. */
@@ -107,7 +114,8 @@ static bool is_replaced(const Survey *self, HostId host, uint16_t slot)
 {
     const TraceState *state = self->state;
     uint64_t epoch = state_own_entry(state, host)->epoch;
-    if (self->epoch[slot] <= epoch || !bitpool_has(state->slots, service_claim(state, host), slot))
+    if (!bitset_has(self->contested, slot) ||
+        !bitpool_has(state->slots, service_claim(state, host), slot))
         return false;
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         if (bitset_has(self->voters, i) && state_own_entry(state, (HostId)i)->epoch > epoch &&
@@ -116,19 +124,6 @@ static bool is_replaced(const Survey *self, HostId host, uint16_t slot)
             return true;
     }
     return false;
-}
-
-static void read_epochs(Survey *self)
-{
-    const TraceState *state = self->state;
-    for (uint32_t host = 0; host < state->hosts.count; host++) {
-        if (!bitset_has(self->voters, host)) continue;
-        const Belief *own = state_own_entry(state, (HostId)host);
-        for (uint32_t slot, end = 0; next_range(state, own->slots, &slot, &end);) {
-            for (; slot < end; slot++)
-                if (self->epoch[slot] < own->epoch) self->epoch[slot] = own->epoch;
-        }
-    }
 }
 
 static bool is_degraded(const TraceState *state, HostId from, HostId to)
@@ -211,7 +206,6 @@ void availability_from(Availability *out, const TraceState *state, HostId from, 
     *out = (Availability){.ranges = out->ranges};
     read_entries(self, from, observer);
     for (uint32_t host = 0; host < state->hosts.count; host++) read_claims(self, (HostId)host);
-    read_epochs(self);
     find_replaceable(self);
     for (uint32_t slot = 0; slot < SLOT_COUNT;) {
         ServiceRange range = range_at(self, from, (uint16_t)slot);
