@@ -100,6 +100,8 @@ class Homework(unittest.TestCase):
         entries = [each["kind"] for record in (QUIZ, LAB) for each in record["entries"]]
         self.assertEqual((int(row["hints"]), int(row["tries"])), (entries.count("hint"), entries.count("try") + entries.count("answer")))
         self.assertEqual(list(row)[-5:], ["points", "of", "note", "hints", "tries"])
+        self.grade(2, "7", "--answers", "marks/marks.csv")
+        self.assertIn("is a table of grades", self.output)
 
     def test_the_report_needs_no_legend(self) -> None:
         self.grade(0, str(SAMPLES / "format-1.slotscope.json"))
