@@ -24,6 +24,12 @@ for run in empty.lua empty.trace; do
     done
 done
 
+# The keys are only at risk while another replica is cut off and keeps them.
+echo 'local c = cluster { replicas = 2, keys = 3000, formed = true } isolate(c.n6) wait "1s" c.n1:restart() wait "9s"' >spare.lua
+"$program" explain spare.lua --at 2s | tr -s '\n ' ' ' >out
+holds "the spare copy is not at risk" grep -q 'erases the 999 keys on n5.*999 keys are at risk' out
+holds "the spare copy is called lost" test "$(grep -c 'about to be lost' out)" = 0
+
 # lost REPLICAS LUA: a heartbeat is overtaken during a migration, and the target is replaced.
 lost() {
     cat >lost.lua <<END

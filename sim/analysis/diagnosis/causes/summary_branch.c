@@ -104,6 +104,5 @@ void summarize_branch(Findings *findings)
     }
     if (findings->survey->input->operations > 0)
         text_append(&out->forecast, " That ignores the remaining steps of the running operation.");
-    if (last->lost_keys > out->lost_keys || (findings->loses_keys && future->takeovers.count == 0))
-        text_append(&out->forecast, " Data is about to be lost.");
+    if (last->lost_keys > out->lost_keys) text_append(&out->forecast, " Data is about to be lost.");
 }
