@@ -17,7 +17,7 @@ typedef struct Gradebook {
     ARRAY_OF(uint32_t) identity;
     char separator; /* between the cells; the same as in the class table */
     bool is_exam;   /* the grades are for the exam, so no list of missed questions is made */
-    /* The table has the columns "hints" and "tries". They come last, since users' formulas refer to columns by position. */
+    /* The table has the columns "hints" and "tries". They come last, since formulas refer to columns by position. */
     bool has_effort;
 } Gradebook;
 

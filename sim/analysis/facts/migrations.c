@@ -51,7 +51,7 @@ static void add_range(SlotMigration *migration, PlannedRange range)
     migration->planned += range.last - range.first + 1U;
 }
 
-/* Returns how many slots come before the move of `slot` to the host `to` in the plan, or UINT32_MAX if it has no such move. */
+/* Returns how many slots precede the move of `slot` to the host `to` in the plan, or UINT32_MAX without that move. */
 static uint32_t place_in_plan(const SlotMigration *migration, uint32_t slot, HostId to)
 {
     for (uint32_t k = 0, before = 0; k < migration->plan.count; k++) {
@@ -251,7 +251,7 @@ static bool is_side_effect(const Migrations *migrations, const TraceState *outli
     /* `--cluster fix` sets IMPORTING only to move a node's keys to the slot's owner. */
     const RunningOperation *fix = running_fix(migrations);
     if (fix && strcmp(fix->name, "fix") == 0) return true;
-    /* After a failover, Valkey opens the slots of the former primary on the new one, and reopens them on their peers. */
+    /* After a failover, Valkey opens the old primary's slots on the new one, and reopens them on their peers. */
     if (record->cause > 0 && record->cause == migrations->role_change) return true;
     const SlotMigration *last = migrations_last(migrations, UINT64_MAX);
     if (!last || last->status == MIGRATION_FINISHED || last->transfers.count == 0) return false;
