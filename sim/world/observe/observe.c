@@ -7,12 +7,10 @@
 #include "sim/world/observe/lost_keys.h"
 #include "sim/world/world.h"
 
-#define SAMPLE_PERIOD (100 * SIM_MS)
-
 void observe_want_sample(Sim *sim)
 {
     if (sim->observer.sample_due == SIM_TIME_NEVER)
-        sim->observer.sample_due = (sim->now / SAMPLE_PERIOD + 1) * SAMPLE_PERIOD;
+        sim->observer.sample_due = (sim->now / OBSERVE_PERIOD + 1) * OBSERVE_PERIOD;
 }
 
 /* --- servers --- */

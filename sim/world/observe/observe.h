@@ -7,9 +7,13 @@
 #include "sim/store/provenance/provenance.h"
 #include "sim/world/sim.h"
 
+#define OBSERVE_PERIOD (100 * SIM_MS)
+
 /* Counting lost writes or keys at risk visits keys. To bound its cost, periodic counts are at least this long apart for
  * each key. */
 #define PAUSE_PER_KEY (10 * SIM_US)
+
+struct Host;
 
 /* Decides when the keys at risk are counted again (keys_at_risk.c). */
 typedef struct KeyObserver {
@@ -55,6 +59,8 @@ void observe_ack(Sim *sim, WriteRun *run, uint32_t weight);
  * `is_retry` says that the request was sent more than once. */
 void observe_ack_reply(Sim *sim, uint32_t weight, bool is_retry);
 
+/* Call this when a replica has received data, which can end the risk of its primary's last writes. */
+void observe_replicated(Sim *sim, const struct Host *replica);
 /* Records the acknowledged writes that are newly lost, and changes in the number of those that may still be lost. */
 void observe_losses(Sim *sim);
 

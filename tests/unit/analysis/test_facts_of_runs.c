@@ -11,6 +11,7 @@
 
 #define NO_RETRY   "shop = c:client { rate = 100, attempts = 1 } wait '1s' "
 #define TEN_WRITES "for i = 1, 10 do c.n1:call('SET', '{06S}k', i) end "
+#define LAST_WRITE "link(c.n1, replica, { latency = '20ms' }) c.n1:call 'SET {06S}k v' "
 #define AOF                                                                                        \
     "c.n1:call 'CONFIG SET appendonly yes appendfsync always' wait '1s' c.n1:call 'CONFIG "        \
     "REWRITE' "
@@ -73,6 +74,10 @@ static void metrics_follow_their_definitions(void)
         {"profile 'valkey-9.1' " TEN_WRITES OPEN_SLOT CLOSE_SLOT "wait '11s'", "discarded", 10, 10},
         {"cut(c.n1, replica) " TEN_WRITES "wait '300ms'", "at_risk", 10, 10},
         {"cut(c.n1, replica) " TEN_WRITES "wait '300ms' heal() wait '1s'", "at_risk", 0, 0},
+        /* A write that was on its way to the replica is safe as soon as it has arrived. */
+        {LAST_WRITE "c.n1:freeze() wait '1ms'", "at_risk", 1, 1},
+        {LAST_WRITE "c.n1:freeze() wait '30ms'", "at_risk", 0, 0},
+        {LAST_WRITE "c.n1:kill() wait '30ms'", "at_risk", 0, 0},
         /* A primary that has reached a higher epoch than a replica's takeover no longer counts as replaced. */
         {TEN_WRITES "wait '1s' isolate(replica) replica:call 'CLUSTER FAILOVER TAKEOVER' "
                     "for _, i in ipairs { 1, 2, 1 } do c[i]:call 'CLUSTER BUMPEPOCH' wait '3s' end "
