@@ -33,6 +33,14 @@ void bitset_add_range(uint64_t *words, uint32_t first, uint32_t end)
     words[high] |= tail;
 }
 
+void bitset_add_set(uint64_t *all, uint64_t *repeated, const uint64_t *set, WordSpan span)
+{
+    for (uint32_t i = span.first; i < span.end; i++) {
+        repeated[i] |= all[i] & set[i];
+        all[i] |= set[i];
+    }
+}
+
 uint32_t bitset_count(const uint64_t *words, uint32_t word_count)
 {
     uint32_t count = 0;

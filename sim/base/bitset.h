@@ -32,6 +32,8 @@ typedef struct WordSpan {
 WordSpan bitset_span(const uint64_t *words, uint32_t word_count);
 /* Sets all bits in [first, end). */
 void bitset_add_range(uint64_t *words, uint32_t first, uint32_t end);
+/* Adds the words of `set` within `span` to `all`. The bits that `all` already had are also added to `repeated`. */
+void bitset_add_set(uint64_t *all, uint64_t *repeated, const uint64_t *set, WordSpan span);
 uint32_t bitset_count(const uint64_t *words, uint32_t word_count);
 /* The first set bit at or after `from`, or bit_count when there is none. */
 uint32_t bitset_next(const uint64_t *words, uint32_t bit_count, uint32_t from);

@@ -65,12 +65,8 @@ static void read_claims(Survey *self, HostId host)
         mark_range(self, first, end);
     if (!state_runs_node(process)) return;
     bitset_add(self->voters, host);
-    const uint64_t *words = bitpool_words(state->slots, claim);
-    WordSpan span = bitpool_difference(state->slots, SLOTS_EMPTY, claim);
-    for (uint32_t i = span.first; i < span.end; i++) {
-        self->contested[i] |= self->claimed[i] & words[i];
-        self->claimed[i] |= words[i];
-    }
+    bitset_add_set(self->claimed, self->contested, bitpool_words(state->slots, claim),
+                   bitpool_difference(state->slots, SLOTS_EMPTY, claim));
 }
 
 /* Splits the slot ranges to be evaluated at each point where the owner changes in the node table of `host`. */

@@ -224,6 +224,13 @@ static void list_arrival(const Sim *sim, const NetHappening *arrival, Lineages *
         array_push(NULL, messages, message->lineage);
 }
 
+/* Returns the primary that has sent the data of a message, or NULL if it is not in `awaited`. */
+static const Host *awaited_sender(const Sim *sim, const uint64_t *awaited, Lineage message)
+{
+    HostId writer = provenance_writer(sim->observer.provenance, message);
+    return writer != HOST_NONE && bitset_has(awaited, writer) ? &sim->hosts.items[writer] : NULL;
+}
+
 /* Returns true if a primary in `awaited` has sent data that is still undelivered, and may lack it in its own memory. */
 static bool has_unique_message(const Sim *sim, const uint64_t *awaited)
 {
@@ -234,9 +241,8 @@ static bool has_unique_message(const Sim *sim, const uint64_t *awaited)
         if (provenance->branches.items[i].dropped != 0) return true;
     replpool_list_copies(sim->repl_msgs, &messages);
     for (uint32_t i = 0; i < messages.count && !is_found; i++) {
-        HostId writer = provenance_writer(provenance, messages.items[i]);
-        if (writer == HOST_NONE || !bitset_has(awaited, writer)) continue;
-        const Host *host = &sim->hosts.items[writer];
+        const Host *host = awaited_sender(sim, awaited, messages.items[i]);
+        if (!host) continue;
         is_found = !copies_has_memory(host) ||
                    !provenance_contains(provenance, keyspace_origin(host->keys)->lineage,
                                         messages.items[i]);
@@ -258,11 +264,9 @@ static void list_messages(const Sim *sim, const uint64_t *awaited, Lineages *cop
         for (uint32_t k = host->inbox_head; host_has_process(host) && k < host->inbox.count; k++)
             list_arrival(sim, &host->inbox.items[k], &messages);
     }
-    for (uint32_t i = 0; i < messages.count; i++) {
-        HostId writer = provenance_writer(sim->observer.provenance, messages.items[i]);
-        if (writer != HOST_NONE && bitset_has(awaited, writer))
+    for (uint32_t i = 0; i < messages.count; i++)
+        if (awaited_sender(sim, awaited, messages.items[i]))
             array_push(NULL, copies, messages.items[i]);
-    }
     array_deinit(NULL, &messages);
 }
 

@@ -111,13 +111,8 @@ static void yield_to_rivals(const RiskCount *count, HostId host)
 static void resolve_claims(const RiskCount *count)
 {
     uint64_t seen[SLOT_WORDS_ALL] = {0}, contested[SLOT_WORDS_ALL] = {0};
-    for (uint32_t i = 0; i < count->sim->hosts.count; i++) {
-        const Claim *claim = &count->claims[i];
-        for (uint32_t k = claim->span.first; k < claim->span.end; k++) {
-            contested[k] |= seen[k] & claim->claimed[k];
-            seen[k] |= claim->claimed[k];
-        }
-    }
+    for (uint32_t i = 0; i < count->sim->hosts.count; i++)
+        bitset_add_set(seen, contested, count->claims[i].claimed, count->claims[i].span);
     for (uint32_t i = 0; i < count->sim->hosts.count; i++)
         if (overlap(contested, count->claims[i].claimed, count->claims[i].span))
             yield_to_rivals(count, (HostId)i);

@@ -304,6 +304,10 @@ static void each_loss_has_its_count_host_reason_and_instant(void)
          "n1:call('CLUSTER SETSLOT 3300 MIGRATING ' .. n2:id()) n1:call 'MIGRATE 10.0.0.2 6379 {b}1 0 50' n2:freeze() "
          "n1:call 'MIGRATE 10.0.0.2 6379 {b}2 0 50' n1:kill() n2:thaw() wait '1s' n1:restart() wait '1s'",
          "8 n1 process-exit; "},
+        /* The primary still has the keys of a replica that all nodes have forgotten. */
+        {CLUSTER("replicas = 1, keys = 300") REPLICA
+         "for _, n in ipairs(c) do if n ~= r then n:call('CLUSTER FORGET ' .. r:id()) end end "
+         "wait '1s' r:restart { wipe = true } wait '1s'", ""},
         /* The keys of another cluster or a standalone server are no copies. */
         {CLUSTER("keys = 3000") "cluster { primaries = 3, keys = 3000 } wait '1s' n2:kill() wait '1s'",
          "1001 n2 process-exit; "},
