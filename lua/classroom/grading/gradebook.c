@@ -86,6 +86,12 @@ void gradebook_table(const Gradebook *book, Text *out)
     text_deinit(&table);
 }
 
+uint32_t gradebook_note_column(const Gradebook *book)
+{
+    uint32_t questions = book->papers.count > 0 ? book->papers.items[0].marks.count : 0;
+    return book->headings.count + questions + 2;
+}
+
 /* Its headings end with "points,of,note", or with "hints,tries" after those. A heading may have several lines. */
 bool gradebook_is_table(const char *head)
 {

@@ -28,6 +28,8 @@ void gradebook_encode(const Text *table, Text *out);
 /* Appends a table with a row for each student. A spreadsheet reads every cell as a text or a number, never as a
  * formula. */
 void gradebook_table(const Gradebook *book, Text *out);
+/* Returns the index of the column "note" in that table. It follows the last column that has points. */
+uint32_t gradebook_note_column(const Gradebook *book);
 /* Returns whether `head` is the beginning of a table that any release of gradebook_table wrote. */
 bool gradebook_is_table(const char *head);
 /* A folder name for each student's report, in order: the student's name, without characters that a folder name cannot

@@ -82,7 +82,7 @@ static bool row_changed(const Merge *merge, Version version, const Match *row)
 /* Returns whether grading again has changed any points in this row. Student data and notes are not compared. */
 static bool points_changed(const Merge *merge, const Match *row)
 {
-    uint32_t note = merge->tables[FRESH].rows.items[0].count - (merge->book->has_effort ? 3 : 1);
+    uint32_t note = gradebook_note_column(merge->book);
     for (uint32_t i = 0; i < merge->columns.count; i++) {
         const Match *column = &merge->columns.items[i];
         if (column->at[FRESH] >= merge->book->headings.count && column->at[FRESH] < note &&

@@ -181,6 +181,19 @@ class Homework(unittest.TestCase):
                 path.unlink()
             self.grade(0, "in")
 
+    def test_only_new_points_restore_a_deleted_row(self) -> None:
+        self.write("in/ann", hand_in("Ann", BEGUN))
+        self.write("in/ben", hand_in("Ben", OTHER))
+        self.grade(0, "in")
+        head, ann, _ = self.read("marks/marks.csv").splitlines()
+        self.write("marks/marks.csv", f"{head}\n{ann}\n")
+        self.write("in/ben", hand_in("Ben", variant(OTHER, entries=[*OTHER["entries"], entry("hint", 1)])))
+        self.grade(0, "in")
+        self.assertEqual(self.cells("points"), {"Ann": ("1",)})
+        self.write("in/ben", hand_in("Ben", QUIZ))
+        self.grade(0, "in")
+        self.assertEqual(self.cells("points"), {"Ann": ("1",), "Ben": ("4",)})
+
     def test_one_name(self) -> None:
         self.write("in/a1", hand_in("Ann", QUIZ))
         self.write("in/a2", hand_in("Ann", OTHER))
