@@ -211,6 +211,12 @@ static void the_end_card_gives_values_warnings_and_results(void)
 
     CU_ASSERT(desktop_shows("1 of 1") && desktop_shows("4243") && banner->is_neutral);
     CU_ASSERT_PTR_NOT_NULL(strstr(banner->detail.text, "Before your edit: okapi = 4242"));
+
+    save(CLUSTER "c.n1:kill() c:reshard { slots = 1, from = c.n1, to = c.n2 } wait '1s'");
+    desktop_pass(30);
+    pause_at(app, SIM_TIME_MAX);
+
+    CU_ASSERT(desktop_shows("has ended with warnings") && desktop_shows("reshard failed"));
     desktop_end();
 }
 

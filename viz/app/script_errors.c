@@ -173,7 +173,9 @@ static Banner describe_outcome(const App *app)
     error_set(&banner.detail, "%s", text_chars(&detail));
     if (!banner.title.text[0] && app->file.is_watched && !app->file.hides_hint &&
         count + detail.size > 0) {
-        if (count == 0) error_set(&banner.title, "The script has no expectations.");
+        if (count == 0)
+            error_set(&banner.title, has_warnings ? "The script has ended with warnings."
+                                                  : "The script has no expectations.");
         else
             error_set(&banner.title, "%u of %u expectations passed%s.", count, count,
                       has_warnings ? ", with warnings" : "");
