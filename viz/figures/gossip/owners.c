@@ -166,7 +166,7 @@ static void draw_zone(Diagram *diagram, const Lineup *lineup, Rect first, Rect l
                       const char *name)
 {
     Point from = {first.x + 24, rect_bottom(first)}, to = {rect_right(last) - 24, from.y};
-    Point at = {(from.x + to.x) / 2, from.y + 24};
+    Point at = {(from.x + to.x) / 2, from.y + 38}; /* below a node's flag "no owner" */
     TextStyle style = {24, WEIGHT_BOLD, .align = ALIGN_CENTER, .width = to.x - from.x + 40};
     if (lineup->is_column) {
         from = (Point){first.x, first.y + 16};
