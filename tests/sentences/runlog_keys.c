@@ -10,7 +10,7 @@
 #include "sim/world/world.h"
 #include "tests/sentences/cluster_sample.h"
 
-#define INDEX_SIZE (1U << 16)
+#define INDEX_SIZE (1U << 20)
 
 static CountedKey *need_key(RunLog *log, Slice name)
 {
