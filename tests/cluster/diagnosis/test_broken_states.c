@@ -92,6 +92,22 @@ static uint32_t count_exits(const Sim *sim)
     return count;
 }
 
+static void reopen(Broken *broken)
+{
+    uint64_t number = trace_header(sim_trace(broken->sim))->seed;
+    broken_close(broken);
+    broken_open(broken, number);
+}
+
+/* Repeats the run without requests up to the end of the branch, and returns whether it then serves for good. */
+static bool recovers_after_branch(Check *check)
+{
+    SimTime end = check->ahead.future->end + RUN_ON;
+    reopen(&check->broken);
+    broken_run_until(&check->broken, check->ahead.future->end);
+    return requests_served_since(&check->broken, end, true) <= end - 2 * check->broken.timeout;
+}
+
 static void check_outlook(Check *check)
 {
     uint32_t exits = count_exits(check->broken.sim);
@@ -106,7 +122,10 @@ static void check_outlook(Check *check)
         printf("\n    state %" PRIu64 " has no repair",
                trace_header(sim_trace(check->broken.sim))->seed);
     /* Where chance decides, the requests of this test can lead to another outcome than the branch had. */
-    if (outlook != OUTLOOK_UNKNOWN || check->ahead.future->has_settled)
+    bool has_settled = check->ahead.future->has_settled;
+    if (outlook == OUTLOOK_UNKNOWN && has_settled && recovers != check->ahead.future->is_served)
+        compare_outlook(check, "branch", check->ahead.outlook, recovers_after_branch(check));
+    else if (outlook != OUTLOOK_UNKNOWN || has_settled)
         compare_branch(check, recovers, since - now);
     if (outlook == OUTLOOK_UNKNOWN) return;
     /* Only a branch foresees that a primary exits because it cannot save nodes.conf. Node lists show no full disk. */
@@ -147,9 +166,7 @@ static void check_loss(Check *check, const Repair *repair)
 static void check_repair(Check *check, const Repair *repair)
 {
     Broken *broken = &check->broken;
-    uint64_t number = trace_header(sim_trace(broken->sim))->seed;
-    broken_close(broken);
-    broken_open(broken, number);
+    reopen(broken);
     SimTime begin = sim_now(broken->sim);
     bool works = repair->is_tested && repair->steps.count > 0;
     for (uint32_t i = 0; i < repair->steps.count; i++) {
