@@ -144,6 +144,27 @@ static void nothing_differs_when_nothing_is_changed(void)
     bench_close(&bench);
 }
 
+static void the_titles_say_which_branch_has_the_later_actions(void)
+{
+    Bench bench;
+    bench_open_at(&bench, one_dies, 8 * SIM_SEC);
+    bench.app.ui.selected = 2;
+    press(&bench, 'k');
+    run_seek(&bench.app, 5 * SIM_SEC);
+    bench.app.ui.selected = 1;
+    press(&bench, 'f');
+    type(&bench, "1");
+    CU_ASSERT_PTR_NOT_NULL_FATAL(bench.app.branches);
+    finish(&bench);
+
+    BranchScreen *picture = &bench.app.branches->picture;
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "your later actions"), 2);
+    branch_screen_seek(picture, 9 * SIM_SEC);
+    CU_ASSERT_EQUAL(picture->sides[0].model.state.hosts.items[2].status, PROCESS_DEAD);
+    CU_ASSERT_EQUAL(picture->sides[1].model.state.hosts.items[2].status, PROCESS_RUNNING);
+    bench_close(&bench);
+}
+
 /* Its time is that of the fault, and the script's own restart still works. */
 static void a_fault_comes_later(void)
 {
@@ -402,6 +423,8 @@ void test_branch_screen_suite(void)
     CU_add_test(suite, "one past, two futures", one_past_has_two_futures);
     CU_add_test(suite, "a lost majority", a_lost_majority_is_the_reason);
     CU_add_test(suite, "no change", nothing_differs_when_nothing_is_changed);
+    CU_add_test(suite, "the titles say which branch has the later actions",
+                the_titles_say_which_branch_has_the_later_actions);
     CU_add_test(suite, "a fault comes later", a_fault_comes_later);
     CU_add_test(suite, "keys", keys_lead_through_both);
     CU_add_test(suite, "keeping one", one_future_is_kept);

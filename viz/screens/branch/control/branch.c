@@ -42,13 +42,19 @@ static void name_sides(App *app)
     BranchScreen *picture = &branches->picture;
     const FutureChange *change = &branches->change;
     Branch *sides = picture->sides;
+    const Source *source = &app->source;
+    bool has_later_actions = source->by_hand.count > 0 &&
+                             source->by_hand.items[source->by_hand.count - 1].time > change->at;
     char time[40];
     snprintf(sides[0].title, sizeof(sides[0].title), "Original run");
     snprintf(sides[0].under, sizeof(sides[0].under), "%s",
-             app->source.script ? "without the change" : "as recorded");
+             has_later_actions ? "with your later actions"
+             : source->script  ? "without the change"
+                               : "as recorded");
     snprintf(sides[1].title, sizeof(sides[1].title), "%s", change->words);
     panel_time(change->at, 3, time, sizeof(time));
-    snprintf(sides[1].under, sizeof(sides[1].under), "changed at %s s", time);
+    snprintf(sides[1].under, sizeof(sides[1].under),
+             has_later_actions ? "at %s s, without your later actions" : "changed at %s s", time);
     snprintf(picture->question, sizeof(picture->question), "What if %s?", change->words);
     for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS; i++) {
         uint32_t variant = i < branches->variant ? i : i + 1;
