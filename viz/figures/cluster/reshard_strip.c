@@ -1,6 +1,7 @@
 /* reshard_strip.c -- a migration as a sentence and a strip above a slot bar; see reshard.h. */
 #include "viz/figures/cluster/reshard_parts.h"
 
+#include "sim/analysis/facts/slot_request.h"
 #include "viz/figures/input/targets.h"
 
 #include <math.h>
@@ -57,21 +58,27 @@ void reshard_strip_color_targets(ShardPalette *palette, const FigureInput *input
     migration_progress_deinit(&progress);
 }
 
-/* Names the sources or targets. A single one is called replaced if a failover has done so since the migration began. */
+/* Names the sources or targets. A single one is called replaced if a failover has done so since the migration began,
+ * unless it remains the primary of slots that its successor did not take over. */
 static FigureText name_of(const FigureInput *input, const SlotMigration *migration, uint32_t count,
                           const char *noun, HostId first)
 {
     const Failovers *failovers = &input->index->facts->failovers;
-    bool is_replaced = false;
+    const TraceState *state = &input->model->state;
+    HostId successor = HOST_NONE;
     if (count > 1) return reshard_count(count, noun);
     for (uint32_t i = array_until(&failovers->promotions, migration->begin.seq),
-                  end = array_until(&failovers->promotions, input->model->state.seq);
+                  end = array_until(&failovers->promotions, state->seq);
          i < end; i++) {
         const Promotion *promotion = &failovers->promotions.items[i];
-        is_replaced = promotion->replaced == first || (is_replaced && promotion->host != first);
+        if (promotion->replaced == first) successor = promotion->host;
+        else if (promotion->host == first) successor = HOST_NONE;
     }
-    return bands_text("%s%s", input->model->state.hosts.items[first].name,
-                      is_replaced ? " (replaced)" : "");
+    SlotsId claim = service_claim(state, first);
+    bool is_replaced = successor != HOST_NONE &&
+                       (claim == SLOTS_EMPTY || !state_runs_node(&state->hosts.items[first]) ||
+                        service_share_slots(state, claim, service_claim(state, successor)));
+    return bands_text("%s%s", state->hosts.items[first].name, is_replaced ? " (replaced)" : "");
 }
 
 static void draw_sentence(Diagram *diagram, const FigureInput *input,
