@@ -220,8 +220,8 @@ static Prose prose_of(float size, Rect room, Color color)
  * phone has no third line, because the figure needs the room; the web page shows that line as HTML. */
 static CaptionFit fit(RunScreen *screen, Rect room)
 {
-    /* From 22 px, names are drawn as nodes. From 17.1 px, code has at least 16 px. Only free play uses the last sizes,
-     * with which four lines fit, because a higher caption would move the buttons. */
+    /* From 22 px, names are drawn as nodes. From 17.1 px, code has at least 16 px. With the last sizes, four lines fit.
+     * Free play uses them because a higher caption would move the buttons; other runs only to avoid a fifth line. */
     static const float wide[][3] = {{25, 25, 19}, {23, 23, 19},    {22, 22, 19},
                                     {22, 20, 18}, {22, 19, 17.1F}, {18.1F, 17.1F, 17.1F}};
     static const float narrow[][3] = {{18.1F, 18.1F, 0}, {17.1F, 17.1F, 0}};
@@ -229,8 +229,11 @@ static CaptionFit fit(RunScreen *screen, Rect room)
     const Caption *caption = &screen->caption;
     bool is_wide = room.w > WIDE_ROOM;
     CaptionFit best = {.height = INFINITY};
-    size_t count = is_wide ? ARRAY_LENGTH(wide) - !screen->is_endless : ARRAY_LENGTH(narrow);
+    size_t count = is_wide ? ARRAY_LENGTH(wide) : ARRAY_LENGTH(narrow);
     for (size_t i = 0; i < count && best.height > room.h; i++) {
+        if (i == ARRAY_LENGTH(wide) - 1 && !screen->is_endless &&
+            best.height <= 4 * best.event.line)
+            break;
         const float *sizes = is_wide ? wide[i] : narrow[i];
         CaptionFit next = {prose_of(sizes[0], room, colors->text),
                            prose_of(sizes[1], room, colors->text),
