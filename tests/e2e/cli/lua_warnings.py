@@ -100,7 +100,8 @@ class Warnings(unittest.TestCase):
     def test_shipped_scenarios(self) -> None:
         """Some show an operation that fails. Without THOROUGH, only the source and the start are checked."""
         for path in sorted(ROOT.glob("scenarios/**/*.lua")):
-            result = run(path, *([] if os.environ.get("THOROUGH") else ["--until", "1us"]))
+            solved = ["--set", "solve=true"] if path.name == "night.lua" else []  # an exam fails until somebody repairs the cluster
+            result = run(path, *solved, *([] if os.environ.get("THOROUGH") else ["--until", "1us"]))
             self.assertNotEqual(result.returncode, 2, result.stderr)
             self.assertNotRegex(result.stderr, r"warning: (?!\w+( of \w+)? failed)")
 
