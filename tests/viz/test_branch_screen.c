@@ -158,7 +158,7 @@ static void the_titles_say_which_branch_has_the_later_actions(void)
     finish(&bench);
 
     BranchScreen *picture = &bench.app.branches->picture;
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "your later actions"), 2);
+    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "your later actions"), 1);
     branch_screen_seek(picture, 9 * SIM_SEC);
     CU_ASSERT_EQUAL(picture->sides[0].model.state.hosts.items[2].status, PROCESS_DEAD);
     CU_ASSERT_EQUAL(picture->sides[1].model.state.hosts.items[2].status, PROCESS_RUNNING);

@@ -48,13 +48,12 @@ static void name_sides(App *app)
     char time[40];
     snprintf(sides[0].title, sizeof(sides[0].title), "Original run");
     snprintf(sides[0].under, sizeof(sides[0].under), "%s",
-             has_later_actions ? "with your later actions"
+             has_later_actions ? "the only one with your later actions"
              : source->script  ? "without the change"
                                : "as recorded");
     snprintf(sides[1].title, sizeof(sides[1].title), "%s", change->words);
     panel_time(change->at, 3, time, sizeof(time));
-    snprintf(sides[1].under, sizeof(sides[1].under),
-             has_later_actions ? "at %s s, without your later actions" : "changed at %s s", time);
+    snprintf(sides[1].under, sizeof(sides[1].under), "changed at %s s", time);
     snprintf(picture->question, sizeof(picture->question), "What if %s?", change->words);
     for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS; i++) {
         uint32_t variant = i < branches->variant ? i : i + 1;
