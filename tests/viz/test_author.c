@@ -292,6 +292,21 @@ static void saving_a_run_overwrites_nothing_unasked(void)
     desktop_end();
 }
 
+static void going_back_warns_before_it_discards_actions(void)
+{
+    App *app = open_file(CRASH("Mine"));
+    pause_at(app, SIM_SEC);
+    run_command(app, (RunCommand){RUN_FREEZE, 2, 0});
+    desktop_pass(10);
+
+    desktop_key(KEY_ESCAPE);
+    CU_ASSERT(desktop.start.run == app && desktop_shows("actions are not saved"));
+    desktop_key(KEY_ESCAPE);
+
+    CU_ASSERT_PTR_NULL(desktop.start.run);
+    desktop_end();
+}
+
 static void the_start_screen_creates_a_scenario(void)
 {
     char before[4096];
@@ -322,5 +337,6 @@ void test_author_suite(void)
     CU_ADD_TEST(suite, a_save_gives_its_verdict_at_any_moment);
     CU_ADD_TEST(suite, a_version_with_an_error_does_not_lose_the_moment);
     CU_ADD_TEST(suite, saving_a_run_overwrites_nothing_unasked);
+    CU_ADD_TEST(suite, going_back_warns_before_it_discards_actions);
     CU_ADD_TEST(suite, the_start_screen_creates_a_scenario);
 }

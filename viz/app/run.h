@@ -177,6 +177,8 @@ bool run_screen_back(void *app);
 bool script_input_act(App *app, Hit hit);
 /* Says where a new scenario lies, and shows its script. `problem` is a further sentence, or "". */
 void script_input_introduce(App *app, const char *problem);
+/* Warns once that leaving the screen would discard the user's actions. Returns false if no warning is due. */
+bool script_input_warn_of_unsaved(App *app);
 bool script_input_type(App *app, const Input *input);
 
 #endif

@@ -25,10 +25,11 @@ typedef struct ScriptPanel {
     bool is_naming;     /* the user is typing the name of a file to save to */
     bool may_overwrite; /* the user has been told that this file exists */
     EditLine name;
-    Text refused;           /* the latest version of the file, if that does not compile */
-    Text saved;             /* the file that has this run, with all its actions; else empty */
-    uint32_t saved_entries; /* the number of entries of those actions */
-    Text notice;            /* the result of the last button, as plain text */
+    Text refused;            /* the latest version of the file, if that does not compile */
+    Text saved;              /* the file that has this run, with all its actions; else empty */
+    uint32_t saved_entries;  /* the number of entries of those actions */
+    uint32_t warned_entries; /* their number when the user was warned that they are not saved */
+    Text notice;             /* the result of the last button, as plain text */
 } ScriptPanel;
 
 #endif

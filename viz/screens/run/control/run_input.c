@@ -339,7 +339,8 @@ bool run_screen_back(void *self)
     else if (ui->lens != LENS_TRUTH) ui->lens = LENS_TRUTH;
     else if (screen->is_zoomed || screen->followed.count > 0) toggle_zoom(app);
     else if (ui->has_panel && !has_own_panel) close_panel(app);
-    else if (lab_is_shown(app) || !screen->is_paused_lesson) return false;
+    else if (lab_is_shown(app)) return false;
+    else if (!screen->is_paused_lesson) return script_input_warn_of_unsaved(app);
     else lesson_return(app);
     return true;
 }

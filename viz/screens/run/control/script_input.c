@@ -68,6 +68,21 @@ static void save(App *app)
     text_deinit(&path);
 }
 
+bool script_input_warn_of_unsaved(App *app)
+{
+    ScriptPanel *panel = &app->run.screen.script;
+    uint32_t count = app->source.by_hand.count;
+    bool is_restorable = app->run.screen.setup[0]; /* free play keeps its actions */
+    if (!panel->can_save || is_restorable || app->shell->stack.count < 2 || count == 0 ||
+        count == panel->saved_entries || count == panel->warned_entries)
+        return false;
+    panel->warned_entries = count;
+    run_notify(
+        app,
+        "Your actions are not saved. Open Script to save them, or go back again to discard them.");
+    return true;
+}
+
 static void open_editor(App *app)
 {
     append_absolute(app->source.name, &app->shell->opened);
