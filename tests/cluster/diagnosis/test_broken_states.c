@@ -122,11 +122,11 @@ static void check_outlook(Check *check)
         printf("\n    state %" PRIu64 " has no repair",
                trace_header(sim_trace(check->broken.sim))->seed);
     /* Where chance decides, the requests of this test can lead to another outcome than the branch had. */
-    bool has_settled = check->ahead.future->has_settled;
-    if (outlook == OUTLOOK_UNKNOWN && has_settled && recovers != check->ahead.future->is_served)
-        compare_outlook(check, "branch", check->ahead.outlook, recovers_after_branch(check));
-    else if (outlook != OUTLOOK_UNKNOWN || has_settled)
+    const Future *future = check->ahead.future;
+    if (outlook != OUTLOOK_UNKNOWN || (future->has_settled && recovers == future->is_served))
         compare_branch(check, recovers, since - now);
+    else if (future->has_settled)
+        compare_outlook(check, "branch", check->ahead.outlook, recovers_after_branch(check));
     if (outlook == OUTLOOK_UNKNOWN) return;
     /* Only a branch foresees that a primary exits because it cannot save nodes.conf. Node lists show no full disk. */
     if (recovers && outlook == OUTLOOK_STAYS && count_exits(check->broken.sim) > exits) return;
