@@ -81,7 +81,7 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     case EPISODE_HEALING:
         return is_soon && (last == EPISODE_HEALING || (last == EPISODE_FAULT && restarts));
     case EPISODE_LOSS:
-        return (repeats && gap <= FLAP_TIME) ||
+        return (repeats && gap <= FLAP_TIME) || (gap == 0 && opener->verb == VERB_PAUSE) ||
                (is_soon && (last == EPISODE_FAULT || last == EPISODE_LOSS));
     case EPISODE_START:
     case EPISODE_MIGRATION:

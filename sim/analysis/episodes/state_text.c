@@ -55,13 +55,25 @@ static bool is_linked(const TraceState *state, HostId replica, HostId primary)
            !rules_cut_path(state->rules.items, state->rules.count, primary, replica);
 }
 
+/* A replaced primary is still an owner if its successor was lost before the other nodes learned of the failover. */
+static bool is_owner(const Captioning *self, HostId host)
+{
+    const TraceState *state = self->state;
+    if (service_claim(state, host) == SLOTS_EMPTY) return false;
+    HostId successor = failovers_successor(&self->episodes->facts->failovers, host, state->seq);
+    return self->roles[host] == HOST_OWNER ||
+           (self->roles[host] == HOST_REPLACED && self->query.witness != HOST_NONE &&
+            (successor == HOST_NONE || self->roles[successor] != HOST_OWNER) &&
+            sides_is_voter(
+                state_belief(state, self->query.witness, state->hosts.items[host].node)));
+}
+
 bool state_text_exposed(const Captioning *self, Text *out)
 {
     const TraceState *state = self->state;
     Clause clause = {0}, unsynced = {0};
     for (uint32_t i = 0; i < state->hosts.count; i++)
-        if (self->roles[i] == HOST_OWNER && service_claim(state, (HostId)i) != SLOTS_EMPTY)
-            bitset_add(clause.who.words, i);
+        if (is_owner(self, (HostId)i)) bitset_add(clause.who.words, i);
     uint32_t owners = hosts_count(&clause.who);
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const HostState *host = &state->hosts.items[i];

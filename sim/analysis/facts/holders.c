@@ -107,6 +107,11 @@ WriteHolders holders_find(const RunFacts *facts, const TraceState *state, HostId
     for (;;) {
         HostId successor = failovers_successor(&facts->failovers, holders.primary, state->seq);
         if (successor == HOST_NONE) break;
+        /* The successor may have received the writes, and then have migrated them to a host where they are at risk. */
+        bool is_either = false;
+        HostId target =
+            migrations_endangered_host(&facts->migrations, state, successor, &is_either);
+        holders.is_unsure |= is_either || target != successor;
         add_copies(&holders, facts, state);
         if (holders.first != HOST_NONE) return holders;
         holders.primary = successor;
