@@ -118,7 +118,7 @@ static void each_state_gets_its_repairs(void)
         {"a deleted key that is written again",
          CLUSTER("") KEYS "isolate(c.n1) c.n1:admin 'SET {06S}9 1' c.n1:admin 'DEL {06S}9' "
                           "c.n1:admin 'SET {06S}9 1' wait '10s'",
-         "Heal the partition. This loses 1 key."},
+         "Heal the partition. This loses 1 key and 1 acknowledged write."},
         {"the successor crashes", CLUSTER("") KEYS "isolate(c.n1) wait '10s' c.n5:kill() wait '6s'",
          "Heal the partition, then force a failover to *n1* | Restart *n5*. This loses 5 keys: "
          "*n5* restarts empty."},
@@ -391,6 +391,19 @@ static void the_loss_is_what_the_ledger_finds_afterwards(void)
     script_run_close(&run);
 }
 
+static void a_single_command_counts_as_a_lost_write(void)
+{
+    ScriptRun run = script_run_whole(
+        CLUSTER("") KEYS "isolate(c.n1) c.n1:admin('SET', '{06S}1', 'new') wait '20s'", 1);
+    Diagnosis diagnosis = repairs_of(run.script);
+    CU_ASSERT_FATAL(diagnosis.repairs.count > 0);
+    EXPECT_TEXT_IN("title", text_chars(&diagnosis.repairs.items[0].title), "Heal the partition");
+    EXPECT_TEXT_IN("loss", text_chars(&diagnosis.repairs.items[0].loss),
+                   "This loses 1 acknowledged write.");
+    diagnosis_deinit(&diagnosis);
+    script_run_close(&run);
+}
+
 static void an_earlier_empty_restart_is_no_loss_of_the_repair(void)
 {
     ScriptRun run =
@@ -462,6 +475,7 @@ void test_repairs_suite(void)
     CU_ADD_TEST(suite, the_run_goes_on_as_if_nothing_had_been_tried);
     CU_ADD_TEST(suite, the_lines_of_lua_give_the_same_run_as_the_tested_steps);
     CU_ADD_TEST(suite, the_loss_is_what_the_ledger_finds_afterwards);
+    CU_ADD_TEST(suite, a_single_command_counts_as_a_lost_write);
     CU_ADD_TEST(suite, an_earlier_empty_restart_is_no_loss_of_the_repair);
     CU_ADD_TEST(suite, a_trace_gets_untested_repairs_with_real_commands);
     CU_ADD_TEST(suite, a_machine_without_power_is_not_reached_by_ssh);

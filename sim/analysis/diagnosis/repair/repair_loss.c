@@ -198,6 +198,21 @@ static bool has_key(const KeyMarks *keys, const char *name)
     return has_mark(keys, hash_bytes(HASH_START, name, strlen(name)));
 }
 
+/* Counts the writes of replaced primaries that were discarded during the repair. Unlike the ledger, this includes
+ * single commands and weighted clients. */
+static uint32_t count_discarded(const Trial *trial, const Holdings *before)
+{
+    const TraceState *state = &before->survey->input->state;
+    uint64_t count = 0;
+    if (!trace_has_observations(sim_trace(trial->sim))) return 0;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *now =
+            bitset_has(before->stale, i) ? sim_self(trial->sim, (HostId)i) : NULL;
+        if (now) count += now->observed.discarded - state->hosts.items[i].observed.discarded;
+    }
+    return (uint32_t)count;
+}
+
 static uint32_t count_writes(const Trial *trial, const Holdings *before)
 {
     uint64_t clients[BITSET_WORDS_HOSTS] = {0};
@@ -238,7 +253,8 @@ Loss loss_measure(const Trial *trial, const Holdings *before)
     count_keys(trial, before, &loss, outcome);
     loss.risks = risks_judge(before->survey, outcome);
     mem_free(NULL, outcome, sizeof(*outcome));
-    loss.writes = count_writes(trial, before);
+    uint32_t judged = count_writes(trial, before), discarded = count_discarded(trial, before);
+    loss.writes = judged > discarded ? judged : discarded;
     loss.overwritten = trial->overwritten;
     loss.had_keys = before->keys.count > 0;
     loss.owners = loss_owners(trial);
