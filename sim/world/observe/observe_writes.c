@@ -71,14 +71,13 @@ void observe_ack_reply(Sim *sim, uint32_t weight, bool is_retry)
     blob_free(sim->mem, &sim->observer.reply_writes);
 }
 
-/* A detached primary sends no more data, so only the few messages that were already in transit cause a count. Traces of
- * version 1.1, which have no reasons, must replay without it. */
+/* A detached primary sends no more data, so only the few messages that were already in transit cause a count. */
 void observe_replicated(Sim *sim, const Host *replica)
 {
     Observer *observer = &sim->observer;
     if (!observer->has_risk || observer->next_count > sim->now + OBSERVE_PERIOD) return;
     const Host *primary = copies_primary_of(sim, replica);
-    observer->copies_changed |= primary && primary->is_detached && trace_has_reasons(sim->trace);
+    observer->copies_changed |= primary && primary->is_detached;
 }
 
 /* --- the records --- */
