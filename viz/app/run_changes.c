@@ -152,14 +152,6 @@ static bool undo(App *app, RunCommand *command, SimTime *until)
     return true;
 }
 
-static bool has_action_between(const Source *source, SimTime after, SimTime until)
-{
-    for (uint32_t i = source->by_hand.count; i-- > 0 && source->by_hand.items[i].time > after;) {
-        if (source->by_hand.items[i].time <= until) return true;
-    }
-    return false;
-}
-
 SimTime run_action_time(const App *app, SimTime time)
 {
     const RunScreen *screen = &app->run.screen;
@@ -173,7 +165,7 @@ SimTime run_action_time(const App *app, SimTime time)
         grain /= 10;
     for (;; grain /= 10) {
         SimTime later = time + (grain - time % grain) % grain;
-        if (!has_action_between(&app->source, time, later)) return later;
+        if (!source_has_action(&app->source, time, later)) return later;
     }
 }
 

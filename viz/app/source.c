@@ -174,6 +174,14 @@ static void forget_last(Source *source)
     free(source->by_hand.items[--source->by_hand.count].text);
 }
 
+bool source_has_action(const Source *source, SimTime after, SimTime until)
+{
+    for (uint32_t i = source->by_hand.count; i-- > 0 && source->by_hand.items[i].time > after;) {
+        if (source->by_hand.items[i].time <= until) return true;
+    }
+    return false;
+}
+
 void source_close(Source *source)
 {
     script_destroy(source->script);

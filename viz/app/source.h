@@ -66,6 +66,8 @@ bool source_open_script(Source *source, const char *name, const char *text, size
 bool source_open_trace(Source *source, const char *name, const char *bytes, size_t size,
                        Error *err);
 void source_close(Source *source);
+/* Returns whether the user has acted later than `after`, and no later than `until`. */
+bool source_has_action(const Source *source, SimTime after, SimTime until);
 /* Simulates a live run up to `time`; does nothing for a file. An error in the script ends the script but not the run,
  * and is reported in source->status and source->failure. */
 void source_run(Source *source, SimTime time);

@@ -101,12 +101,17 @@ static bool leads_back(const Shell *shell, uint32_t count)
            shell->stack.items[0].self != shell->stack.items[count - 1].self;
 }
 
+bool shell_leads_back(const Shell *shell)
+{
+    return leads_back(shell, shell->stack.count);
+}
+
 /* --- actions --- */
 
 static void go_back(Shell *shell, Screen screen)
 {
     if (screen.kind->back && screen.kind->back(screen.self)) return;
-    if (screen.kind->is_overlay || leads_back(shell, shell->stack.count)) shell_pop(shell);
+    if (screen.kind->is_overlay || shell_leads_back(shell)) shell_pop(shell);
 }
 
 static bool can_focus(const Shell *shell, const Hit *hit)

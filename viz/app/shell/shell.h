@@ -117,6 +117,8 @@ void shell_remove(Shell *shell, const void *self, const ScreenKind *kind);
 /* Returns the screen that is shown, apart from overlays. Its kind is NULL if the stack is empty. */
 Screen shell_shown(const Shell *shell);
 Screen shell_top(const Shell *shell);
+/* Returns whether going back from the top screen would show another one. */
+bool shell_leads_back(const Shell *shell);
 void shell_deinit(Shell *shell); /* closes all screens */
 
 void shell_input(Shell *shell, const Input *input);

@@ -43,12 +43,11 @@ static void name_sides(App *app)
     const FutureChange *change = &branches->change;
     Branch *sides = picture->sides;
     const Source *source = &app->source;
-    bool has_later_actions = source->by_hand.count > 0 &&
-                             source->by_hand.items[source->by_hand.count - 1].time > change->at;
+    bool has_later_actions = source_has_action(source, change->at, SIM_TIME_MAX);
     char time[40];
     snprintf(sides[0].title, sizeof(sides[0].title), "Original run");
     snprintf(sides[0].under, sizeof(sides[0].under), "%s",
-             has_later_actions ? "the only one with your later actions"
+             has_later_actions ? "only this run has your later actions"
              : source->script  ? "without the change"
                                : "as recorded");
     snprintf(sides[1].title, sizeof(sides[1].title), "%s", change->words);

@@ -72,9 +72,8 @@ bool script_input_warn_of_unsaved(App *app)
 {
     ScriptPanel *panel = &app->run.screen.script;
     uint32_t count = app->source.by_hand.count;
-    bool is_restorable = app->run.screen.setup[0]; /* free play keeps its actions */
-    if (!panel->can_save || is_restorable || app->shell->stack.count < 2 || count == 0 ||
-        count == panel->saved_entries || count == panel->warned_entries)
+    if (!panel->can_save || app->learner->records_actions || !shell_leads_back(app->shell) ||
+        count == 0 || count == panel->saved_entries || count == panel->warned_entries)
         return false;
     panel->warned_entries = count;
     run_notify(
