@@ -398,6 +398,33 @@ static void a_view_is_drawn_while_requests_wait(void)
     bench_close(&bench);
 }
 
+/* Only the simulator knows that writes are lost or at risk, so not even the view of their own primary has them. */
+static void check_views_omit(const char *words, uint32_t primaries, const char *fault, SimTime at)
+{
+    char scenario[300];
+    Bench bench;
+    snprintf(
+        scenario, sizeof(scenario),
+        "local c = cluster { primaries = %u, replicas = 1, node_timeout = '2s', formed = true }\n"
+        "local shop = c:client { rate = 200 } wait '2s' %s wait '20s'",
+        primaries, fault);
+    bench_open_at(&bench, scenario, at);
+    CU_ASSERT(draw_occurs(&bench.app.list, words) > 0);
+    for (uint32_t host = 0; host < 2 * primaries; host++) {
+        bench_command(&bench, RUN_VIEW, (HostId)host);
+        CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "sees it"), 1);
+        CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, words), 0);
+    }
+    bench_close(&bench);
+}
+
+static void the_view_of_a_node_has_no_lost_writes(void)
+{
+    check_views_omit("writes lost", 3, "c.n1:kill() wait '500ms' c.n1:restart()", 9 * SIM_SEC);
+    check_views_omit("writes only", 3, "isolate { c.n1, shop }", 6 * SIM_SEC);
+    check_views_omit("writes at risk", 8, "cut(c.n1, c:replicas_of(c.n1)[1])", 3 * SIM_SEC);
+}
+
 static void keys_open_and_close_the_panels(void)
 {
     Bench bench;
@@ -617,4 +644,5 @@ void test_app_suite(void)
     CU_add_test(suite, "missing file", missing_file_and_broken_script_are_one_sentence);
     CU_add_test(suite, "scale", scale_follows_the_size_of_the_window);
     CU_ADD_TEST(suite, a_view_is_drawn_while_requests_wait);
+    CU_ADD_TEST(suite, the_view_of_a_node_has_no_lost_writes);
 }

@@ -26,6 +26,8 @@ static void copy_without_faults(const Model *truth, HostId observer, Model *seen
             process.observed = (Observed){0};
             process.repl = REPL_CONNECTED;
         }
+        /* Not even the observer knows which of its writes and keys are at risk. */
+        process.observed.at_risk = process.observed.keys_at_risk = 0;
         array_push(NULL, &seen->state.hosts, process);
         HostModel host = {.shard = truth->hosts.items[i].shard,
                           .cluster = i == observer ? 0 : CLUSTER_NONE,

@@ -179,7 +179,7 @@ static IsolatedWrites writes_of_cuts(const Cluster *self, HostId host)
 IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
 {
     IsolatedWrites writes = {0};
-    if (self->is_overview) return writes;
+    if (self->is_overview || self->model->is_belief) return writes;
     uint64_t at_risk = at_risk_on(self, host);
     IsolatedWrites recorded = self->key_count == 0 ? recorded_writes(self, host, at_risk) : writes;
     /* Prefer counting the writes since a network cut, which is exact; the trace only samples the writes at risk. */
