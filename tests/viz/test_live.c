@@ -196,13 +196,29 @@ static void a_repair_is_never_offered_without_its_warning(void)
     app_close(&bench.app);
 }
 
+/* Applies the restart of n4 to lesson 11, and returns how many writes of n1 the run then reports as discarded. */
+static uint64_t writes_lost_by_restart(void)
+{
+    Bench bench;
+    crash_n4_in(&bench, "scenarios/lessons/11-split-brain.lua", 8);
+    repair(&bench, 1);
+    pass(&bench, 30000);
+    uint64_t discarded = bench.app.model.state.hosts.items[0].observed.discarded;
+    app_close(&bench.app);
+    return discarded;
+}
+
 /* A pending DECR creates the key again, which must not hide its loss. */
 static void the_card_warns_of_a_restart_that_empties_a_shard(void)
 {
     Bench bench;
+    char loss[120];
+    snprintf(loss, sizeof(loss),
+             "This loses 1 key and %u acknowledged writes: n4 restarts empty, and n1 copies it.",
+             (unsigned)writes_lost_by_restart());
     crash_n4_in(&bench, "scenarios/lessons/11-split-brain.lua", 8);
 
-    CU_ASSERT(bench_says(&bench, "This loses 1 key: n4 restarts empty, and n1 copies it."));
+    CU_ASSERT(bench_says(&bench, loss));
     CU_ASSERT(bench_says(&bench, "n1 takes over, so any writes that it lacks are lost."));
 
     repair(&bench, 0);
