@@ -35,6 +35,7 @@ static void give(ExamScreen *desk, Input input)
     replayed_to =
         player.replay && run_is_shown(player.replay) ? source_end(&player.replay->source) : 0;
     *desk = player.desk;
+    player.desk.types_name = false; /* or closing would store an unfinished name in this copy */
     shell_deinit(&shell);
 }
 
