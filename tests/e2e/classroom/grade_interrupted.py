@@ -122,6 +122,13 @@ class Interrupted(unittest.TestCase):
                 self.expect_complete(round_)
         print(f"{kills} kills, of which {recoveries} left staged files")
 
+    def test_a_temporary_file_of_a_former_student_is_removed(self) -> None:
+        process = self.start(0)
+        process.communicate()
+        (self.marks / f"late0/.slotscope.part.{process.pid}.abcdef").touch()
+        self.grade(1)
+        self.expect_complete(1)
+
     def test_two_runs_at_once(self) -> None:
         for race in range(1, RACES + 1):
             self.correct(STUDENTS[race % len(STUDENTS)], f"race {race}")

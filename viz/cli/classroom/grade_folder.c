@@ -360,6 +360,7 @@ static bool move_if_obsolete(Folder *folder, const ResultFile *file, Error *err)
     if (!is_obsolete(folder, file)) return true;
     if (!move_to_earlier(folder, name, err)) return false;
     Text parent = parent_of(path_of(folder, name));
+    output_remove_orphans(text_chars(&parent));
     (void)rmdir(text_chars(&parent)); /* remove the student's folder if it is now empty */
     text_deinit(&parent);
     return true;
