@@ -198,7 +198,8 @@ static bool is_joined(const Cluster *self, const Side *side, const Bar *bar, con
     return false;
 }
 
-/* Adds the owner's name below the range that was drawn last. Returns false if there is no room. */
+/* Adds the owner's name below the range that was drawn last, or above it if a flag is in the way. Returns false if
+ * there is no room. */
 static bool draw_name_below(const Cluster *self, const Side *side, const SlotRun *run,
                             Labels *labels)
 {
@@ -212,7 +213,11 @@ static bool draw_name_below(const Cluster *self, const Side *side, const SlotRun
                            range.x - overhang};
     for (size_t i = 0; i < ARRAY_LENGTH(lefts); i++) {
         place.x = fminf(fmaxf(lefts[i], side->bar.x - 8), rect_right(side->bar) + 8 - place.w);
-        if (is_crossed(self, side, place.x, rect_right(place)) || !claim(labels, place)) continue;
+        place.y = rect_bottom(range) + 2;
+        if (cluster_mark_covers(self, rect_inset(place, 0, 4))) place.y = range.y - place.h - 2;
+        if (place.y < side->rect.y || is_crossed(self, side, place.x, rect_right(place)) ||
+            !claim(labels, place))
+            continue;
         diagram_text(self->diagram, rect_center(place), style, owner_name(self, *run));
         return true;
     }

@@ -1,8 +1,11 @@
 /* flags.c -- the PFAIL and FAIL flags of nodes; see cluster.h. */
 #include "viz/figures/cluster/cluster.h"
 
+#include <math.h>
+
 #define BADGE_SIZE     36.0f /* diameter of a node's largest status badge, with its rim */
 #define BADGE_OVERHANG 15.0f /* how far a status badge extends beyond its node's corner */
+#define FLAG_PADDING   10.0F /* how far a neighbour may cover a flag without covering its text */
 
 typedef struct NodeFlag {
     FlagKind kind;
@@ -55,12 +58,26 @@ static Point flag_place(const Cluster *self, const NodeBox *node, float width)
     return (Point){flag.x, rect.y - 8};
 }
 
+/* Whether flags of this width would overlap, because another node with a flag is near in the same row. */
+static bool is_crowded(const Cluster *self, const NodeBox *node, float width)
+{
+    for (const NodeBox *other = self->nodes; other < self->nodes + self->node_count; other++) {
+        if (other != node && fabsf(other->rect.y - node->rect.y) < FLAG_HEIGHT &&
+            fabsf(rect_center(other->rect).x - rect_center(node->rect).x) < width - FLAG_PADDING &&
+            cluster_flag_of(self, other->look.host) != 0)
+            return true;
+    }
+    return false;
+}
+
 static bool find_flag(const Cluster *self, const NodeBox *node, NodeFlag *found)
 {
     uint16_t flag = cluster_flag_of(self, node->look.host);
     if (flag == 0 || cluster_hides(self, "flags")) return false;
     found->kind = flag == FLAG_FAIL ? FLAG_HARM : FLAG_NOTICE;
     found->text = flag == FLAG_FAIL ? "FAIL" : "PFAIL";
+    if (is_crowded(self, node, diagram_flag_width(self->diagram, found->kind, found->text)))
+        found->text = flag == FLAG_FAIL ? "F" : "?";
     float width = diagram_flag_width(self->diagram, found->kind, found->text);
     Point at = flag_place(self, node, width);
     found->rect = (Rect){at.x, at.y - FLAG_HEIGHT / 2, width, FLAG_HEIGHT};

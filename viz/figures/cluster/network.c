@@ -1,6 +1,7 @@
 /* network.c -- draws the sides of a partition, zones and faulty links; see cluster.h. */
 #include "viz/figures/cluster/cluster.h"
 
+#include "viz/figures/cluster/node_notes.h"
 #include "viz/figures/cluster/remarks.h"
 #include "viz/figures/cluster/zone_label.h"
 
@@ -238,7 +239,8 @@ void cluster_draw_backgrounds(const Cluster *self)
 /* --- faulty links --- */
 
 /* Beside the terminal, a cut link is drawn this far above the replicas, to clear the labels below the primaries. */
-#define LOW_CUT 14.0F
+#define LOW_CUT       14.0F
+#define BRICKS_HEIGHT 36.0F
 
 static void draw_bricks(const Cluster *self, Point at, Point size)
 {
@@ -270,13 +272,18 @@ static LinkLine line_between(const Cluster *self, const NodeBox *from, const Nod
     if (!has_gap) part = 0.6f; /* pass below the texts under the nodes */
     float y = below + room * part + 6 * (float)number,
           way = to->rect.x > from->rect.x ? 1.0f : -1.0f;
+    float notes[] = {node_notes_height(self, from), node_notes_height(self, to)};
+    if (has_gap && from->row == row && to->row == row && notes[0] + notes[1] > 0)
+        y = fmaxf(y,
+                  below + fminf(fmaxf(notes[0], notes[1]) + BRICKS_HEIGHT / 2 + 6, room - LOW_CUT));
     LinkLine line = {.is_low = has_gap && self->input->terminal};
     if (line.is_low) y = below + room - LOW_CUT - 3 * (float)number;
     Point *points = line.points;
     for (size_t i = 0; i < 2; i++) {
         Rect rect = ends[i]->rect;
         float x = rect_center(rect).x + (i == 0 ? way : -way) * rect.w * 0.32f;
-        points[3 * i] = (Point){x, rect.y < y ? rect_bottom(rect) + 2 : rect.y - 2};
+        points[3 * i] =
+            (Point){x, rect.y < y ? fminf(rect_bottom(rect) + notes[i] + 2, y) : rect.y - 2};
         points[1 + i] = (Point){x, y};
     }
     float length = fabsf(points[2].x - points[1].x);
@@ -294,7 +301,7 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
                         .has_no_head =
                             !state_reachable(&self->model->state, to->look.host, from->look.host)};
     diagram_arrow(self->diagram, 0, line.points, 4, style);
-    draw_bricks(self, line.symbol, line.is_low ? (Point){48, 20} : (Point){24, 36});
+    draw_bricks(self, line.symbol, line.is_low ? (Point){48, 20} : (Point){24, BRICKS_HEIGHT});
 }
 
 /* Sets *part to the part of the replication link between two nodes that can take a symbol. False without a link. */
