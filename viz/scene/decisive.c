@@ -42,8 +42,9 @@ const Transit *decisive_find(const DecisiveIndex *index, uint64_t seq)
 
 /* --- reading --- */
 
-/* The message's latest flight begins a wave, unless it joins one, or its phase has `most` already. */
-static void add_to_wave(DecisiveIndex *index, const Transit *message, uint32_t most)
+/* The message's latest flight begins a wave, unless it joins one, or its phase has `most` already. Returns false in
+ * that last case. */
+static bool add_to_wave(DecisiveIndex *index, const Transit *message, uint32_t most)
 {
     uint32_t earlier = 0;
     Stretch flight = transit_flight(message, SIM_TIME_MAX);
@@ -54,11 +55,12 @@ static void add_to_wave(DecisiveIndex *index, const Transit *message, uint32_t m
         earlier++;
         if (flight.from < wave->from || flight.from > wave->to) continue;
         if (flight.to > wave->to) wave->to = flight.to;
-        return;
+        return true;
     }
     if (earlier < most)
         array_push(NULL, &index->waves,
                    ((Wave){flight.from, flight.to, (Purpose)message->purpose}));
+    return earlier < most;
 }
 
 static uint32_t waves_of_phase(const Transit *message, uint32_t hosts)
@@ -82,7 +84,7 @@ static void add_message(DecisiveIndex *index, Transit message, uint32_t hosts)
     Transit *place = &index->messages.items[at];
     memmove(place + 1, place, (index->messages.count - 1 - at) * sizeof(*place));
     *place = message;
-    add_to_wave(index, &message, waves_of_phase(&message, hosts));
+    place->is_in_wave = add_to_wave(index, &message, waves_of_phase(&message, hosts));
 }
 
 /* Returns a sent message with the purpose that its type, or the decision that has caused it, gives it. */

@@ -35,6 +35,7 @@ typedef struct Transit {
     NodeId subject;  /* the node that a report or a FAIL is about; otherwise NODE_NONE */
     uint8_t kind;    /* a MsgKind */
     uint8_t purpose; /* a Purpose */
+    bool is_in_wave; /* at the time of its record; a wave can also grow over it later */
 } Transit;
 
 /* Decisive messages with one purpose whose flights overlap, such as a broadcast. */

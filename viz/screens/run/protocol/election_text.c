@@ -206,6 +206,14 @@ static void caption_votes(const Model *model, const ProtocolProgress *progress, 
     else say(model, clause, "No vote can arrive from {who}.", &caption->reason);
 }
 
+/* Whether playback slows for the vote requests of the election that began at `asked`. No later record changes this. */
+static bool is_request_slowed(const DecisiveIndex *index, Moment asked)
+{
+    uint32_t next = array_until(&index->messages, asked.seq);
+    return next < index->messages.count && index->messages.items[next].sent == asked.time &&
+           index->messages.items[next].is_in_wave;
+}
+
 void protocol_caption_election(const ProtocolLayer *layer, Caption *caption)
 {
     const Model *model = layer->model;
@@ -218,7 +226,7 @@ void protocol_caption_election(const ProtocolLayer *layer, Caption *caption)
     bool waits = waiting != HOST_NONE &&
                  model_shard_of(model, waiting) == model_shard_of(model, failover->subject);
     bool asks = failover->asked.seq && hosts_has(&progress->candidates, failover->candidate) &&
-                decisive_is_in_wave(&layer->index->decisive, failover->asked.time) &&
+                is_request_slowed(&layer->index->decisive, failover->asked) &&
                 model->time < failover->asked.time +
                                   (protocol_is_in_wave(layer) ? QUIET_SPAN : ELECTION_SPAN);
     if (!waits && !asks) return;

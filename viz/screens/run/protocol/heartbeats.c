@@ -127,7 +127,8 @@ static void draw_logged(ProtocolLayer *layer, SimTime from, float alpha)
                              logged->to,
                              NODE_NONE,
                              logged->kind,
-                             PURPOSE_ROUTINE};
+                             PURPOSE_ROUTINE,
+                             false};
         draw_heartbeat(layer, &heartbeat, protocol_thinning(end - first, SAMPLE_MAX), alpha);
     }
 }
