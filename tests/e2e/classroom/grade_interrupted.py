@@ -122,12 +122,13 @@ class Interrupted(unittest.TestCase):
                 self.expect_complete(round_)
         print(f"{kills} kills, of which {recoveries} left staged files")
 
-    def test_a_temporary_file_of_a_former_student_is_removed(self) -> None:
+    def test_temporary_files_are_removed_beside_obsolete_and_unchanged_results(self) -> None:
         process = self.start(0)
         process.communicate()
-        (self.marks / f"late0/.slotscope.part.{process.pid}.abcdef").touch()
-        self.grade(1)
-        self.expect_complete(1)
+        for student in ("late0", "s01"):
+            (self.marks / student / f".slotscope.part.{process.pid}.abcdef").touch()
+            self.grade(1)
+            self.expect_complete(1)
 
     def test_two_runs_at_once(self) -> None:
         for race in range(1, RACES + 1):

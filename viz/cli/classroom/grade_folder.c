@@ -204,7 +204,6 @@ static bool check_file(Folder *folder, const ResultFile *file, Error *err)
     Text parent = parent_of(path);
     bool ok = true;
     if (stat(text_chars(&parent), &about) == 0) {
-        output_remove_orphans(text_chars(&parent));
         if (!S_ISDIR(about.st_mode))
             ok = error_set(
                 err,
@@ -302,9 +301,21 @@ static bool stage_file(Folder *folder, const ResultFile *file, Error *err)
     return ok;
 }
 
+/* Removes the temporary files that a killed run has left beside these results. */
+static void remove_orphans(Folder *folder, const ResultFiles *files)
+{
+    for (uint32_t i = 0; i < files->count; i++) {
+        Text parent = parent_of(path_of(folder, text_chars(&files->items[i].name)));
+        output_remove_orphans(text_chars(&parent));
+        text_deinit(&parent);
+    }
+}
+
 static bool stage_files(Folder *folder, Error *err)
 {
     struct stat about;
+    remove_orphans(folder, &folder->before);
+    remove_orphans(folder, &folder->now);
     for (uint32_t i = 0; i < folder->before.count; i++) {
         const char *name = text_chars(&folder->before.items[i].name);
         if (!is_obsolete(folder, &folder->before.items[i])) continue;
@@ -360,7 +371,6 @@ static bool move_if_obsolete(Folder *folder, const ResultFile *file, Error *err)
     if (!is_obsolete(folder, file)) return true;
     if (!move_to_earlier(folder, name, err)) return false;
     Text parent = parent_of(path_of(folder, name));
-    output_remove_orphans(text_chars(&parent));
     (void)rmdir(text_chars(&parent)); /* remove the student's folder if it is now empty */
     text_deinit(&parent);
     return true;
