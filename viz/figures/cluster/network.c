@@ -272,18 +272,13 @@ static LinkLine line_between(const Cluster *self, const NodeBox *from, const Nod
     if (!has_gap) part = 0.6f; /* pass below the texts under the nodes */
     float y = below + room * part + 6 * (float)number,
           way = to->rect.x > from->rect.x ? 1.0f : -1.0f;
-    float notes[] = {node_notes_height(self, from), node_notes_height(self, to)};
-    if (has_gap && from->row == row && to->row == row && notes[0] + notes[1] > 0)
-        y = fmaxf(y,
-                  below + fminf(fmaxf(notes[0], notes[1]) + BRICKS_HEIGHT / 2 + 6, room - LOW_CUT));
     LinkLine line = {.is_low = has_gap && self->input->terminal};
     if (line.is_low) y = below + room - LOW_CUT - 3 * (float)number;
     Point *points = line.points;
     for (size_t i = 0; i < 2; i++) {
         Rect rect = ends[i]->rect;
         float x = rect_center(rect).x + (i == 0 ? way : -way) * rect.w * 0.32f;
-        points[3 * i] =
-            (Point){x, rect.y < y ? fminf(rect_bottom(rect) + notes[i] + 2, y) : rect.y - 2};
+        points[3 * i] = (Point){x, rect.y < y ? rect_bottom(rect) + 2 : rect.y - 2};
         points[1 + i] = (Point){x, y};
     }
     float length = fabsf(points[2].x - points[1].x);
@@ -291,10 +286,26 @@ static LinkLine line_between(const Cluster *self, const NodeBox *from, const Nod
     return line;
 }
 
+/* Moves the line between two nodes of the first row below their notes, as far as the second row allows. */
+static void avoid_notes(const Cluster *self, const NodeBox *from, const NodeBox *to, LinkLine *line)
+{
+    const Rows *rows = &cluster_side(self, from)->rows;
+    float notes[] = {node_notes_height(self, from), node_notes_height(self, to)};
+    if (self->row_count < 2 || rows->height[1] <= 0 || from->row > 0 || to->row > 0 ||
+        notes[0] + notes[1] <= 0)
+        return;
+    float below = rows->y[0] + rows->height[0] + fmaxf(notes[0], notes[1]);
+    float y = fmaxf(line->symbol.y, fminf(below + BRICKS_HEIGHT / 2 + 6, rows->y[1] - LOW_CUT));
+    line->symbol.y = line->points[1].y = line->points[2].y = y;
+    for (size_t i = 0; i < 2; i++)
+        line->points[3 * i].y = fminf(line->points[3 * i].y + notes[i], y);
+}
+
 /* Draws a cut link as a dashed line, with an arrowhead if only that direction is cut. */
 static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to, uint32_t number)
 {
     LinkLine line = line_between(self, from, to, number);
+    avoid_notes(self, from, to, &line);
     ArrowStyle style = {.color = self->diagram->colors.text3,
                         .width = 2.5f,
                         .is_dashed = true,
