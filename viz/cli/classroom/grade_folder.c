@@ -304,11 +304,15 @@ static bool stage_file(Folder *folder, const ResultFile *file, Error *err)
 /* Removes the temporary files that a killed run has left beside these results. */
 static void remove_orphans(Folder *folder, const ResultFiles *files)
 {
+    Text last = {0};
     for (uint32_t i = 0; i < files->count; i++) {
         Text parent = parent_of(path_of(folder, text_chars(&files->items[i].name)));
-        output_remove_orphans(text_chars(&parent));
-        text_deinit(&parent);
+        if (strcmp(text_chars(&parent), text_chars(&last)) != 0)
+            output_remove_orphans(text_chars(&parent));
+        text_deinit(&last);
+        last = parent;
     }
+    text_deinit(&last);
 }
 
 static bool stage_files(Folder *folder, Error *err)
