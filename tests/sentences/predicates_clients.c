@@ -219,6 +219,21 @@ SENTENCE_HOLDS(UNREADABLE)
     return sentence_holds_UNSERVED_FOR(claim);
 }
 
+/* Each named primary fails a write to a slot that it claims, even if the request comes from its own host. */
+SENTENCE_HOLDS(NO_WRITES)
+{
+    HostMask failing = 0;
+    for (EACH_HOST(host, claim->now.nodes))
+        for (uint32_t slot = 0; slot < SLOT_COUNT && !(failing & mask_of(host)); slot++) {
+            HostId at = host;
+            if (cluster_request(&claim->now, host, (uint16_t)slot, ACCESS_WRITE, &at) !=
+                    RESULT_SERVED &&
+                at == host)
+                failing |= mask_of(host);
+        }
+    return who_is_among(claim, failing);
+}
+
 SENTENCE_HOLDS(CLIENT_CUT_OFF)
 {
     HostMask majority = 0, clients = 0;

@@ -38,6 +38,9 @@ void event_text(Captioning *self, Moment until);
 void effect_text(const Captioning *self, bool is_whole);
 /* Returns the number of slots to which a client could not write now. If there are any, it appends a sentence. */
 uint32_t effect_text_slots(const Captioning *self, Text *out);
+/* That number covers only one cluster. This names the owners of slots in the run's other clusters that do not accept
+ * writes, and returns false if there are none. */
+bool effect_text_other_clusters(const Captioning *self, Text *out);
 
 /* Writes the third line. It selects a cause or a rule that belongs to one of the `statements`. */
 void reason_text(Captioning *self);

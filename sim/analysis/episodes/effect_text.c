@@ -4,6 +4,7 @@
 
 #include "sim/analysis/facts/availability.h"
 #include "sim/analysis/facts/sides.h"
+#include "sim/trace/acquainted.h"
 
 #define FEW_SLOTS    (SLOT_COUNT / 200U) /* these would round to 0%, so they are counted */
 #define SLOW_REQUEST (5 * SIM_MS)        /* after a fault, a latency from this on is named */
@@ -183,6 +184,19 @@ uint32_t effect_text_slots(const Captioning *self, Text *out)
     return (uint32_t)worst.n;
 }
 
+bool effect_text_other_clusters(const Captioning *self, Text *out)
+{
+    const TraceState *state = self->state;
+    Clause clause = {0};
+    for (uint32_t i = 0; i < state->hosts.count && self->query.witness != HOST_NONE; i++)
+        if (self->roles[i] == HOST_OWNER &&
+            observed_result(&state->hosts.items[i], ACCESS_WRITE) != RESULT_SERVED &&
+            !faults_is_forgotten(&self->episodes->facts->faults, state, (HostId)i) &&
+            !state_same_cluster(state, (HostId)i, self->query.witness))
+            bitset_add(clause.who.words, i);
+    return hosts_count(&clause.who) > 0 && captioning_say(self, SENTENCE_NO_WRITES, clause, out);
+}
+
 /* --- the data --- */
 
 /* Reports the writes and keys at risk. Writes that an owner on the majority side has are only counted beside others at
@@ -260,6 +274,7 @@ void effect_text(const Captioning *self, bool is_whole)
     /* Slots that are not served yet are no harm while the cluster is being created. */
     uint32_t unserved = out->is_harmful ? 0 : effect_text_slots(self, &out->effect);
     out->is_harmful |= unserved > 0 && self->groups.first > 0;
+    if (out->effect.size == 0) out->is_harmful |= effect_text_other_clusters(self, &out->effect);
     bool is_observed = trace_has_observations(self->episodes->trace);
     Sentence served = is_observed ? SENTENCE_SLOTS_SERVED : SENTENCE_UNOBSERVED;
     if (out->effect.size == 0) captioning_say(self, served, (Clause){0}, &out->effect);

@@ -238,7 +238,7 @@ static bool say_outage(const Captioning *self, Text *out)
     for (uint32_t i = 0; i < self->state->hosts.count; i++)
         waiting.n += self->state->hosts.items[i].observed.waiting;
     if (waiting.n > 0) captioning_say(self, SENTENCE_WAITING, waiting, out);
-    return waiting.n > 0;
+    return waiting.n > 0 || effect_text_other_clusters(self, out);
 }
 
 void state_text_end(Captioning *self, const RunResult *result)
