@@ -32,6 +32,11 @@ HostId sample_open_peer(const HostSample *host, uint16_t slot, bool is_importing
     return HOST_NONE;
 }
 
+bool sample_claims(const ClusterSample *cluster, const HostSample *host, uint16_t slot)
+{
+    return host->is_primary && has_slot(cluster, host->slots, slot);
+}
+
 HostId sample_listed_owner(const ClusterSample *cluster, const HostSample *host, uint16_t slot)
 {
     for (EACH_HOST(owner, host->table.known))
@@ -262,9 +267,7 @@ RequestResult cluster_best_request(const ClusterSample *cluster, HostId from, ui
     RequestResult best = RESULT_NO_OWNER;
     for (EACH_HOST(host, cluster->nodes)) {
         HostId at = host;
-        if (!cluster->hosts[host]->is_primary ||
-            !has_slot(cluster, cluster->hosts[host]->slots, slot))
-            continue;
+        if (!sample_claims(cluster, cluster->hosts[host], slot)) continue;
         RequestResult result = cluster_request(cluster, from, slot, access, &at);
         if (result < best || best == RESULT_NO_OWNER) best = result;
     }

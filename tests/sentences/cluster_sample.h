@@ -27,6 +27,7 @@ bool sample_counts_majority(const HostSample *host);
 bool sample_is_covered(const HostSample *host);
 /* Returns the node from which the host imports the slot or, without `is_importing`, to which it migrates it. */
 HostId sample_open_peer(const HostSample *host, uint16_t slot, bool is_importing);
+bool sample_claims(const ClusterSample *cluster, const HostSample *host, uint16_t slot);
 HostId sample_listed_owner(const ClusterSample *cluster, const HostSample *host, uint16_t slot);
 
 /* Applies the next entry of RunLog.samples. */

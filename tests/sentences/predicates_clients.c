@@ -226,7 +226,8 @@ SENTENCE_HOLDS(NO_WRITES)
     for (EACH_HOST(host, claim->now.nodes))
         for (uint32_t slot = 0; slot < SLOT_COUNT && !(failing & mask_of(host)); slot++) {
             HostId at = host;
-            if (cluster_request(&claim->now, host, (uint16_t)slot, ACCESS_WRITE, &at) !=
+            if (sample_claims(&claim->now, claim->now.hosts[host], (uint16_t)slot) &&
+                cluster_request(&claim->now, host, (uint16_t)slot, ACCESS_WRITE, &at) !=
                     RESULT_SERVED &&
                 at == host)
                 failing |= mask_of(host);

@@ -22,6 +22,23 @@ static Episodes *episodes_of(const Trace *trace)
     return episodes;
 }
 
+/* Narration cannot nest its markup: it prints the asterisks of an emphasised name that stands in bold text. */
+static void append_without_markup(const char *text, Text *out)
+{
+    bool is_bold = false;
+    for (const char *at = text; *at; at++) {
+        if (*at != '*') {
+            text_append_bytes(out, at, 1);
+        } else if (at[1] == '*') {
+            is_bold = !is_bold;
+            at++;
+        } else {
+            CU_ASSERT_FALSE(is_bold);
+        }
+    }
+    CU_ASSERT_FALSE(is_bold);
+}
+
 /* One line for each episode, without markup. */
 static void append_story(const Trace *trace, Episodes *episodes, Text *out)
 {
@@ -36,8 +53,7 @@ static void append_story(const Trace *trace, Episodes *episodes, Text *out)
         CU_ASSERT_TRUE(caption.event.size > 0 && list[i].label[0] != '\0');
         text_append(&caption.event, " %s\n%s%s", text_chars(&caption.effect),
                     text_chars(&caption.reason), caption.reason.size > 0 ? "\n" : "");
-        for (const char *at = text_chars(&caption.event); *at; at++)
-            if (*at != '*') text_append_bytes(out, at, 1);
+        append_without_markup(text_chars(&caption.event), out);
     }
     caption_deinit(&caption);
     state_deinit(&state);
