@@ -58,8 +58,7 @@ void reload_deinit(Reload *reload)
 
 static void refuse(App *app, Banner banner)
 {
-    error_set(&banner.detail,
-              "The last version that ran is still shown. Save the file to try again.");
+    error_set(&banner.detail, "The previous version is still open. Save the file to try again.");
     app->file.refusal = banner;
     app->dirty = true;
 }
