@@ -1,10 +1,11 @@
 #!/bin/sh
 # `make deb`: a package for the Debian (or Ubuntu) on which it is built, BUILD/slotscope_VERSION_ARCHITECTURE.deb.
-#   .packaging/deb.sh BUILD
+#   .packaging/deb.sh BUILD [PROGRAMS]      the folder with the programs, if that is not BUILD
 # DEBFULLNAME and DEBEMAIL name the maintainer, as for Debian's own tools. The default address is in a reserved domain.
 set -eu
 umask 022
 out=$1
+programs=${2:-$out}
 folder=$out/deb
 root=$folder/debian/slotscope
 version=$(.packaging/version.sh)
@@ -14,13 +15,13 @@ architecture=$(dpkg --print-architecture)
 SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git --git-dir=.git log -1 --format=%ct 2>/dev/null || date +%s)}
 export SOURCE_DATE_EPOCH
 
-if [ ! -f "$out/slotscope-view" ]; then
-    echo "slotscope: a package needs $out/slotscope-view; \`make deb\` builds it" >&2
+if [ ! -f "$programs/slotscope-view" ]; then
+    echo "slotscope: a package needs $programs/slotscope-view; \`make deb\` builds it" >&2
     exit 2
 fi
 rm -rf "$folder"
 mkdir -p "$root/DEBIAN"
-DESTDIR=$PWD/$root PREFIX=/usr .packaging/install.sh install "$out" >/dev/null
+DESTDIR=$PWD/$root PREFIX=/usr .packaging/install.sh install "$programs" >/dev/null
 rm "$root/usr/share/slotscope/installed" # dpkg keeps a list of its own
 printf 'slotscope (%s) unstable; urgency=medium\n\n  * Built from the sources.\n\n -- %s  %s\n' \
     "$version" "$maintainer" "$(date -R -u -d "@$SOURCE_DATE_EPOCH")" | gzip -9n >"$root/usr/share/doc/slotscope/changelog.gz"

@@ -315,18 +315,19 @@ side-programs: $(addprefix $(OUT)/,$(BENCH)) $(OUT)/fidelity $(OUT)/compare $(OU
 
 # The programs of the commit BASE come first, so that a name that is no commit is refused at once.
 OLDER = CC="$(CC)" .ci/base.sh $(OUT) "$(BASE)"
-# The benchmarks of single components run only without BASE and ONLY.
-BENCH_PROGRAMS := $(if $(BASE)$(ONLY),,$(addprefix $(OUT)/,$(BENCH)))
-BUILD_NAME_hot := the default, which optimises only the hot files; OPTIMIZE=full measures that of a release
-BUILD_NAME_full := OPTIMIZE=full, that of a release
+# The benchmarks of single components run only without BASE, ONLY and RELEASE.
+BENCH_PROGRAMS := $(if $(BASE)$(ONLY)$(RELEASE),,$(addprefix $(OUT)/,$(BENCH)))
+BUILD_NAME_hot := the default, which optimises only the hot files; RELEASE=1 measures that of the Debian package
+BUILD_NAME_full := OPTIMIZE=full, without the profile-guided optimisation of RELEASE=1
 BUILD_NAME := $(or $(BUILD_NAME_$(BUILD_KIND)),MODE=$(MODE))$(if $(LTO_KIND),, (without link-time optimisation))
 .PHONY: bench
 bench: unit-packages
 	@.packaging/packages.sh bench
 	@$(if $(BASE),$(OLDER) slotscope slotscope-view >/dev/null)
-	@$(MAKE) $(SUB) programs $(BENCH_PROGRAMS)
-	@echo "Build: $(BUILD_NAME)"
-	@tests/bench/workloads.py $(OUT)/slotscope $(if $(BASE),--base "$(BASE)" "$$($(OLDER) slotscope)/slotscope") \
+	@$(MAKE) $(if $(RELEASE),--no-print-directory profiled,$(SUB) programs $(BENCH_PROGRAMS))
+	@echo "Build: $(if $(RELEASE),that of the Debian package,$(BUILD_NAME))"
+	@tests/bench/workloads.py $(if $(RELEASE),$(PROFILED),$(OUT))/slotscope \
+	  $(if $(BASE),--base "$(BASE)" "$$($(OLDER) slotscope)/slotscope") \
 	  $(if $(ONLY),--only "$(ONLY)") $(if $(LONG),--long) $(if $(N),--rounds "$(N)") $(if $(LIMIT),--limit "$(LIMIT)")
 	@$(foreach program,$(BENCH_PROGRAMS),printf '\n== %s\n' $(program) && $(program) &&) true
 	@$(if $(BENCH_PROGRAMS),tests/bench/walkthrough.sh $(OUT) $(LONG))

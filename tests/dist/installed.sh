@@ -29,6 +29,16 @@ site='slotscope site usr/share/slotscope/scenarios/course.txt -o var/site && gre
 dpkg-deb --extract "$package" "$work/package" && mkdir "$work/package/var"
 check "the site from the package's files" env PATH="$work/package/usr/bin:$PATH" sh -c 'cd "$1" && '"$site" sh "$work/package"
 
+# The package is optimised with a profile, and `make install` is not. Both must write the same traces.
+same_trace() {
+    "$work/prefix/bin/slotscope" run "$1" --quiet --trace "$work/installed.trace" &&
+        "$work/package/usr/bin/slotscope" run "$1" --quiet --trace "$work/package.trace" &&
+        cmp "$work/installed.trace" "$work/package.trace"
+}
+for scenario in scenarios/lessons/*.lua tests/scenarios/plain/*.lua; do
+    check "the package's trace of $scenario" same_trace "$scenario"
+done
+
 # The mounts are private, and end with the command.
 in_root() {
     unshare --mount --propagation private sh -ec 'mount -t proc proc "$1/proc"; mount --rbind /dev "$1/dev"
