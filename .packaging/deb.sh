@@ -1,17 +1,17 @@
 #!/bin/sh
 # `make deb`: a package for the Debian (or Ubuntu) on which it is built, BUILD/slotscope_VERSION_ARCHITECTURE.deb.
-#   .packaging/deb.sh BUILD [PROGRAMS]      the folder with the programs, if that is not BUILD
+#   .packaging/deb.sh BUILD PROGRAMS      PROGRAMS is the folder with the programs
 # DEBFULLNAME and DEBEMAIL name the maintainer, as for Debian's own tools. The default address is in a reserved domain.
 set -eu
 umask 022
 out=$1
-programs=${2:-$out}
+programs=$2
 folder=$out/deb
 root=$folder/debian/slotscope
 version=$(.packaging/version.sh)
 maintainer="${DEBFULLNAME:-The Slotscope authors} <${DEBEMAIL:-maintainer@slotscope.invalid}>"
 architecture=$(dpkg --print-architecture)
-# The time of the last commit, so that the same sources give the same package.
+# The files of the package get the time of the last commit.
 SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git --git-dir=.git log -1 --format=%ct 2>/dev/null || date +%s)}
 export SOURCE_DATE_EPOCH
 

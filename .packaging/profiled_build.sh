@@ -25,12 +25,9 @@ fi
 
 build -fprofile-generate LTO= "$folder/slotscope"
 echo "run the scenarios to record a profile"
-# Random addresses would change the profile, and thus the programs, in each build. Some containers forbid setarch.
-launcher='setarch -R'
-$launcher true 2>/dev/null || launcher=
 for scenario in scenarios/lessons/*.lua scenarios/examples/*.lua scenarios/incidents/*.lua \
     scenarios/drills/big-300.lua scenarios/drills/outage.lua scenarios/drills/zones-60.lua; do
-    $launcher "$folder/slotscope" run "$scenario" --story </dev/null >/dev/null
+    "$folder/slotscope" run "$scenario" --story </dev/null >/dev/null
 done
 find "$folder" \( -name '*.o' -o -name '*.a' \) -delete
 # LTO= turns off the separate link-time optimisation of the simulator, because -flto covers each whole program.
