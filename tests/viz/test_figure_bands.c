@@ -460,19 +460,32 @@ static void writes_are_lost_where_their_last_copy_was(void)
     bench_close(&bench);
 }
 
-static void migrated_writes_are_lost_at_the_crashed_target(void)
+/* Runs `moves`, which brings slots of n2 to the node `added`. Only that node crashes without a replica. */
+static void check_loss_at_target(const char *moves)
 {
     Bench bench;
-    open_at(&bench,
-            SIX "local added = node { name = 'n7' } c:add_node(added) wait '3s' "
-                "c:reshard { slots = 3000, from = c.n2, to = added } added:kill() wait '9s'",
-            14 * SIM_SEC);
+    char script[1024];
+    snprintf(script, sizeof(script),
+             SIX "local added, replica = node { name = 'n7' }, c:replicas_of(c.n2)[1] "
+                 "c:add_node(added) wait '3s' %s added:kill() wait(duration '30s' - now())",
+             moves);
+    open_at(&bench, script, 29 * SIM_SEC);
     const Discards *discards = &bench.app.index.facts->discards;
     CU_ASSERT(discards_within(discards, 1, (Stretch){0, SIM_TIME_NEVER}) > 0);
     for (const Discard *loss = discards->items; loss < discards->items + discards->count; loss++)
         if (loss->count > 0)
             CU_ASSERT_STRING_EQUAL(bench.app.model.state.hosts.items[loss->holder].name, "n7");
     bench_close(&bench);
+}
+
+static void migrated_writes_are_lost_at_the_crashed_target(void)
+{
+    check_loss_at_target("c:reshard { slots = 3000, from = c.n2, to = added }");
+    check_loss_at_target("replica:call 'CLUSTER FAILOVER' wait '3s' "
+                         "c:reshard { slots = 3000, from = replica, to = added }");
+    check_loss_at_target("c:reshard { slots = 3000, from = c.n2, to = c.n3 } "
+                         "c:reshard { slots = 3000, from = c.n3, to = added }");
+    check_loss_at_target("c:reshard { slots = 5462, from = c.n2, to = added }");
 }
 
 static void a_stopped_migration_keeps_the_hues_of_its_targets(void)

@@ -214,6 +214,23 @@ static void migrated_writes_are_at_risk_in_the_shard_of_the_target(void)
     bench_close(&bench);
 }
 
+static void writes_follow_a_failover_and_then_a_migration(void)
+{
+    open_cluster("primaries = 3, replicas = 1",
+                 "c:client { rate = 0 }:set('{06S}', 1) local replica = c:replicas_of(c.n1)[1] "
+                 "wait '1s' replica:call 'CLUSTER FAILOVER' wait '3s' "
+                 "c:reshard { slots = 1, from = replica, to = c.n2 } wait '1s' "
+                 "c.n2:restart { delete_data = true } wait '1s'");
+
+    shown_at(5500 * SIM_MS);
+    const TraceState *state = &app->model.state;
+    HostId first = holders_find(app->index.facts, state, 0).first;
+
+    CU_ASSERT_EQUAL(state->hosts.items[0].observed.at_risk, 1);
+    CU_ASSERT_EQUAL(state_own_entry(state, first)->primary, state->hosts.items[1].node);
+    bench_close(&bench);
+}
+
 void test_figure_cause_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_cause", NULL, NULL);
@@ -225,4 +242,5 @@ void test_figure_cause_suite(void)
     CU_ADD_TEST(suite, an_open_slot_still_serves_its_remaining_keys);
     CU_ADD_TEST(suite, a_slot_counts_as_moved_once_its_target_owns_it);
     CU_ADD_TEST(suite, migrated_writes_are_at_risk_in_the_shard_of_the_target);
+    CU_ADD_TEST(suite, writes_follow_a_failover_and_then_a_migration);
 }

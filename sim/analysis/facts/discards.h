@@ -13,7 +13,7 @@ typedef struct Discard {
     uint64_t count;   /* writes discarded by this record; may be 0 */
     uint64_t at_risk; /* the writes on all hosts that may still be lost, from now on */
     HostId host;      /* the host that acknowledged the writes, or had the last copy of the keys */
-    /* The host to blame for the loss: the one that acknowledged the writes, or a successor that crashed with them. */
+    /* The host to blame for the loss: the one that acknowledged the writes, or another one that crashed with them. */
     HostId holder;
 } Discard;
 

@@ -2,6 +2,7 @@
 #include "sim/analysis/facts/holders.h"
 
 #include "sim/analysis/facts/run_facts.h"
+#include "sim/analysis/facts/slot_request.h"
 #include "sim/trace/record.h"
 
 static DataSource entry_of(const DataSources *sources, HostId host, uint64_t seq)
@@ -75,6 +76,50 @@ static bool was_reset(const TraceState *state, HostId host)
            state_own_entry(state, host)->slots == SLOTS_EMPTY;
 }
 
+/* Returns whether the host has run since `time`, and all its replicas get its writes. A host without slots has no data
+ * to lose, unless a failover has taken them. */
+static bool has_safe_data(const RunFacts *facts, const TraceState *state, HostId host, SimTime time)
+{
+    const HostState *primary = &state->hosts.items[host];
+    if (!state_runs_node(primary) || primary->since > time) return false;
+    if (service_claim(state, host) == SLOTS_EMPTY)
+        return failovers_successor(&facts->failovers, host, state->seq) == HOST_NONE;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *replica = &state->hosts.items[i];
+        if (state_own_entry(state, (HostId)i)->primary == primary->node &&
+            (!state_runs_node(replica) || replica->repl != REPL_CONNECTED ||
+             !service_connects(state, (HostId)i, host)))
+            return false;
+    }
+    return true;
+}
+
+/* Returns the host whose fault endangers writes that `writer` has acknowledged. That is `writer`, unless its own data
+ * is safe and slots of it have moved on to a host whose data is not. If neither is safe, it sets *is_either. */
+static HostId find_endangered_host(const RunFacts *facts, const TraceState *state, HostId writer,
+                                   bool *is_either)
+{
+    uint64_t slots[BITSET_WORDS(SLOT_COUNT)] = {0};
+    const MovedSlot *arrivals[HOSTS_MAX] = {0}, *unsafe = NULL;
+    for (uint32_t k = 0; k < facts->migrations.list.count; k++) {
+        const SlotMigration *migration = &facts->migrations.list.items[k];
+        for (uint32_t i = 0, end = array_until(&migration->moves, state->seq); i < end; i++) {
+            const MovedSlot *move = &migration->moves.items[i];
+            if (move->from == writer) bitset_add(slots, move->slot);
+            if (bitset_has(slots, move->slot) && move->to != writer) arrivals[move->to] = move;
+        }
+    }
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const MovedSlot *move = arrivals[i];
+        if (move && (!unsafe || move->seq > unsafe->seq) &&
+            !has_safe_data(facts, state, move->to, move->time))
+            unsafe = move;
+    }
+    if (!unsafe) return writer;
+    *is_either = !has_safe_data(facts, state, writer, unsafe->time);
+    return *is_either ? writer : unsafe->to;
+}
+
 static void add_holder(WriteHolders *holders, HostId host)
 {
     bitset_add(holders->hosts, host);
@@ -102,20 +147,20 @@ static void add_copies(WriteHolders *holders, const RunFacts *facts, const Trace
 WriteHolders holders_find(const RunFacts *facts, const TraceState *state, HostId writer)
 {
     WriteHolders holders = {.first = HOST_NONE};
-    holders.primary =
-        migrations_endangered_host(&facts->migrations, state, writer, &holders.is_unsure);
+    holders.primary = find_endangered_host(facts, state, writer, &holders.is_unsure);
+    HostId target = holders.primary;
     for (;;) {
         HostId successor = failovers_successor(&facts->failovers, holders.primary, state->seq);
         if (successor == HOST_NONE) break;
         /* The successor may have received the writes, and then have migrated them to a host where they are at risk. */
         bool is_either = false;
-        HostId target =
-            migrations_endangered_host(&facts->migrations, state, successor, &is_either);
+        target = find_endangered_host(facts, state, successor, &is_either);
         holders.is_unsure |= is_either || target != successor;
         add_copies(&holders, facts, state);
         if (holders.first != HOST_NONE) return holders;
         holders.primary = successor;
     }
+    holders.primary = target;
     const EmptyRestart *restart =
         empty_restarts_last(&facts->empty_restarts, holders.primary, state->seq);
     add_holder(&holders,

@@ -18,7 +18,7 @@ typedef struct DataSource {
 typedef ARRAY_OF(DataSource) DataSources;
 
 typedef struct WriteHolders {
-    HostId primary; /* the primary that acknowledged the writes, or a successor that has them */
+    HostId primary; /* the primary that acknowledged the writes, or a later owner that has them */
     HostId first;   /* the host that represents all of `hosts`; the primary if it is among them */
     bool is_unsure; /* some of the writes may be on the target of a migration instead */
     /* The hosts that store the writes. There is at least one; if there are several, some may lack the writes. */

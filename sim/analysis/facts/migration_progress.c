@@ -1,7 +1,6 @@
 /* migration_progress.c -- the progress of a migration at a moment (migrations.h). */
 #include "sim/analysis/facts/migrations.h"
 
-#include "sim/analysis/facts/slot_request.h"
 #include "sim/base/bitset.h"
 
 MigrationStatus migration_status(const SlotMigration *migration, Moment at)
@@ -141,39 +140,4 @@ void migration_progress(const SlotMigration *migration, Moment at, MigrationProg
 void migration_progress_deinit(MigrationProgress *progress)
 {
     array_deinit(NULL, &progress->pairs);
-}
-
-/* Returns whether the host is a primary that has run since `time`, and from which all live replicas get its writes. */
-static bool has_safe_data(const TraceState *state, HostId host, SimTime time)
-{
-    const HostState *primary = &state->hosts.items[host];
-    if (!state_runs_node(primary) || primary->since > time ||
-        service_claim(state, host) == SLOTS_EMPTY)
-        return false;
-    for (uint32_t i = 0; i < state->hosts.count; i++) {
-        const HostState *replica = &state->hosts.items[i];
-        if (state_own_entry(state, (HostId)i)->primary == primary->node &&
-            (!state_runs_node(replica) || replica->repl != REPL_CONNECTED ||
-             !service_connects(state, (HostId)i, host)))
-            return false;
-    }
-    return true;
-}
-
-HostId migrations_endangered_host(const Migrations *migrations, const TraceState *state,
-                                  HostId writer, bool *is_either)
-{
-    uint64_t seen[BITSET_WORDS_HOSTS] = {0};
-    for (uint32_t i = migrations->list.count; i-- > 0;) {
-        const SlotMigration *migration = &migrations->list.items[i];
-        for (uint32_t k = array_until(&migration->moves, state->seq); k-- > 0;) {
-            const MovedSlot *move = &migration->moves.items[k];
-            if (move->from != writer || bitset_has(seen, move->to)) continue;
-            bitset_add(seen, move->to);
-            if (has_safe_data(state, move->to, move->time)) continue;
-            *is_either = !has_safe_data(state, writer, move->time);
-            return *is_either ? writer : move->to;
-        }
-    }
-    return writer;
 }

@@ -122,9 +122,4 @@ MigrationStatus migration_status(const SlotMigration *migration, Moment at);
 void migration_progress(const SlotMigration *migration, Moment at, MigrationProgress *out);
 void migration_progress_deinit(MigrationProgress *progress);
 
-/* Returns the host whose fault endangers writes that `writer` has acknowledged. That is `writer`, unless its own data
- * is safe and it has moved slots to a target whose data is not. If neither is safe, it sets *is_either. */
-HostId migrations_endangered_host(const Migrations *migrations, const TraceState *state,
-                                  HostId writer, bool *is_either);
-
 #endif

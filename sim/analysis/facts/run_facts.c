@@ -23,11 +23,16 @@ void run_facts_deinit(RunFacts *facts)
     array_deinit(NULL, &facts->empty_restarts);
 }
 
-static void locate_last_discard(RunFacts *facts)
+/* A loss that a crash has caused belongs to the crashed host, however the writes got there. */
+static void locate_last_discard(RunFacts *facts, const Trace *trace, const TraceRecord *record)
 {
     const TraceState *outline = &facts->outline;
     Discard *discard = &facts->discards.items[facts->discards.count - 1];
-    HostId primary = holders_find(facts, outline, discard->host).primary;
+    TraceRecord cause = {0};
+    if (record->cause > 0) trace_get(trace, record->cause, &cause);
+    HostId primary = cause.type == TRACE_PROCESS_EXITED
+                         ? cause.host
+                         : holders_find(facts, outline, discard->host).primary;
     const HostState *writer = &outline->hosts.items[discard->host],
                     *holder = &outline->hosts.items[primary];
     if (holder->status == PROCESS_DEAD &&
@@ -46,7 +51,7 @@ void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *reco
     outages_take(&facts->outages, &facts->outline, record, has_changed);
     holders_take(&facts->sources, &facts->outline, record);
     if (facts->discards.count > discards && facts->discards.items[discards].count > 0)
-        locate_last_discard(facts);
+        locate_last_discard(facts, trace, record);
     migrations_take(&facts->migrations, &facts->outline, record);
     histories_take(&facts->histories, &facts->outline, record);
 }
