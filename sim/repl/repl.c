@@ -510,6 +510,11 @@ ReplState repl_state(const Repl *repl)
     return repl->state;
 }
 
+LinkId repl_stream_link(const Repl *repl)
+{
+    return repl->state == REPL_CONNECTED ? repl->link : LINK_NONE;
+}
+
 NodeId repl_primary(const Repl *repl)
 {
     return repl->primary;

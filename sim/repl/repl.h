@@ -169,6 +169,8 @@ void repl_set_save_delay(Repl *repl, uint32_t delay_us); /* sets rdb-key-save-de
 /* Configures the full sync over two connections: `is_enabled` is dual-channel-replication-enabled or repl-rdb-channel.
  * `buffer_limit` is replica-full-sync-buffer-limit; 0 means the hard output limit for replicas. */
 void repl_set_channel(Repl *repl, bool is_enabled, uint64_t buffer_limit);
+/* Returns a replica's link to its primary once it is synchronized; otherwise LINK_NONE. */
+LinkId repl_stream_link(const Repl *repl);
 /* Returns true if `link` carries the stream of a dual-channel sync, which the replica buffers even while it loads. */
 bool repl_buffers_link(const Repl *repl, LinkId link);
 uint64_t repl_buffer_size(const Repl *repl);

@@ -47,7 +47,8 @@ void observed_append_condition(uint16_t condition, Text *out)
     static const char *const names[] = {
         "writes paused",          "all requests paused", "loading",  "busy with a script",
         "blocked by a command",   "NOREPLICAS",          "OOM",      "MISCONF",
-        "allows reads when down", "snapshots fail",      "no power", "data on disk"};
+        "allows reads when down", "snapshots fail",      "no power", "data on disk",
+        "replication stalled"};
     const char *separator = "";
     for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
         if (!(condition >> i & 1)) continue;

@@ -27,7 +27,9 @@ enum {
     CONDITION_SAVE_FAILS = 512,      /* saving RDB files fails, which leads to MISCONF errors */
     /* This flag and CONDITION_DATA_ON_DISK describe a host on which no server process is running. */
     CONDITION_NO_POWER = 1024,
-    CONDITION_DATA_ON_DISK = 2048 /* a start would load an RDB or append-only file */
+    CONDITION_DATA_ON_DISK = 2048, /* a start would load an RDB or append-only file */
+    /* A network fault has ended, but the replica's link still waits for a TCP retransmission. */
+    CONDITION_LINK_STALLED = 4096
 };
 
 #define BLOCKED_MIN (100 * SIM_MS)

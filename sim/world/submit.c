@@ -101,6 +101,8 @@ static void finish_command(Sim *sim, const Command *command)
     for (uint32_t i = 0; sim->watch && adds_keys && i < sim->hosts.count; i++)
         watch_keys_record(sim, (HostId)i);
     world_drain_net(sim);
+    for (uint32_t i = 0; command->kind == CMD_RULE_REMOVE && i < sim->hosts.count; i++)
+        observe_replication_link(sim, (HostId)i);
     if (command->kind == CMD_WIPE || command->kind == CMD_DELETE_DATA ||
         command->kind == CMD_KILL) {
         observe_condition(sim, command->host);

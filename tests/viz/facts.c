@@ -53,7 +53,8 @@ bool fact_is_primary(const Facts *facts, HostId host)
 /* test_facts checks the recorded conditions against real requests. */
 static bool is_hindered(const HostState *process)
 {
-    return process->observed.condition & ~(CONDITION_READS_WHEN_DOWN | CONDITION_SAVE_FAILS);
+    return process->observed.condition &
+           ~(CONDITION_READS_WHEN_DOWN | CONDITION_SAVE_FAILS | CONDITION_LINK_STALLED);
 }
 
 /* protocol.md §9.4: CLUSTERDOWN, MOVED and ASK come before a write is done. */

@@ -43,7 +43,8 @@ static uint16_t condition_of(Sim *sim, Host *host)
         host->blocked_until = 0;
         return condition_without_process(host);
     }
-    uint16_t condition = server_condition_flags(host->server, sim->now);
+    uint16_t condition = server_condition_flags(host->server, sim->now) |
+                         (host->observed.condition & CONDITION_LINK_STALLED);
     return is_blocked(sim, host, condition) ? condition | CONDITION_BLOCKED : condition;
 }
 
@@ -76,16 +77,36 @@ static void observe_block(Sim *sim, HostId number, uint16_t condition)
     world_note(sim, number, &record);
 }
 
+static void set_condition(Sim *sim, HostId number, uint16_t condition)
+{
+    Host *host = world_host(sim, number);
+    if (condition == host->observed.condition) return;
+    host->observed.condition = condition;
+    TraceRecord record = {.type = TRACE_SERVER_CONDITION, .u.SERVER_CONDITION.flags = condition};
+    world_note(sim, number, &record);
+}
+
 void observe_condition(Sim *sim, HostId number)
 {
     Host *host = world_host(sim, number);
     uint16_t condition = condition_of(sim, host);
     if ((condition | host->observed.condition) == 0) return;
     observe_block(sim, number, condition);
-    if (condition == host->observed.condition) return;
-    host->observed.condition = condition;
-    TraceRecord record = {.type = TRACE_SERVER_CONDITION, .u.SERVER_CONDITION.flags = condition};
-    world_note(sim, number, &record);
+    set_condition(sim, number, condition);
+}
+
+/* The samples clear the flag, not the turns of the server, because the fast paths skip some turns. */
+void observe_replication_link(Sim *sim, HostId number)
+{
+    const Host *host = world_host(sim, number);
+    if (!host_has_process(host)) return;
+    LinkId link = repl_stream_link(host->repl);
+    uint16_t condition = host->observed.condition & (uint16_t)~CONDITION_LINK_STALLED;
+    if (link != LINK_NONE && net_awaits_retransmission(sim->net, link)) {
+        condition |= CONDITION_LINK_STALLED;
+        observe_want_sample(sim);
+    }
+    set_condition(sim, number, condition);
 }
 
 /* --- clients --- */
@@ -110,6 +131,8 @@ void observe_sample(Sim *sim)
         const Host *host = &sim->hosts.items[i];
         if (host_has_process(host) && host->held_since != SIM_TIME_NEVER)
             observe_condition(sim, (HostId)i);
+        if (host->observed.condition & CONDITION_LINK_STALLED)
+            observe_replication_link(sim, (HostId)i);
     }
     keys_at_risk_sample(sim);
     if (!sim->observer.has_risk && !sim->observer.has_late_ack) return;

@@ -42,6 +42,8 @@ typedef struct Observer {
 
 /* Records the host's condition (loading, blocked, without power and so on) if it has changed. */
 void observe_condition(Sim *sim, HostId host);
+/* Sets or clears CONDITION_LINK_STALLED. Call it for each host when a network fault ends. */
+void observe_replication_link(Sim *sim, HostId host);
 /* Records waiting requests, blocked servers and lost writes. Call before a tick once Observer.sample_due is reached. */
 void observe_sample(Sim *sim);
 void observe_want_sample(Sim *sim);

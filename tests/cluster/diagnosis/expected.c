@@ -239,6 +239,29 @@ static bool has_foreign_keys(const Broken *broken, HostId number)
     return false;
 }
 
+/* Returns whether a cut between two hosts has healed so recently that TCP may not have retransmitted yet. The doubling
+ * delay (protocol.md §17.6) is at most the length of the cut plus 0.2 s, and its end is recorded up to 0.1 s late. */
+static bool may_await_retransmission(const Broken *broken, HostId one, HostId other)
+{
+    const Trace *trace = sim_trace(broken->sim);
+    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+        TraceRecord cut, heal;
+        NetRuleState rule;
+        Error err;
+        trace_get(trace, seq, &cut);
+        if (!rule_begins(&cut) || !rule_read(&cut, &rule, &err) ||
+            !(rule_cuts_path(&rule, one, other) || rule_cuts_path(&rule, other, one)))
+            continue;
+        for (uint64_t later = seq + 1; later <= trace_count(trace); later++) {
+            trace_get(trace, later, &heal);
+            if (heal.type == TRACE_NET_RULE_REMOVED && heal.u.NET_RULE_REMOVED.rule == rule.rule &&
+                sim_now(broken->sim) < heal.time + (heal.time - cut.time) + 320 * SIM_MS)
+                return true;
+        }
+    }
+    return false;
+}
+
 /* Allows the causes that pass by themselves, or that only say that redundancy is missing. */
 static void expect_consequences(Expected *expected, HostId host)
 {
@@ -260,8 +283,11 @@ static void expect_consequences(Expected *expected, HostId host)
         }
     }
     if (node->is_primary || node->primary == HOST_NONE) return;
-    if (!expected->seen[host].is_linked) expect(expected, CAUSE_REPLICA_SYNCING, host, NEED_MAY);
-    if (broken->nodes[node->primary].announces_wrongly || node->has_full_disk)
+    if (!expected->seen[host].is_linked || may_await_retransmission(broken, host, node->primary))
+        expect(expected, CAUSE_REPLICA_SYNCING, host, NEED_MAY);
+    const BrokenNode *source = &broken->nodes[node->primary];
+    bool is_sub_replica = broken_runs(broken, node->primary) && !source->is_primary;
+    if (source->announces_wrongly || node->has_full_disk || is_sub_replica)
         expect(expected, CAUSE_REPLICA_DISCONNECTED, host, NEED_MAY);
 }
 

@@ -174,6 +174,12 @@ static void find_sync(Findings *findings, NodeId replica)
     case SYNC_WORKS:
         if (survey_state(survey, replica)->repl != REPL_CONNECTED)
             add_syncing(findings, replica, primary);
+        else if (survey_state(survey, replica)->observed.condition & CONDITION_LINK_STALLED)
+            findings_add(findings, CAUSE_REPLICA_SYNCING, PASSES, pair,
+                         "The replication link between %s and its primary %s is stalled until TCP "
+                         "retransmits what a network fault has dropped. TCP doubles its delay "
+                         "after each failed attempt, so this can last as long as the fault did.",
+                         NAME(survey, replica), NAME(survey, primary));
         break;
     case SYNC_NO_PATH:
     case SYNC_DISK:

@@ -101,6 +101,17 @@ static bool needs_next_remedy(const Diagnosis *diagnosis)
            diagnosis_has(diagnosis, CAUSE_BUSY);
 }
 
+static bool has_stalled_replica(const Search *search)
+{
+    for (EACH_CAUSE(cause, &search->now)) {
+        if (cause->kind == CAUSE_REPLICA_SYNCING &&
+            sim_self(search->trial.sim, cause->hosts.items[0])->observed.condition &
+                CONDITION_LINK_STALLED)
+            return true;
+    }
+    return false;
+}
+
 typedef enum Progress { PROGRESS_REPAIRED, PROGRESS_STUCK, PROGRESS_OUT_OF_BUDGET } Progress;
 
 /* Runs the branch as long as it may still recover, which can take a second election and a full synchronization. */
@@ -127,6 +138,8 @@ static Progress run_on(Search *search, SimSpan *takes)
         }
         if (needs_next_remedy(&search->now)) break;
         if (diagnosis_is_served(&search->now) && search->now.needs_repair) break;
+        /* A retransmission can take two minutes, whatever the node timeout is. */
+        if (has_stalled_replica(search)) end = next_step_time(trial) + timeout;
         pause = search->now.outlook == OUTLOOK_RECOVERS ? search->now.recovers_in / 2
                                                         : timeout / LOOKS_MOST;
         pause = pause < LOOK_EVERY ? LOOK_EVERY : pause / STEP_GAP * STEP_GAP;
