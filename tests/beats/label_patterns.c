@@ -112,7 +112,7 @@ static const LabelPattern patterns[] = {
     NODE("migrates slot #|migrates slot # to @", has_open_slot, false),
     NODE("imports slot #|imports slot # from @", has_open_slot, true),
     NODE("@ asks @|@ still asks @", is_bypassed, 0),
-    NODE("still has # key|still has # keys", stores_keys, 0),
+    NODE("still has # key|still has # keys|# key at risk|# keys at risk", stores_keys, 0),
     NODE("kept 0 of # key|kept 0 of # keys|lost # key|lost # keys", had_keys, 0),
     NODE("cut", has_link_fault, LINK_CUT),
     NODE("cut one way", has_link_fault, LINK_ONE_WAY),

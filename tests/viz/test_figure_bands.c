@@ -460,6 +460,20 @@ static void writes_are_lost_where_their_last_copy_was(void)
     bench_close(&bench);
 }
 
+/* The client writes some of the missing keys again. The replica has those too, but they are not at risk. */
+static void a_replica_does_not_seem_to_lose_rewritten_keys(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench,
+        CLUSTER("primaries = 3, replicas = 1") "c:client { rate = 100 } wait '3s' "
+                                               "c.n1:restart { delete_data = true } wait '9s'",
+        7 * SIM_SEC);
+    CU_ASSERT(still_has_text(still, "kept 0 of") && still_has_text(still, "keys at risk"));
+    CU_ASSERT_FALSE(still_has_text(still, "still has"));
+    bench_close(&bench);
+}
+
 /* Runs `moves`, which brings slots of n2 to the node `added`. Only that node crashes without a replica. */
 static void check_loss_at_target(const char *moves)
 {
@@ -539,6 +553,7 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_minority_stays_below_after_a_takeover);
     CU_ADD_TEST(suite, an_interrupted_migration_points_to_its_target);
     CU_ADD_TEST(suite, writes_are_lost_where_their_last_copy_was);
+    CU_ADD_TEST(suite, a_replica_does_not_seem_to_lose_rewritten_keys);
     CU_ADD_TEST(suite, migrated_writes_are_lost_at_the_crashed_target);
     CU_ADD_TEST(suite, a_stopped_migration_keeps_the_hues_of_its_targets);
     CU_ADD_TEST(suite, a_cut_between_two_of_three_zones_lies_between_their_rows);

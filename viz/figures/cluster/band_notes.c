@@ -44,6 +44,8 @@ FigureText bands_keys_text(const Bands *self, const Member *member)
     } else if (member->lost_keys > 0) {
         count = member->lost_keys;
         label = "lost";
+    } else if (count < restart->keys) { /* the replica may have more keys, which are not missing */
+        return bands_text("%s key%s at risk", count_text(count).chars, plural_s(count));
     }
     return bands_text("%s %s key%s", label, count_text(count).chars, plural_s(count));
 }
