@@ -125,7 +125,7 @@ static bool find_fault(const App *app, SimTime until, Command *fault)
     return found;
 }
 
-/* The last fault comes a second later than it did. */
+/* The last crash or freeze comes a second later than it did. */
 static void add_later(App *app)
 {
     Command fault;
@@ -135,7 +135,8 @@ static void add_later(App *app)
     write_command(app, &fault, lua, sizeof(lua));
     change_words(lua, words, sizeof(words));
     ask_add(&app->what_if.ask, "%s 1 s later", words);
-    FutureChange *change = add_answer(&app->what_if, WHAT_IF_CHANGE, "delay the last fault");
+    FutureChange *change =
+        add_answer(&app->what_if, WHAT_IF_CHANGE, "delay the last crash or freeze");
     change->at = fault.time;
     change->spared = (ScriptSkippedFault){true, fault.kind, fault.host, fault.time};
     write(change->lua, sizeof(change->lua), "wait \"1s\" %s", lua);
