@@ -304,7 +304,8 @@ static void append_named(const Narrator *narrator, TraceText text, Text *out)
 
 static void emit_call(Narrator *narrator, const TraceRecord *record)
 {
-    Line *line = narrator_line(LINE_ASKED);
+    bool is_down = narrator->state.hosts.items[record->host].status == PROCESS_DEAD;
+    Line *line = narrator_line(is_down ? LINE_UNDELIVERED : LINE_ASKED);
     TraceText command = record->u.CALL_SENT.command;
     Text shown = {0};
     redact_request(&shown, (Slice){command.chars, command.size});

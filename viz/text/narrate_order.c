@@ -27,6 +27,7 @@ static const LineCauses causes[LINE_KIND_COUNT] = {
     [LINE_RECOVERY] = {.at_host = PROCESS},
     [LINE_RESTARTED] = {.at_host = PROCESS},
     [LINE_REBORN] = {.at_host = PROCESS},
+    [LINE_UNDELIVERED] = {.at_host = PROCESS},
     [LINE_REPLIED] = {.at_host = KIND(ASKED)},
     [LINE_STATE_FAIL] = {.at_host = FLAGS | KIND(STATE_OK) | KIND(RESET)},
     [LINE_STATE_OK] = {.at_host = KIND(STATE_FAIL) | KIND(CLEARED) | KIND(SLOTS) | KIND(PROMOTED)},

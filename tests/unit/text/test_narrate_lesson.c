@@ -95,9 +95,17 @@ static void a_scenario_without_beats_keeps_its_form(void)
                 "It is alive.\n");
 }
 
+static void a_node_that_is_down_receives_no_command(void)
+{
+    const char *script = "local n = node {} n:admin 'SAVE' n:kill() pcall(n.admin, n, 'BGSAVE')";
+    expect_part(script, false, 0, "n1 receives SAVE");
+    expect_part(script, false, 0, "BGSAVE is sent to n1, which is down");
+}
+
 void test_narrate_lesson_suite(void)
 {
     CU_pSuite suite = CU_add_suite("narrate_lesson", NULL, NULL);
+    CU_ADD_TEST(suite, a_node_that_is_down_receives_no_command);
     CU_ADD_TEST(suite, a_lesson_reads_as_prose);
     CU_ADD_TEST(suite, the_verdict_gives_the_reason_for_the_choice);
     CU_ADD_TEST(suite, the_log_of_a_lesson_has_events_and_checks);
