@@ -121,8 +121,10 @@ static const LabelPattern patterns[] = {
     NODE("loss #%", has_link_fault, LINK_LOSS),
     NODE("latency +# ms", has_link_fault, LINK_LATENCY),
     NODE("at most # B/s", has_link_fault, LINK_BANDWIDTH),
-    {"#* at risk|#* only here|#* not replicated|lacks # of its writes", ~0U, SOME,
-     has_writes_at_risk, 0, NULL},
+    {"# at risk|# write at risk|# writes at risk|# acknowledged write at risk|"
+     "# acknowledged writes at risk|#* only here|#* not replicated|lacks # of its "
+     "writes",
+     ~0U, SOME, has_writes_at_risk, 0, NULL},
     {"# lost|#* write lost|#* writes lost", ~0U, SOME, has_lost_writes, 0, NULL},
     ARROW("MIGRATE", has_decided, DECISION_BLOCK),
     ARROW("vote refused", has_decided, DECISION_VOTE),
@@ -155,7 +157,7 @@ static const LabelPattern patterns[] = {
     SET("# removed", EXACTLY, is_removed, 0),
     SET("# frozen", EXACTLY, is_frozen, 0),
     SET("# refusing", EXACTLY, refuses, 0),
-    SET("# FAIL", AT_LEAST, is_flagged, FLAG_FAIL),
+    SET("# FAIL", EXACTLY, is_flagged, FLAG_FAIL),
     SET("# PFAIL", AT_LEAST, is_flagged, FLAG_PFAIL),
     SET("# primary replaced|# primaries replaced", EXACTLY, is_replaced_claimant, 0),
     SET("# primary|# primaries", AT_LEAST, is_primary, 0),

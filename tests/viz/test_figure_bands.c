@@ -460,6 +460,27 @@ static void writes_are_lost_where_their_last_copy_was(void)
     bench_close(&bench);
 }
 
+/* The caption names only eleven of the twelve replaced primaries. */
+static void a_block_counts_all_its_failed_nodes(void)
+{
+    Bench bench;
+    open_at(&bench,
+            CLUSTER("primaries = 40, replicas = 1") "isolate { table.unpack(c:primaries(), 1, 12) "
+                                                    "} wait '21s'",
+            20 * SIM_SEC);
+    App *app = &bench.app;
+    FigureInput input = {&app->model, &app->index, .kind = FIGURE_CLUSTER,
+                         .rows = trace_text("show\tservice\n"), .area = FIGURE_AREA};
+    figure_input_follow(&input, 0);
+    Caption caption = {0};
+    for (uint32_t host = 0; host < 11; host++) bitset_add(caption.named.words, host);
+    input.caption = &caption;
+    Diagram *still = &app->lesson.screen.motion.to;
+    figure_draw(still, &input, &app->metrics, THEME_DARK);
+    CU_ASSERT(still_has_text(still, "12 old primaries") && still_has_text(still, "refusing, FAIL"));
+    bench_close(&bench);
+}
+
 /* The client writes some of the missing keys again. The replica has those too, but they are not at risk. */
 static void a_replica_does_not_seem_to_lose_rewritten_keys(void)
 {
@@ -553,6 +574,7 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_minority_stays_below_after_a_takeover);
     CU_ADD_TEST(suite, an_interrupted_migration_points_to_its_target);
     CU_ADD_TEST(suite, writes_are_lost_where_their_last_copy_was);
+    CU_ADD_TEST(suite, a_block_counts_all_its_failed_nodes);
     CU_ADD_TEST(suite, a_replica_does_not_seem_to_lose_rewritten_keys);
     CU_ADD_TEST(suite, migrated_writes_are_lost_at_the_crashed_target);
     CU_ADD_TEST(suite, a_stopped_migration_keeps_the_hues_of_its_targets);

@@ -441,15 +441,24 @@ static ShardPhase phase_of(const BandShard *shard)
 static void choose_flags(Bands *self)
 {
     uint32_t flagged = 0;
-    for (uint32_t i = 0; i < self->members.count; i++) flagged += self->members.items[i].flag != 0;
+    /* Nodes of one role share a block, which counts its flags. So if one of them shows FAIL, all others must too. */
+    bool names_failed[2] = {false, false}; /* indexed by whether the node is a replica */
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        const Member *member = &self->members.items[i];
+        flagged += member->flag != 0;
+        if (member->is_named && member->flag == FLAG_FAIL)
+            names_failed[member->look.role == NODE_REPLICATES] = true;
+    }
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
         bool is_explained = self->has_no_majority && member->flag == FLAG_PFAIL &&
                             !member->is_named && sides_is_responsive(bands_process(self, member));
-        member->shows_flag = member->flag && !is_explained && member->look.badge != BADGE_STOPPED &&
-                             member->look.badge != BADGE_SUSPECTED &&
-                             ((member->look.role == NODE_OWNS_SLOTS && !member->is_replaced) ||
-                              member->is_named || flagged <= BAND_FEW);
+        member->shows_flag =
+            member->flag && !is_explained && member->look.badge != BADGE_STOPPED &&
+            member->look.badge != BADGE_SUSPECTED &&
+            ((member->look.role == NODE_OWNS_SLOTS && !member->is_replaced) || member->is_named ||
+             flagged <= BAND_FEW ||
+             (member->flag == FLAG_FAIL && names_failed[member->look.role == NODE_REPLICATES]));
     }
 }
 
