@@ -305,8 +305,59 @@ static void the_picture_of_random_runs_is_true(void)
     CU_ASSERT(checked.epochs && checked.offsets && checked.waits && checked.grants);
 }
 
+static bool draws_keys_at(SimTime time)
+{
+    run_seek(app, time);
+    frame(&bench);
+    return diagram_find(&layer->diagram, OBJECT_SHAPE, 0, "migrated keys") != NULL;
+}
+
+static void no_key_travels_after_a_fault_has_stopped_its_migration(void)
+{
+    static const char *const faults[] = {"c.n3:kill()", "c.n3:freeze()", "c.n1:power_off()",
+                                         "isolate(c.n3)"};
+    for (size_t i = 0; i < ARRAY_LENGTH(faults); i++) {
+        char script[256];
+        uint32_t before = 0, after = 0;
+        snprintf(script, sizeof(script),
+                 "local c = cluster { primaries = 3, keys = 50000, formed = true } "
+                 "c:reshard { slots = 5000, from = c.n1, to = c.n3, background = true } "
+                 "wait '2s' %s wait '2s'",
+                 faults[i]);
+        bench_open(&bench, script);
+        while (run_has_work(app)) run_pass_time(app, 0, NULL);
+        for (SimSpan gap = SIM_MS; gap < SIM_SEC; gap += 20 * SIM_MS) {
+            before += draws_keys_at(2 * SIM_SEC - gap);
+            after += draws_keys_at(2 * SIM_SEC + gap);
+        }
+        CU_ASSERT(before > 0);
+        CU_ASSERT_EQUAL(after, 0);
+        bench_close(&bench);
+    }
+}
+
+static void the_failed_primary_counts_among_those_that_cannot_vote(void)
+{
+    bench_open(&bench, "local c = cluster { primaries = 5, replicas = 1, node_timeout = '1s', "
+                       "formed = true } c.n1:kill() c.n2:kill() wait '5s'");
+    uint32_t found = 0;
+    for (app->ui.paused = false; !app->ui.paused;) {
+        bench_play(&bench, FRAME_WALL_MS);
+        frame(&bench);
+        const char *names = strstr(text_chars(&app->run.screen.caption.reason), "No vote can");
+        if (!names) continue;
+        CU_ASSERT_PTR_NOT_NULL(
+            strstr(names, app->model.state.hosts.items[layer->progress.failover.subject].name));
+        found++;
+    }
+    CU_ASSERT(found > 0);
+    bench_close(&bench);
+}
+
 void test_protocol_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the protocol on the stage", NULL, NULL);
     CU_ADD_TEST(suite, the_picture_of_random_runs_is_true);
+    CU_ADD_TEST(suite, no_key_travels_after_a_fault_has_stopped_its_migration);
+    CU_ADD_TEST(suite, the_failed_primary_counts_among_those_that_cannot_vote);
 }

@@ -200,8 +200,9 @@ static void caption_votes(const Model *model, const ProtocolProgress *progress, 
                 panel_host(model, progress->failover.candidate), voters_quorum(meter), meter->size,
                 meter->counted);
     clause.who = voters_in(meter, VOTER_SILENT);
-    bitset_remove(clause.who.words, progress->failover.subject);
-    if (has_rivals || hosts_count(&clause.who) == 0)
+    uint32_t silent_others =
+        hosts_count(&clause.who) - bitset_has(clause.who.words, progress->failover.subject);
+    if (has_rivals || silent_others == 0)
         text_append(&caption->reason, " Each primary with slots has one vote in an epoch.");
     else say(model, clause, "No vote can arrive from {who}.", &caption->reason);
 }

@@ -147,6 +147,14 @@ static void draw_real_clients(ProtocolLayer *layer, SimTime from)
     }
 }
 
+/* Keys trail behind the run too, so they could be shown on a path that no key can take any more. */
+static bool can_migrate(const TraceState *state, const KeysMoved *move)
+{
+    return state_runs_node(&state->hosts.items[move->from]) &&
+           state_runs_node(&state->hosts.items[move->to]) &&
+           !rules_cut_path(state->rules.items, state->rules.count, move->from, move->to);
+}
+
 static void draw_keys(ProtocolLayer *layer, SimTime from)
 {
     Diagram *diagram = &layer->diagram;
@@ -156,7 +164,8 @@ static void draw_keys(ProtocolLayer *layer, SimTime from)
     for (uint32_t i = first; i < end; i++) with_keys += moves[i].keys > 0;
     uint32_t one_in = protocol_thinning(with_keys, DRAWN_MAX / 2);
     for (uint32_t i = (first + one_in - 1) / one_in * one_in; i < end; i += one_in) {
-        if (moves[i].keys == 0 || !protocol_shows_traffic(layer, moves[i].from, moves[i].to))
+        if (moves[i].keys == 0 || !protocol_shows_traffic(layer, moves[i].from, moves[i].to) ||
+            !can_migrate(&layer->model->state, &moves[i]))
             continue;
         Route route = route_between(layer, moves[i].from, moves[i].to, false);
         route.bend = point_between(route.from, route.to, 0.5F); /* as the migration's arrow runs */
