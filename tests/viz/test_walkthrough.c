@@ -295,6 +295,39 @@ static void a_first_owner_keeps_its_colour_on_the_end_card(void)
     bench_close(&bench);
 }
 
+static uint32_t count_owner_ranges(const Diagram *still, Color fill)
+{
+    uint32_t count = 0;
+    for (const DiagramObject *bar = still->objects.items;
+         bar < still->objects.items + still->objects.count; bar++) {
+        for (uint32_t i = 0; strcmp(bar->name, "owners") == 0 && i < bar->count; i++)
+            count += still->list.items.items[bar->first + i].fill == fill;
+    }
+    return count;
+}
+
+static void each_target_keeps_its_colour_on_the_end_card(void)
+{
+    open_run("local c = cluster { primaries = 12, formed = true } c:scale { primaries = 16 }");
+    work();
+    run_seek(app, app->index.facts->migrations.list.items[0].end.time - 10 * SIM_MS);
+    frame(&bench);
+    Color on_stage[16];
+    for (HostId host = 12; host < 16; host++)
+        on_stage[host] = diagram_fill(app_still(app), model_shard_of(&app->model, host));
+    press(&bench, KEY_END);
+    frame(&bench);
+    for (HostId host = 12; host < 16; host++) {
+        uint32_t ranges = 0;
+        for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
+            ranges += app->model.holder_host[slot] == host &&
+                      (slot == 0 || app->model.holder_host[slot - 1] != host);
+        CU_ASSERT(ranges > 0);
+        CU_ASSERT_EQUAL(count_owner_ranges(app_still(app), on_stage[host]), ranges);
+    }
+    bench_close(&bench);
+}
+
 static void the_legend_and_the_caption_count_the_same_waiting_requests(void)
 {
     char text[48];
@@ -684,6 +717,7 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, a_long_start_is_loaded_past_its_peer_tables);
     CU_ADD_TEST(suite, the_end_card_gives_extent_and_results);
     CU_ADD_TEST(suite, a_first_owner_keeps_its_colour_on_the_end_card);
+    CU_ADD_TEST(suite, each_target_keeps_its_colour_on_the_end_card);
     CU_ADD_TEST(suite, the_legend_and_the_caption_count_the_same_waiting_requests);
     CU_ADD_TEST(suite, the_strip_has_no_served_request_while_the_cluster_is_down);
     CU_ADD_TEST(suite, the_names_of_the_strip_are_beside_it);

@@ -54,3 +54,12 @@ void figure_color_targets(Diagram *diagram, const Model *model, const MigrationP
     palette.all_have_hues = !palette.by_position;
     diagram->palette = palette;
 }
+
+void figure_color_migration(Diagram *diagram, const Model *model, const SlotMigration *migration)
+{
+    MigrationProgress progress = {0};
+    if (!migration) return;
+    migration_progress(migration, (Moment){model->state.seq, model->time}, &progress);
+    figure_color_targets(diagram, model, &progress);
+    migration_progress_deinit(&progress);
+}

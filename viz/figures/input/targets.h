@@ -12,5 +12,7 @@ void figure_list_targets(ShardPalette *palette, const Model *model,
 /* Chooses the shards' colours for a migration. If at most six shards will remain, they already get their final hues.
  * Otherwise only those that receive slots are coloured: each in its own hue if there are up to four, else all alike. */
 void figure_color_targets(Diagram *diagram, const Model *model, const MigrationProgress *progress);
+/* The same, for the progress of `migration` at the model's moment. Does nothing if `migration` is NULL. */
+void figure_color_migration(Diagram *diagram, const Model *model, const SlotMigration *migration);
 
 #endif

@@ -40,17 +40,6 @@ static MigrationLayout lay_out(Rect area)
     return layout;
 }
 
-/* If the figure shows one slot of a larger migration, colours the shards as the other figures of that migration do. */
-static void set_hues(Diagram *diagram, const FigureInput *input)
-{
-    const SlotMigration *whole = migration_followed(input);
-    MigrationProgress progress = {0};
-    if (!whole) return;
-    migration_progress(whole, (Moment){input->model->state.seq, input->model->time}, &progress);
-    figure_color_targets(diagram, input->model, &progress);
-    migration_progress_deinit(&progress);
-}
-
 void migration_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     FigureInput below = *input;
@@ -72,7 +61,7 @@ void migration_figure_draw(Diagram *diagram, const FigureInput *input)
         migration_draw_detours(&scene);
         return;
     }
-    set_hues(diagram, input);
+    figure_color_migration(diagram, input->model, migration_followed(input));
     migration_keys_find(input, &scene.migration, &scene.keys);
     traffic_find(input, &scene.migration, &scene.traffic);
     migration_find_stream(&scene);

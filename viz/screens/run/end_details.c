@@ -2,6 +2,8 @@
  * lost data, and which slots changed their owner. */
 #include "viz/screens/run/parts.h"
 
+#include "viz/figures/input/targets.h"
+
 #include <ctype.h>
 
 #define HEADING_HEIGHT 54.0F
@@ -179,7 +181,8 @@ static void draw_owner(Diagram *diagram, const Model *model, HostId owner, bool 
     const Theme *colors = &diagram->colors;
     Color fill = diagram_fill(diagram, is_first ? first_shard_of(model, owner)
                                                 : model_shard_of(model, owner));
-    if (is_new && diagram->palette.by_position) fill = highlight;
+    if (is_new && diagram->palette.by_position && diagram->palette.target_count == 0)
+        fill = highlight;
     TextStyle style = {.size = 18,
                        .weight = is_new ? WEIGHT_BOLD : WEIGHT_MEDIUM,
                        .align = ALIGN_CENTER,
@@ -239,16 +242,20 @@ static void name_owners(Diagram *diagram, const Model *model, const HostId *owne
 
 void end_draw_owners(Diagram *diagram, const RunScreen *screen, Rect room)
 {
+    const MotionSource *source = &screen->lesson->source;
     HostId owners[2][SLOT_COUNT];
+    if (diagram->palette.by_position)
+        figure_color_migration(
+            diagram, source->model,
+            migrations_last(&source->index->facts->migrations, source->model->state.seq));
     episodes_owners(screen->episodes, owners[0], owners[1]);
     for (uint32_t i = 0; i < 2; i++) {
         DetailRow row = row_of(room, i, 2);
         diagram_label(diagram, row.left, heading_style, i == 0 ? "before" : "after");
-        name_owners(diagram, screen->lesson->source.model, owners[i], owners[1 - i], row);
+        name_owners(diagram, source->model, owners[i], owners[1 - i], row);
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "owners");
-        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], i == 0,
-                    COLOR_NONE, row.body);
-        draw_ranges(diagram, screen->lesson->source.model, owners[i], owners[1 - i], i == 0,
+        draw_ranges(diagram, source->model, owners[i], owners[1 - i], i == 0, COLOR_NONE, row.body);
+        draw_ranges(diagram, source->model, owners[i], owners[1 - i], i == 0,
                     diagram->colors.shard[i == 0 ? HUE_AFFECTED : HUE_NEW_OWNER], row.body);
     }
     draw_axis(diagram, room, "slot 0", "16383");
