@@ -29,7 +29,7 @@ This page lists the commands, options, directives and INFO fields of Redis 7.0.1
 simulated. [Fidelity](fidelity.md) describes how closely the others follow the real servers.
 
 `make coverage-tables` generates the page from the tables in `tests/real/coverage/tables`, which have every entry of each version and
-the default of each directive. A test compares the tables with recordings of the real servers and with virtual nodes.
+the default of each directive. A test compares the tables with the recorded replies of real servers, and with those of simulated nodes.
 """
 
 # Kind, title, introduction, and which rows are listed.
@@ -52,13 +52,15 @@ SECTIONS: list[tuple[str, str, str, Callable[[Row], bool]]] = [
     (
         "directive",
         "Directives that cannot change a run",
-        "These concern file names, the process, or a feature that is off. Nodes accept them without effect, and a run does not name them.",
+        "These concern file names, the process, or a feature that is off. Nodes accept them without effect, "
+        "and the summary of a run does not warn about them.",
         lambda row: row.status == NO_EFFECT and not row.is_named,
     ),
     (
         "info",
         "INFO fields that are missing",
-        "This includes CLUSTER INFO. Fields that appear only while a server loads, saves or transfers data were not recorded.",
+        "The list also covers the fields of CLUSTER INFO. Fields that appear only while a server loads, saves or transfers data "
+        "were not compared with real servers.",
         lambda row: row.status == ABSENT,
     ),
     ("info", "INFO fields with a constant value", "The tables list these as accepted without effect.", lambda row: row.status == NO_EFFECT),
