@@ -10,6 +10,8 @@ for tool in Xvfb xdotool setxkbmap; do
 done
 unset WAYLAND_DISPLAY SDL_VIDEODRIVER
 export XDG_STATE_HOME="$work"
+# By default, SDL discards a click that it reads within 10 ms of a focus event. A slow window reads the first click together with that event.
+export SDL_MOUSE_FOCUS_CLICKTHROUGH=1
 
 screen='' viewer=''
 trap 'kill $viewer $screen 2>/dev/null; wait; rm -rf "$work"' EXIT
