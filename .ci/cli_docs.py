@@ -18,6 +18,10 @@ INDEX_HEAD = """## Commands
 
 `slotscope help COMMAND` and `man slotscope` explain each command and option, with defaults and examples.
 
+In the table, a *trace* is a recorded run, and the *course* is a series of lessons. A *hand-in file* holds the homework that a student has saved.
+A *sweep* runs one scenario many times, and a *drill* tests a cluster against a list of failures; `--shard` splits either into parts for
+several machines. Two *branches* of a run are identical up to a chosen moment, and differ after it.
+
 | Command | Purpose | Options |
 |---|---|---|
 """
@@ -59,6 +63,7 @@ def index_row(name: str, help_text: str) -> str:
 
 def roff(text: str) -> str:
     text = re.sub(r"\[([^]]*)\]\([^)]*\)", r"\1", text).replace("-", r"\-").replace("'", r"\(aq")
+    text = re.sub(r"\*([a-z]+)\*", r"\\fI\1\\fR", text)
     return re.sub(r"`([^`]*)`", r"\\fB\1\\fR", text)
 
 

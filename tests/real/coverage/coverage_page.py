@@ -45,8 +45,9 @@ SECTIONS: list[tuple[str, str, str, Callable[[Row], bool]]] = [
     (
         "directive",
         "Directives without effect",
-        "Nodes validate these, return them from CONFIG GET and write them with CONFIG REWRITE. They could change what a real server does,\n"
-        "so the summary of a run names each one that does not have its default.",
+        "Nodes validate these directives, return them from CONFIG GET and write them with CONFIG REWRITE.\n"
+        "The directives could change what a real server does, so the summary that `slotscope run` prints at the end\n"
+        "names each one that does not have its default.",
         lambda row: row.is_named,
     ),
     (
@@ -60,10 +61,15 @@ SECTIONS: list[tuple[str, str, str, Callable[[Row], bool]]] = [
         "info",
         "INFO fields that are missing",
         "The list also covers the fields of CLUSTER INFO. Fields that appear only while a server loads, saves or transfers data "
-        "were not compared with real servers.",
+        "may be missing from simulated nodes without being listed here.",
         lambda row: row.status == ABSENT,
     ),
-    ("info", "INFO fields with a constant value", "The tables list these as accepted without effect.", lambda row: row.status == NO_EFFECT),
+    (
+        "info",
+        "INFO fields with a constant value",
+        "Simulated nodes print these fields, but their values do not change.",
+        lambda row: row.status == NO_EFFECT,
+    ),
 ]
 
 
