@@ -37,7 +37,7 @@ SECTIONS: list[tuple[str, str, str, Callable[[Row], bool]]] = [
     (
         "command",
         "Commands that are not simulated",
-        "A node replies `ERR Slotscope does not simulate 'NAME'`. COMMAND lists them, and ACL rules can name them.",
+        "A node replies `ERR Slotscope does not simulate 'NAME'`. These commands still appear in COMMAND, and ACL rules can name them.",
         lambda row: row.status == ABSENT and not row.note,
     ),
     ("option", "Options that are not simulated", "A node replies with an error that names the option.", lambda row: row.status == ABSENT),
