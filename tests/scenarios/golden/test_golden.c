@@ -1,6 +1,8 @@
-/* test_golden.c -- transcripts: what `slotscope run FILE --seed 1` prints, byte by byte.
+/* test_golden.c -- compares the run of each scenario with two golden files, which `make golden` rewrites.
  *
- * A changed transcript is a change of behaviour. `make golden` (GOLDEN=write) rewrites them. */
+ * events/NAME.txt has what the simulator did, without any wording; a difference is a change of behaviour.
+ * NAME.txt has the sentences that `slotscope run FILE --seed 1` prints, byte by byte. */
+#include "tests/scenarios/golden/events.h"
 #include "tests/support/depth.h"
 #include "lua/host/script.h"
 #include "viz/text/narrate.h"
@@ -48,7 +50,7 @@ static void read_again(const char *path, const Trace *trace)
 }
 
 /* Runs the scenario to its end and tells it as `slotscope run` does without a terminal. */
-static bool tell(const char *path, Text *out)
+static bool tell(const char *path, Text *events, Text *out)
 {
     ScriptOptions options = {.seed = 1};
     Printer printer = {.width = PRINTER_WIDTH};
@@ -72,6 +74,7 @@ static bool tell(const char *path, Text *out)
         metrics_destroy(metrics);
         CU_ASSERT_EQUAL(summary.failed, 0);
         read_again(path, sim_trace(sim));
+        golden_events_write(sim_trace(sim), events);
         summary_deinit(&summary);
         narrator_destroy(narrator);
     } else {
@@ -99,29 +102,37 @@ static void show_difference(const char *path, const Text *got, const Text *want)
     }
 }
 
-/* "scenarios/lessons/09-x.lua" -> "tests/scenarios/golden/09-x.txt" */
-static void golden_path(const char *scenario, Text *path)
+/* Compares a text with the golden file of a scenario in `folder`. Returns whether they are equal. */
+static bool matches_golden(const char *folder, const char *scenario, const Text *got)
 {
-    const char *base = strrchr(scenario, '/') + 1;
-    text_append(path, "tests/scenarios/golden/%.*s.txt", (int)(strlen(base) - strlen(".lua")),
-                base);
+    const char *mode = getenv("GOLDEN"), *name = text_file_name(scenario);
+    Text want = {0}, path = {0};
+    text_append(&path, "%s/%.*s.txt", folder, (int)(strlen(name) - strlen(".lua")), name);
+    if (mode && strcmp(mode, "write") == 0) CU_ASSERT_TRUE(write_all(text_chars(&path), got));
+    read_all(text_chars(&path), &want);
+    bool same =
+        got->size == want.size && memcmp(text_chars(got), text_chars(&want), got->size) == 0;
+    if (!same) show_difference(text_chars(&path), got, &want);
+    text_deinit(&want);
+    text_deinit(&path);
+    return same;
 }
 
 static void compare_with_golden(const char *scenario)
 {
-    const char *mode = getenv("GOLDEN");
-    Text got = {0}, want = {0}, path = {0};
-    golden_path(scenario, &path);
-    CU_ASSERT_TRUE(tell(scenario, &got));
-    if (mode && strcmp(mode, "write") == 0) CU_ASSERT_TRUE(write_all(text_chars(&path), &got));
-    read_all(text_chars(&path), &want);
-    bool same = got.size == want.size && memcmp(text_chars(&got), text_chars(&want), got.size) == 0;
-    if (!same) show_difference(text_chars(&path), &got, &want);
-    if (!same) printf("    (`make golden` rewrites it; the commit says why)\n");
-    CU_ASSERT_TRUE(same);
-    text_deinit(&got);
-    text_deinit(&want);
-    text_deinit(&path);
+    Text events = {0}, sentences = {0};
+    CU_ASSERT_TRUE(tell(scenario, &events, &sentences));
+    bool same_events = matches_golden("tests/scenarios/golden/events", scenario, &events);
+    bool same_sentences = matches_golden("tests/scenarios/golden", scenario, &sentences);
+    if (!same_events)
+        printf("    The run has changed. If that is intended, run `make golden`, and give the "
+               "reason in the commit.\n");
+    else if (!same_sentences)
+        printf("    Only the wording has changed. `make golden` accepts it.\n");
+    CU_ASSERT_TRUE(same_events);
+    CU_ASSERT_TRUE(same_sentences);
+    text_deinit(&events);
+    text_deinit(&sentences);
 }
 
 static void compare_all(const char *pattern)
