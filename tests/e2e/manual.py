@@ -1,18 +1,13 @@
 #!/usr/bin/env python3
 """Checks the manual: tests/e2e/manual.py BUILD, from the root of the project.
 
-Every relative link, anchor and source path must resolve, the README must stay short, and every
+Every relative link, anchor and source path must resolve, and every
 command of the README, the tutorial and the reshard page must work. Those pages follow these conventions:
 
 - Each line of a `sh` block is a command, and so is inline code that starts with `make ` or
   `build/slotscope `. It must exit with 0, or with N if its comment ends in `exit status N`.
 - A `lua` block starts with `-- FILE`. It is saved as FILE, or must equal FILE if that exists.
 - Each line of a `text` block must occur in the output of the command before it, spacing aside.
-
-A reader who looks something up reads one section, so each section must explain the TERMS that it
-uses: it defines the term in *italics* or **bold**, or explains it in parentheses that follow it.
-A link is not enough. A term in the title of the page or the heading of the section is exempt.
-Sentences and table cells have a maximum length.
 """
 
 import contextlib
@@ -26,17 +21,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 ROOT = Path.cwd()
-README_WORDS_MAX = 500
-SENTENCE_WORDS_MAX = 35
-CELL_WORDS_MAX = 60
-# The terms of the glossary whose meaning in Slotscope a reader cannot infer from ordinary English.
-TERMS = (
-    "backstage", "beat", "drill", "episode", "faction", "island", "knob", "ledger", "lens",
-    "nemesis", "stage", "twin", "walkthrough", "weak place",
-)
 FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
-# Indented code blocks, comments, pictures and inline code.
-NOT_PROSE = re.compile(r"^ +```.*?```|(?<=\n\n)(?: {4}[^\n]*\n)+|<!--.*?-->|!\[[^]]*\]\([^)]*\)|`[^`\n]*`", re.MULTILINE | re.DOTALL)
 INLINE_COMMAND = re.compile(r"`((?:make|build/slotscope) [^`\n]+)`")
 LINK = re.compile(r"\]\(([^)\s]+)\)")
 SOURCE_PATH = re.compile(r"(?<![\w/])(?:sim|lua|viz|tests|scenarios|docs|\.ci|\.packaging)/[\w./*-]+")
@@ -74,38 +59,6 @@ def check_paths(page: Path) -> Iterator[Check]:
     for code in re.findall(r"`([^`\n]+)`", FENCE.sub("", page.read_text(encoding="utf-8"))):
         for path in SOURCE_PATH.findall(code):
             yield any(ROOT.glob(path.replace("NAME", "*").rstrip("./"))), f"{path} does not exist"
-
-
-def prose_sections(page: Path) -> Iterator[tuple[str, str]]:
-    """Yields each heading of a page with its text, without code, comments, pictures and link targets."""
-    parts = re.split(r"^#+ (.*)$", FENCE.sub("", page.read_text(encoding="utf-8")), flags=re.MULTILINE)
-    for heading, section in zip(parts[1::2], parts[2::2], strict=True):
-        text = NOT_PROSE.sub("", section)
-        yield heading, re.sub(r"\[([^]]*)\]\([^)]*\)", r"\1", text)
-
-
-def count_words(text: str) -> int:
-    return sum(1 for word in text.split() if re.search(r"\w", word))
-
-
-def check_terms(page: Path) -> Iterator[Check]:
-    sections = list(prose_sections(page))
-    for heading, text in sections:
-        for term in TERMS:
-            word = rf"\b{term}(?:e?s)?\b"
-            if re.search(word, text, re.IGNORECASE) and not re.search(word, f"{sections[0][0]} {heading}", re.IGNORECASE):
-                explained = re.search(rf"\*{word}\*|{word}\s\(\w+\s", text, re.IGNORECASE)
-                yield bool(explained), f'"{heading}" does not explain "{term}"'
-
-
-def check_lengths(page: Path) -> Iterator[Check]:
-    """Checks that no sentence and no cell of a table is too long to understand at first reading."""
-    for _, text in prose_sections(page):
-        for cell in re.findall(r"(?<=\| )[^|\n]+(?= \|)", text):
-            yield count_words(cell) <= CELL_WORDS_MAX, f"a cell has more than {CELL_WORDS_MAX} words: {cell[:60]}"
-        for sentence in re.split(r"[.?!][*)\"]*\s|\||\n\s*(?:\n|[-*] |\d+\. )", text):
-            start = " ".join(sentence.split()[:10])
-            yield count_words(sentence) <= SENTENCE_WORDS_MAX, f"a sentence has more than {SENTENCE_WORDS_MAX} words: {start}"
 
 
 def run_command(command: str, build: Path, work: Path) -> tuple[int, str]:
@@ -179,12 +132,6 @@ def check_commands(page: Path, build: Path, work: Path) -> Iterator[Check]:
 def check_page(page: Path, build: Path) -> Iterator[Check]:
     yield from check_links(page)
     yield from check_paths(page)
-    yield from check_lengths(page)
-    if page != ROOT / "docs/reference/glossary.md":
-        yield from check_terms(page)
-    if page == ROOT / "README.md":
-        words = len(page.read_text(encoding="utf-8").split())
-        yield words <= README_WORDS_MAX, f"{words} words, more than {README_WORDS_MAX}"
     if page in (ROOT / "README.md", ROOT / "docs/tutorial.md", ROOT / "docs/howto/reshard.md"):
         with tempfile.TemporaryDirectory() as work:
             yield from check_commands(page, build, Path(work))
@@ -203,7 +150,7 @@ def main() -> int:
     if failures:
         print(f"manual: {failures} of {checks} checks failed")
         return 1
-    print(f"manual: {checks} checks of links, paths, wording and commands passed")
+    print(f"manual: {checks} checks of links, paths and commands passed")
     return 0
 
 

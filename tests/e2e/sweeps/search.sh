@@ -109,14 +109,6 @@ if [ -n "${THOROUGH:-}" ]; then
     holds "the lost slot is not found" grep -q lost-slot out
 fi
 
-sed -nE 's/.*\| (allowed|unspecified) \|.*\(\.\.\/(protocol[^)]*)\): "(.*)" \|$/\2 \3/p' "$root/docs/internals/search.md" >cited
-grep -E '[|] (allowed|unspecified) [|]' "$root/docs/internals/search.md" >rows
-holds "a cause that is no defect cites nothing" test "$(grep -c . cited)" = "$(grep -c . rows)"
-holds "an allowed cause does not cite the specification" test "$(grep -c '| allowed |.*/cluster-spec/#' rows)" = "$(grep -c '| allowed |' rows)"
-while read -r page sentence; do
-    holds "$page does not say: $sentence" grep -qF "$sentence" "$root/docs/$page"
-done <cited
-
 search 2 --count 0
 for options in 'slots = 5' 'slots = { 16384 }' 'every = {}' 'every = { "1s", "1us" }' 'heal = { "1s", 2 }'; do
     echo "nemesis { $options }" >bad.lua

@@ -223,7 +223,6 @@ says err "needs ffmpeg"
 is_tidy "a failed film"
 PATH=$real_path
 
-holds "the README's GIF is too large" test "$(wc -c <"$root/docs/pictures/failover.gif")" -lt 1500000
 available ffprobe "films encoded by ffmpeg" || verdict "slides and films"
 
 # --- films, encoded ---

@@ -1,0 +1,61 @@
+#!/usr/bin/env python3
+"""Checks the editorial rules of the manual. Run it from the project's root. tests/e2e/manual.py checks links and commands."""
+
+import re
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+README_WORDS_MAX = 500
+README_FILM_BYTES_MAX = 1_500_000
+SENTENCE_WORDS_MAX = 35
+CELL_WORDS_MAX = 60
+# Code blocks, headings, comments, pictures and inline code.
+NOT_PROSE = re.compile(
+    r"^ *```.*?^ *```|^#+ [^\n]*|(?<=\n\n)(?: {4}[^\n]*\n)+|<!--.*?-->|!\[[^]]*\]\([^)]*\)|`[^`\n]*`", re.MULTILINE | re.DOTALL
+)
+
+
+def count_words(text: str) -> int:
+    return sum(1 for word in text.split() if re.search(r"\w", word))
+
+
+def check_lengths(page: Path) -> Iterator[str]:
+    """No sentence and no cell of a table may be too long to understand at first reading."""
+    text = re.sub(r"\[([^]]*)\]\([^)]*\)", r"\1", NOT_PROSE.sub("", page.read_text(encoding="utf-8")))
+    for cell in re.findall(r"(?<=\| )[^|\n]+(?= \|)", text):
+        if count_words(cell) > CELL_WORDS_MAX:
+            yield f"{page}: a cell has more than {CELL_WORDS_MAX} words: {cell[:60]}"
+    for sentence in re.split(r"[.?!][*)\"]*\s|\||\n\s*(?:\n|[-*] |\d+\. )", text):
+        if count_words(sentence) > SENTENCE_WORDS_MAX:
+            yield f"{page}: a sentence has more than {SENTENCE_WORDS_MAX} words: {' '.join(sentence.split()[:10])}"
+
+
+def check_readme() -> Iterator[str]:
+    if len(Path("README.md").read_text(encoding="utf-8").split()) > README_WORDS_MAX:
+        yield f"README.md has more than {README_WORDS_MAX} words"
+    film = Path("docs/pictures/failover.gif")
+    if film.stat().st_size >= README_FILM_BYTES_MAX:
+        yield f"{film} is too large for the README; `make readme-gif` makes a smaller one"
+
+
+def check_search_causes() -> Iterator[str]:
+    """The search accepts a cause that is no defect, so the manual must say where that behaviour is described."""
+    page = Path("docs/internals/search.md")
+    for cause, verdict, rest in re.findall(r"^\| (\S+) \| (allowed|unspecified) \|(.*)", page.read_text(encoding="utf-8"), re.MULTILINE):
+        if "(../protocol" not in rest:
+            yield f"{page}: {cause} does not cite the protocol"
+        if verdict == "allowed" and "/cluster-spec/#" not in rest:
+            yield f"{page}: {cause} is allowed, but does not cite the specification"
+
+
+def main() -> int:
+    pages = [Path("README.md"), *sorted(Path(".github").glob("*.md")), *sorted(Path("docs").rglob("*.md"))]
+    findings = [*check_readme(), *check_search_causes(), *(finding for page in pages for finding in check_lengths(page))]
+    for finding in findings:
+        print(f"lint: {finding}")
+    return 1 if findings else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
