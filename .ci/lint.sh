@@ -93,7 +93,7 @@ words 'T''ODO|F''IXME|(^|[^X])X''XX([^X]|$)' "unfinished work without an issue" 
 # shellcheck disable=SC2086
 words '(^|[^a-z_"])(float|double) ' "no floating point in simulation state (files of scores may have some: see the list in .ci/lint.sh)" $(find sim -name '*.[ch]' | grep -vE '^sim/analysis/export/json\.|^sim/analysis/(sweep|drill|branch)/|^sim/base/(elementary|wide)\.|^sim/store/(number|grisu|types/(zset|geohash|hll|dict|geo_|angle))|^sim/commands/(timeout|types/(cmd_z|cmd_geo|cmd_sort|hll))|^sim/rdb/(rdb|image)|^sim/server/admin/debug|^sim/plan/' | sort)
 
-# --- portability; tests/e2e/portable_build.sh also runs the build's tools in other implementations ---
+# --- portability; tests/e2e/packaging/portable_build.sh also runs the build's tools in other implementations ---
 portable=$(printf '%s\n' Makefile lua/*/*.mk .packaging/*.mk .packaging/*.sh | grep -vE '/(deb|dist)\.sh$') # those need Debian
 options='( +-[A-Za-z0-9]+)* +-[A-Za-z]*'
 for use in '(tac|timeout|realpath|md5sum|shuf|stat|gawk) ' 'echo -[en]' 'gensub\(' 'head -[nc] *-' \

@@ -30,8 +30,14 @@ on_terminal() {
 }
 # macOS has no timeout(1).
 command -v timeout >/dev/null 2>&1 || timeout() { perl -e 'alarm shift; exec { $ARGV[0] } @ARGV; exit 127' "$@"; }
+# is_selected FILE: succeeds unless SCENARIO or OMIT_SCENARIOS excludes this scenario (tests/support/depth.h).
+is_selected() {
+    case " ${OMIT_SCENARIOS:-} " in *" $1 "*) return 1 ;; esac
+    case $1 in *"${SCENARIO:-}"*) ;; *) return 1 ;; esac
+}
 # verdict OF_WHAT
 verdict() {
+    [ -z "${SCENARIO:-}" ] || [ "$checks" != 0 ] || fail "it checks no scenario with \"$SCENARIO\" in its path"
     if [ "$failures" = 0 ]; then
         echo "$suite: $checks checks of $1 passed, $skips skipped"
         exit 0

@@ -83,13 +83,13 @@ static void note_claims(const Trace *trace, Claims *claims)
 static void compare_lesson(const char *path, void *state)
 {
     (void)state;
-    if (test_skips_scenario(path)) return;
     const char *name = strrchr(path, '/') + 1;
     char lesson[512];
     Text source = {0};
     Claims claims = {.count = 0};
     if (strcmp(name, "claims.lua") == 0) return;
     snprintf(lesson, sizeof(lesson), "scenarios/lessons/%s", name);
+    if (test_skips_scenario(lesson)) return;
     add_file(&source, FOLDER "/claims.lua");
     add_file(&source, path);
     add_file(&source, lesson);

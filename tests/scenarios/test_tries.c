@@ -3,8 +3,7 @@
  * Each solution must win, blind strategies must lose, and random tries must reach a verdict.
  * tests/scenarios/tries has a file for each lesson and incident,
  * whose lines are: name, value, "won" or "lost", and a phrase of the verdict, with tabs
- * between them. TRIES_SEEDS=20 tries more seeds, and TRIES_ONLY=10 only lesson 10.
- * `make test` plays a share of the lessons (tests/support/depth.h). */
+ * between them. TRIES_SEEDS=20 tries more seeds. */
 #include "tests/support/script_run.h"
 
 #include "lua/host/try.h"
@@ -139,13 +138,6 @@ static uint32_t count_lines(TraceText text)
     return count;
 }
 
-static uint32_t seed_count(const char *name)
-{
-    uint32_t lesson = (uint32_t)strtoul(name, NULL, 10);
-    if (number_from("TRIES_ONLY", lesson) != lesson) return 0;
-    return number_from("TRIES_SEEDS", test_depth(1, 2));
-}
-
 static void play_lesson(const char *path, void *state)
 {
     (void)state;
@@ -157,7 +149,8 @@ static void play_lesson(const char *path, void *state)
     char *listed = script_read_file(tries, &size);
     if (!listed) fprintf(stderr, "  %s is missing\n", tries);
     CU_ASSERT_PTR_NOT_NULL(listed);
-    for (uint32_t seed = 1; listed && seed <= seed_count(name); seed++) {
+    uint32_t seeds = number_from("TRIES_SEEDS", test_depth(1, 2));
+    for (uint32_t seed = 1; listed && seed <= seeds; seed++) {
         ScriptRun run = script_run_file(path, seed, NULL, 0);
         Lesson lesson = {name, seed, run.script, {listed, (uint32_t)size}, .number = 0};
         TraceRecord record;

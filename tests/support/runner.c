@@ -5,6 +5,8 @@
  *     build/tests --list          their names
  *
  * Ends with CUnit's summary; exit status 0 only if nothing failed. */
+#include "tests/support/depth.h"
+
 #include <CUnit/Basic.h>
 #include <CUnit/CUnit.h>
 
@@ -61,5 +63,10 @@ int main(int argc, char **argv)
     CU_basic_run_tests();
     int failed = CU_get_number_of_failures() > 0;
     CU_cleanup_registry();
+    if (test_selects_scenario() && !test_has_matched_scenario) {
+        fprintf(stderr, "tests: these suites check no scenario with \"%s\" in its path\n",
+                getenv("SCENARIO"));
+        return 2;
+    }
     return failed;
 }

@@ -3,8 +3,7 @@
  *
  * Every lesson is looked at on the run screen and in the figures that only lessons choose, at each keyframe and right
  * after each record that can change such a sentence. CLAIMS_SEEDS=N tries N seeds, CLAIMS_FIRST=K begins at
- * seed K, CLAIMS_LESSON=02 looks at that lesson alone, CLAIMS_LARGE=1 adds clusters of 300 and 1,000
- * nodes. A new sentence of that kind gets
+ * seed K, and CLAIMS_LARGE=1 adds clusters of 300 and 1,000 nodes. A new sentence of that kind gets
  * a row in claims.c; a row whose sentence never occurs fails, so none can fall asleep. */
 #include "sim/trace/record.h"
 #include "tests/support/depth.h"
@@ -247,7 +246,7 @@ static uint64_t setting(const char *name, uint64_t normal)
 
 static void expect_all_said(const uint64_t *seen, const ClaimRow *rows, uint32_t count)
 {
-    if (getenv("CLAIMS_LESSON")) return; /* one lesson says a part of them */
+    if (test_selects_scenario()) return; /* one lesson says a part of them */
     for (uint32_t i = 0; i < count; i++) {
         if (seen[i] > 0 || rows[i].is_rare) continue;
         printf("\n  never said: %s", rows[i].pattern);
@@ -278,15 +277,15 @@ static void what_lessons_show_is_true(void)
     for (uint64_t seed = first; seed < first + count; seed++) {
         uint32_t stride = seed > first && !getenv("CLAIMS_SEEDS") ? STRIDE : 1;
         for (size_t i = 0; i < lessons.gl_pathc; i++) {
-            const char *only = getenv("CLAIMS_LESSON");
-            if ((only && !strstr(lessons.gl_pathv[i], only)) || is_long[i]) continue;
-            if (!only && test_skips_scenario(lessons.gl_pathv[i])) continue;
+            if (is_long[i] || test_skips_scenario(lessons.gl_pathv[i])) continue;
             uint64_t records =
                 look_at_run(&claims, &(Run){lessons.gl_pathv[i], NULL, stride}, seed);
             is_long[i] = records > LONG_RUN && !getenv("CLAIMS_SEEDS");
         }
-        for (size_t i = 0; i < ARRAY_LENGTH(others); i++)
-            look_at_run(&claims, &(Run){others[i], NULL, stride}, seed);
+        for (size_t i = 0; i < ARRAY_LENGTH(others); i++) {
+            if (!test_skips_scenario(others[i]))
+                look_at_run(&claims, &(Run){others[i], NULL, stride}, seed);
+        }
     }
     free(is_long);
     globfree(&lessons);
@@ -439,6 +438,7 @@ void test_claims_suite(void)
 {
     CU_pSuite suite = CU_add_suite("claims", NULL, NULL);
     CU_add_test(suite, "what lessons show is true", what_lessons_show_is_true);
+    if (test_selects_scenario()) return;
     CU_add_test(suite, "what large clusters show is true", what_large_clusters_show_is_true);
     CU_add_test(suite, "counters count what was sent", counters_count_what_was_sent);
     CU_add_test(suite, "who learns of slots is told how many",

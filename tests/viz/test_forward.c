@@ -1,6 +1,7 @@
 /* test_forward.c -- a reader who only presses the forward key gives up no point, in any lesson of the course. */
 #include "tests/viz/live_bench.h"
 
+#include "tests/support/depth.h"
 #include "viz/app/learner_state.h"
 
 #include <CUnit/CUnit.h>
@@ -56,7 +57,10 @@ static void the_forward_key_forfeits_nothing(void)
 {
     glob_t lessons;
     CU_ASSERT_EQUAL_FATAL(glob("scenarios/lessons/*.lua", 0, NULL, &lessons), 0);
-    for (size_t i = 0; i < lessons.gl_pathc; i++) CU_ASSERT(read_lesson(lessons.gl_pathv[i]) > 0);
+    for (size_t i = 0; i < lessons.gl_pathc; i++) {
+        if (!test_skips_scenario(lessons.gl_pathv[i]))
+            CU_ASSERT(read_lesson(lessons.gl_pathv[i]) > 0);
+    }
     globfree(&lessons);
 }
 

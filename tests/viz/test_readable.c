@@ -112,7 +112,9 @@ static void the_view_of_a_client_can_be_read(void)
     static const char *const paths[] = {
         "scenarios/lessons/07-smart-clients.lua", "tests/viz/scenarios/split-brain.lua",
         "tests/viz/scenarios/slot-migration.lua", "tests/viz/scenarios/interrupted-migration.lua"};
-    for (size_t i = 0; i < ARRAY_LENGTH(paths); i++) look_through(paths[i], LENS_CLIENT);
+    for (size_t i = 0; i < ARRAY_LENGTH(paths); i++) {
+        if (!test_skips_scenario(paths[i])) look_through(paths[i], LENS_CLIENT);
+    }
 }
 
 /* ---- after a cut ---- */
@@ -161,5 +163,6 @@ void test_readable_suite(void)
     CU_add_test(suite, "sixty nodes", sixty_nodes_can_be_read_on_every_screen);
     CU_add_test(suite, "zones and moves", narrow_zones_and_slots_that_move_can_be_read);
     CU_add_test(suite, "operations in steps", operations_in_steps_can_be_read);
+    if (test_selects_scenario()) return;
     CU_add_test(suite, "a large partition", a_small_stage_shows_a_large_partition);
 }

@@ -1,6 +1,6 @@
 #!/bin/sh
 # `slotscope grade` and `slotscope exam`: the files of a class, an autograder in its container, recorded exams.
-#   tests/e2e/grade.sh BUILD
+#   tests/e2e/classroom/grade.sh BUILD
 set -u
 suite=grade
 exams=$PWD/tests/scenarios/exams

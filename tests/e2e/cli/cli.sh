@@ -1,7 +1,7 @@
 #!/bin/sh
 # The program as a user calls it: options, exit statuses, files, broken input. Prints one line a group; exit status 1 when
 # something is not as it should be.
-#   tests/e2e/cli.sh BUILD
+#   tests/e2e/cli/cli.sh BUILD
 set -u
 out=$1
 program=$out/slotscope

@@ -5,6 +5,7 @@ test_plot does the same for the plot. Usage: tests/e2e/cli/three_numbers.py BUIL
 """
 
 import json
+import os
 import re
 import subprocess
 import sys
@@ -82,14 +83,17 @@ def check(scenario: Path, work: Path) -> list[str]:
 
 
 def main() -> int:
-    scenarios, failures = sorted(Path("tests/scenarios/plain").glob("*.lua")), 0
+    # tests/support/depth.h describes the two variables.
+    selected = [path for path in sorted(Path("tests/scenarios/plain").glob("*.lua")) if os.environ.get("SCENARIO", "") in str(path)]
+    scenarios = [path for path in selected if str(path) not in os.environ.get("OMIT_SCENARIOS", "").split()]
+    failures = 0
     for scenario in scenarios:
         with tempfile.TemporaryDirectory() as work:
             for problem in check(scenario, Path(work)):
                 print(f"{scenario.stem}: {problem}")
                 failures += 1
     print(f"three numbers: {len(scenarios)} scenarios, {failures} failures")
-    return 1 if failures or not scenarios else 0
+    return 1 if failures or not selected else 0
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Other builds give the same trace bytes as gcc -O2; another seed gives another trace.
-#   tests/e2e/compilers.sh BUILD NAME...       BUILD holds the release program. NAME: a MODE of make, or clang-O2
+#   tests/e2e/packaging/compilers.sh BUILD NAME...       BUILD holds the release program. NAME: a MODE of make, or clang-O2
 set -u
 out=$1
 shift

@@ -1,7 +1,7 @@
 #!/bin/sh
 # `make install` into an empty folder: all that belongs to the programs is there, works from another folder, as another user and
 # without the sources, and `make uninstall` leaves nothing behind.
-#   tests/e2e/install.sh BUILD
+#   tests/e2e/packaging/install.sh BUILD
 # shellcheck disable=SC2016,SC2317 # texts for another shell; functions that are called by their name
 set -u
 out=$1

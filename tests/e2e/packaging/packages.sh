@@ -1,7 +1,7 @@
 #!/bin/sh
 # .packaging/packages.sh on simulated systems: what counts as missing, how it is named for each package manager, and when
 # apt-get and sudo are called. PATH has only mocks and text tools, so nothing is installed.
-#   tests/e2e/packages.sh
+#   tests/e2e/packaging/packages.sh
 # shellcheck disable=SC2016,SC2086,SC2317 # scripts for another shell; words of a command; functions as arguments
 set -u
 top=$PWD

@@ -1,6 +1,6 @@
 #!/bin/sh
 # `slotscope fork`: the same past, another future, and what differs.
-#   tests/e2e/branches.sh BUILD
+#   tests/e2e/sweeps/branches.sh BUILD
 set -u
 suite=futures
 . tests/e2e/wants.sh

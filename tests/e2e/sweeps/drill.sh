@@ -1,7 +1,7 @@
 #!/bin/sh
 # `slotscope drill`: a cluster of 60 nodes has three weak places, which it names; mended, it survives all. Every run is the same as
 # the one that `slotscope run --set fault=...` plays.
-#   tests/e2e/drill.sh BUILD
+#   tests/e2e/sweeps/drill.sh BUILD
 set -u
 text=$PWD/tests/unit/twin/samples/sixty-nodes.txt
 suite=drill

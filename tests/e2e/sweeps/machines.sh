@@ -1,7 +1,7 @@
 #!/bin/sh
 # A sweep on two hosts with GNU parallel over ssh, as docs/howto/sweeps.md shows it. Both hosts are this machine: two sshd of ours on
 # loopback, with keys and home folders of their own, which go away.
-#   tests/e2e/machines.sh BUILD
+#   tests/e2e/sweeps/machines.sh BUILD
 set -eu
 program=$PWD/$1/slotscope
 work=$(mktemp -d)

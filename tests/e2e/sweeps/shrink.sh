@@ -1,6 +1,6 @@
 #!/bin/sh
 # `slotscope shrink`: a long run that fails, and the smallest scenario that still does.
-#   tests/e2e/shrink.sh BUILD
+#   tests/e2e/sweeps/shrink.sh BUILD
 set -u
 suite=shrink
 . tests/e2e/wants.sh

@@ -1,7 +1,7 @@
 #!/bin/sh
 # `slotscope sweep`: stopped and gone on with, cut into parts and merged, with one process or several, the results are the same
 # bytes; a run that crashes or never ends harms no other.
-#   tests/e2e/sweep.sh BUILD
+#   tests/e2e/sweeps/sweep.sh BUILD
 # shellcheck disable=SC2016 # text for another shell
 set -u
 suite=sweep

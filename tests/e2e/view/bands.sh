@@ -16,11 +16,13 @@ passes() {
 }
 
 for scenario in "$root"/tests/scenarios/plain/*.lua; do
+    is_selected "${scenario#"$root"/}" || continue
     case $scenario in
     */manual-failover-* | */scale-* | */fragments-*) passes "$scenario" --bands planned --seeds "$seeds" ;;
     *) passes "$scenario" --bands any --seeds "$seeds" ;;
     esac
 done
+[ -z "${SCENARIO:-}" ] || verdict "bands"
 passes "$root/tests/scenarios/random-story.lua" --bands any --seeds "$stories"
 holds "fewer than 100 writes were probed" grep -Eq '[0-9]{3} probes' out
 passes "$root/tests/beats/states.lua" --bands any

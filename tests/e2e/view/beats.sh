@@ -11,6 +11,7 @@ seeds=1
 . tests/e2e/wants.sh
 
 passes() {
+    is_selected "${1#"$root"/}" || return 0
     checks=$((checks + 1))
     "$beats" "$@" --area all >out 2>&1 || fail "$(cat out)"
 }
@@ -21,6 +22,7 @@ passes "$root/scenarios/examples/library.lua"
 for name in gossip elections; do passes "$root/tests/viz/scenarios/$name.lua"; done
 for script in partition growth branches timings; do passes "$root/tests/beats/$script.lua"; done
 for nodes in 1 6 12 60; do passes "$root/tests/beats/sizes.lua" --set nodes=$nodes; done
+[ -z "${SCENARIO:-}" ] || verdict "beats"
 
 # One call of reveal postpones all other answers of a scenario to its end.
 holds "a lesson answers a question after its beat" test -z "$(grep -l "Back to the question" "$root"/tests/scenarios/golden/*.txt)"
@@ -77,4 +79,4 @@ for wrong in "--beat 0" "--beat x" "--beat 7s" "--beat 1 --at 2" "--beat 1 --sel
     wants 2 render 13 $wrong -o no.png
 done
 holds "a refused call has written a picture" test ! -e no.png
-verdict "help and list"
+verdict "beats"

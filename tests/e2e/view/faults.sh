@@ -10,6 +10,7 @@ one_in=19
 . tests/e2e/wants.sh
 
 for lesson in "$root"/scenarios/lessons/*.lua; do
+    is_selected "${lesson#"$root"/}" || continue
     checks=$((checks + 1))
     "$beats" "$lesson" --faults "$one_in" >out 2>&1 || fail "--faults $one_in: $(cat out)"
 done

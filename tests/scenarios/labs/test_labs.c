@@ -146,6 +146,7 @@ void test_labs_suite(void)
 {
     CU_pSuite suite = CU_add_suite("labs", NULL, NULL);
     CU_ADD_TEST(suite, labs_accept_solutions_and_reject_mistakes);
+    if (test_selects_scenario()) return;
     CU_ADD_TEST(suite, mistakes_of_the_author_are_explained);
     CU_ADD_TEST(suite, an_action_of_the_learner_excuses_no_error);
     CU_ADD_TEST(suite, a_scenario_may_have_its_own_goal_and_lab);
