@@ -88,7 +88,7 @@ wants 1 explain open.txt
 few=$(sed -n '/^What would help/,$p' out | wc -l)
 holds "the commands do not come between the diagnosis and the scripts" \
     test "$(grep -o '^Why\|^What would help\|^Checked script for repair .' out | tr '\n' /)" = \
-    'Why/What would help/Checked script for repair 1/Checked script for repair 2/'
+    'Why/What would help/Checked script for repair 1/'
 holds "a bare command overwrites keys" test "$(sed '/^Checked script/,$d' out | grep -c REPLACE)" = 0
 says 'asks before it overwrites a differing value'
 lacks evicts
@@ -109,14 +109,15 @@ done <<END
 0 allkeys-lru lacks
 END
 
-# An older target cannot restore the keys, but its own can come back.
+# An older target cannot restore the keys. Cancelling would hide the moved keys from clients, so it is never offered.
 { info 1 redis_version:8.6.2 role:master; info 2 redis_version:7.0.15 role:master; } >versions.txt
 wants 1 explain open.txt versions.txt
-says '1\. Cancel migrating' '10.7.0.2:6379 (Redis 7.0.15) cannot restore the keys of 10.7.0.1:6379 (Redis 8.6.2)' 'MIGRATE 10.7.0.1 6379'
+lacks 'Cancel migrating'
 lacks 'Finish migrating'
 { info 1 redis_version:7.0.15 role:master; info 2 redis_version:8.6.2 role:master; } >versions.txt
 wants 1 explain open.txt versions.txt
-says '1\. Finish migrating' '2\. Cancel migrating slots 1-2 Untested. This can lose keys' check_stranded
+says '1\. Finish migrating'
+lacks 'Cancel migrating'
 
 # --- uncovered slots ---
 

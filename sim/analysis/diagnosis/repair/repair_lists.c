@@ -222,8 +222,7 @@ static void close_open_slots(Proposal *proposal)
         if (cause->kind == CAUSE_OPEN_SLOT || cause->kind == CAUSE_IMPORT_BLOCKED)
             bitset_add(slots, cause->slot);
     }
-    if (proposal->approach == APPROACH_DISCARD) remedies_cancel(&proposal->planner, slots);
-    else remedies_finish(&proposal->planner, slots);
+    remedies_finish(&proposal->planner, slots);
     Remedy *remedy = &proposal->plan.remedies.items[proposal->plan.remedies.count - 1];
     bool may_fail = false;
     for (EACH_ACTION(action, remedy)) {
