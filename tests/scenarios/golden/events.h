@@ -1,4 +1,4 @@
-/* events.h -- This function describes a run without any wording, so that its golden file survives a changed sentence. */
+/* events.h -- This function describes a run without words, so that its golden file survives a changed sentence. */
 #ifndef GOLDEN_EVENTS_H
 #define GOLDEN_EVENTS_H
 
