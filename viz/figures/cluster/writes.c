@@ -1,7 +1,7 @@
 /* writes.c -- writes that exist on one side of a cut only; see cluster.h.
  *
- * They are the writes that a primary has accepted since a cut separated it from a replica, or those that the trace
- * records as at risk or discarded. A figure with keys follows only the writes to those keys. */
+ * They are the writes that the trace records as at risk or discarded. For a figure that follows some keys, or a trace
+ * without those records, they are the writes that a primary has accepted since a cut separated it from a replica. */
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/trace/record.h"
@@ -182,9 +182,10 @@ IsolatedWrites cluster_isolated_writes(const Cluster *self, HostId host)
     if (self->is_overview || self->model->is_belief) return writes;
     uint64_t at_risk = at_risk_on(self, host);
     IsolatedWrites recorded = self->key_count == 0 ? recorded_writes(self, host, at_risk) : writes;
-    /* Prefer counting the writes since a network cut, which is exact; the trace only samples the writes at risk. */
     if (!recorded.is_lost) writes = writes_of_cuts(self, host);
-    if (!writes.is_expected) writes = recorded;
+    /* The recorded count is that of the summary. The cuts then only show that the beat will need room for it. */
+    if (self->key_count == 0 && model_has_observations(self->model)) writes.count = 0;
+    if (recorded.is_expected) writes = recorded;
     writes.is_at_risk = at_risk > 0;
     if (cluster_hides(self, "writes")) return (IsolatedWrites){.is_lost = writes.is_lost};
     return writes;
