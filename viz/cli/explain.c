@@ -68,43 +68,78 @@ static bool replay_trace(Subject *subject, const CommandLine *line, const char *
 
 /* --- the diagnosis --- */
 
-/* Writes the printed text and the JSON document, and frees both. */
-static int write_results(Printer *printer, Text *document, OutFile *json, bool is_healthy)
+/* Replaces the printed text by the script that --script selects, and says on standard error how to run it. */
+static bool choose_script(const CommandLine *line, const Diagnosis *diagnosis, Printer *printer,
+                          Error *err)
+{
+    unsigned number = (unsigned)line->values[OPTION_SCRIPT].number;
+    if (number > diagnosis->repairs.count)
+        return error_set(
+            err, "--script %u: the diagnosis has %u repair%s; omit --script to read it", number,
+            diagnosis->repairs.count, diagnosis->repairs.count == 1 ? "" : "s");
+    const Repair *repair = &diagnosis->repairs.items[number - 1];
+    if (!repair_has_script(repair))
+        return error_set(err,
+                         "--script %u: that repair has no script; omit --script to read what to do",
+                         number);
+    text_clear(&printer->out);
+    text_append(&printer->out, "%s\n", text_chars(&repair->script));
+    fprintf(stderr, "%s\n", SCRIPT_USAGE);
+    return true;
+}
+
+/* Writes the printed text and the JSON document, and frees both. `diagnosis` has the repairs for --script. */
+static int write_results(const CommandLine *line, const Diagnosis *diagnosis, Printer *printer,
+                         Text *document, OutFile *json)
 {
     Error err = {{0}};
-    if (json->stream != stdout) fwrite(text_chars(&printer->out), 1, printer->out.size, stdout);
-    bool ok = !json->stream || outfile_write(json, text_chars(document), document->size, &err);
+    bool wants_script = line->values[OPTION_SCRIPT].given;
+    bool ok =
+        !wants_script || json->stream != stdout ||
+        error_set(&err,
+                  "--script and --json - both write to standard output; the JSON has every script");
+    ok = ok && (!wants_script || (unused_options_check(line, UNUSED_ONLY_SCRIPT, NULL, &err) &&
+                                  choose_script(line, diagnosis, printer, &err)));
+    if (ok && json->stream != stdout)
+        fwrite(text_chars(&printer->out), 1, printer->out.size, stdout);
+    ok = ok && (!json->stream || outfile_write(json, text_chars(document), document->size, &err));
     text_deinit(&printer->out);
     text_deinit(document);
     if (!ok) return cli_refuse("%s", err.text);
-    return is_healthy ? EXIT_FINE : EXIT_NOT_HELD;
+    return wants_script || diagnosis_is_healthy(diagnosis) ? EXIT_FINE : EXIT_NOT_HELD;
 }
 
-static int explain(const Subject *subject, OutFile *json)
+static int explain(const CommandLine *line, const Subject *subject, OutFile *json)
 {
     Explanation explanation;
     Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
     Text document = {0};
+    uint32_t first = 0; /* the first cluster that is not healthy, or else the last one */
     explanation_init(&explanation, subject->sim, subject->recorded, subject->time);
     explanation_print(&explanation, &printer);
     if (json->stream) explanation_write_json(&explanation, &document);
-    int status = write_results(&printer, &document, json, explanation_is_healthy(&explanation));
+    const ExplainedCluster *clusters = explanation.clusters.items;
+    while (first + 1 < explanation.clusters.count &&
+           diagnosis_is_healthy(&clusters[first].diagnosis))
+        first++;
+    int status = write_results(line, &clusters[first].diagnosis, &printer, &document, json);
     explanation_deinit(&explanation);
     return status;
 }
 
 /* --- node lists --- */
 
-static int explain_twin(Twin *twin, OutFile *json)
+static int explain_twin(const CommandLine *line, Twin *twin, OutFile *json)
 {
     ListDiagnosis lists;
     Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
     Text document = {0};
     Error err = {{0}};
     if (!list_diagnosis_init(&lists, twin, &err)) return cli_refuse("%s", err.text);
-    list_explanation_print(&lists, &printer);
+    list_explanation_print(&lists, line->values[OPTION_DETAILS].given ? LIST_DETAILED : LIST_BRIEF,
+                           &printer);
     if (json->stream) list_explanation_write_json(&lists, &document);
-    int status = write_results(&printer, &document, json, diagnosis_is_healthy(&lists.diagnosis));
+    int status = write_results(line, &lists.diagnosis, &printer, &document, json);
     list_diagnosis_deinit(&lists);
     return status;
 }
@@ -119,7 +154,7 @@ static int explain_lists(const CommandLine *line, const TwinInput *input)
     Twin *twin = twin_input_read_texts(input, &err);
     bool ok = twin && output_check_stdout(&err) &&
               (!output->given || outfile_open(&json, output->text, &err));
-    int status = ok ? explain_twin(twin, &json) : cli_refuse("%s", err.text);
+    int status = ok ? explain_twin(line, twin, &json) : cli_refuse("%s", err.text);
     outfile_abandon(&json);
     twin_destroy(twin);
     return status;
@@ -151,9 +186,10 @@ static int explain_one_file(const CommandLine *line)
         cli_refuse("%s exceeds the limit of 1 MiB for a scenario", piped.name);
     } else if (is_trace || is_read) {
         bool ok =
+            unused_options_check(line, UNUSED_NO_NODE_LISTS, NULL, &err) &&
             (!output->given || outfile_open(&json, output->text, &err)) &&
             (is_trace ? replay_trace(&subject, line, path, &err) : run_scenario(&subject, &err));
-        status = ok ? explain(&subject, &json) : cli_refuse("%s", err.text);
+        status = ok ? explain(line, &subject, &json) : cli_refuse("%s", err.text);
     }
     outfile_abandon(&json);
     subject_deinit(&subject);

@@ -86,26 +86,47 @@ static void add_collection(const Collection *collection, DiagnosisText *layout)
     diagnosis_text_add_commands(layout, "    ", &collection->commands);
 }
 
-void list_explanation_layout(const ListDiagnosis *lists, DiagnosisText *layout)
+/* Adds the parts of the input that were not read, and the options that print more. */
+static void add_brief_end(const ListDiagnosis *lists, bool has_scripts, DiagnosisText *layout)
 {
+    const DiagnosisLine prose = {.kind = DIAGNOSIS_PROSE, .margin = "  "};
+    for (uint32_t i = 0; i < lists->limits.count; i++) {
+        if (strcmp(lists->limits.items[i].id, "unused") == 0)
+            add_line(layout, prose, text_chars(&lists->limits.items[i].text));
+    }
+    text_append(add_line(layout, prose, "Add "), "%s`--details` for assumptions.",
+                has_scripts ? "`--script N` for a repair's script, or " : "");
+}
+
+void list_explanation_layout(const ListDiagnosis *lists, ListDetail detail, DiagnosisText *layout)
+{
+    const Diagnosis *diagnosis = &lists->diagnosis;
     Names names = names_of(lists);
+    bool has_scripts = false;
+    for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
+        has_scripts |= repair_has_script(&diagnosis->repairs.items[i]);
     add_verdict(lists, layout);
-    diagnosis_text_write_state(layout, &lists->diagnosis, names.items);
+    diagnosis_text_write_state(layout, diagnosis, detail == LIST_BRIEF ? NULL : names.items);
     add_collection(&lists->collection, layout);
-    diagnosis_text_write_repairs(layout, &lists->diagnosis, REPAIRS_FOR_SERVERS);
+    diagnosis_text_write_repairs(layout, diagnosis,
+                                 detail == LIST_BRIEF ? REPAIRS_FOR_SERVERS
+                                                      : REPAIRS_FOR_SERVERS_IN_FULL);
+    array_deinit(NULL, &names);
+    if (detail == LIST_BRIEF && diagnosis->repairs.count > 0) {
+        add_brief_end(lists, has_scripts, layout);
+        return;
+    }
     add_section("Where the nodes disagree", &lists->disagreements, DISAGREEMENTS_SHOWN, layout);
     add_section("Risks", &lists->risks, UINT32_MAX, layout);
     add_section("What was assumed", &lists->limits, UINT32_MAX, layout);
-    diagnosis_text_write_scripts(layout, &lists->diagnosis);
-    array_deinit(NULL, &names);
 }
 
-void list_explanation_print(const ListDiagnosis *lists, Printer *printer)
+void list_explanation_print(const ListDiagnosis *lists, ListDetail detail, Printer *printer)
 {
     DiagnosisText layout = {0};
     bool is_healthy = diagnosis_is_healthy(&lists->diagnosis);
     Style style = !is_healthy ? STYLE_BAD : lists->risks.count > 0 ? STYLE_DOUBT : STYLE_GOOD;
-    list_explanation_layout(lists, &layout);
+    list_explanation_layout(lists, detail, &layout);
     printer_wrap(printer, "", STYLE_PLAIN, text_chars(&layout.items[0].text), style);
     for (uint32_t i = 1; i < layout.count; i++) explanation_print_line(&layout.items[i], printer);
     diagnosis_text_deinit(&layout);

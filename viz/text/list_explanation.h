@@ -10,9 +10,11 @@
 /* Diagnoses one pasted UTF-8 text, which need not contain a node list; messages call it `name`. Returns false and sets
  * *err if it is damaged or not about a cluster. Otherwise the caller must call list_diagnosis_deinit(). */
 bool list_explanation_read(ListDiagnosis *out, const char *name, Slice text, Error *err);
-/* Appends the whole explanation. Its first line is the verdict, as prose without markup. */
-void list_explanation_layout(const ListDiagnosis *lists, DiagnosisText *layout);
-void list_explanation_print(const ListDiagnosis *lists, Printer *printer);
+/* LIST_BRIEF leaves the disagreements, risks and assumptions out if there is a repair, except what was not read. */
+typedef enum ListDetail { LIST_BRIEF, LIST_DETAILED } ListDetail;
+/* Appends the explanation, without scripts. Its first line is the verdict, as prose without markup. */
+void list_explanation_layout(const ListDiagnosis *lists, ListDetail detail, DiagnosisText *layout);
+void list_explanation_print(const ListDiagnosis *lists, ListDetail detail, Printer *printer);
 void list_explanation_write_json(const ListDiagnosis *lists, Text *out);
 
 #endif

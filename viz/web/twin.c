@@ -40,7 +40,8 @@ static bool add_diagnosis(cJSON *lines, Slice text, Error *err)
     ListDiagnosis lists;
     DiagnosisText layout = {0};
     if (!list_explanation_read(&lists, INPUT_NAME, text, err)) return false;
-    list_explanation_layout(&lists, &layout);
+    list_explanation_layout(&lists, LIST_DETAILED, &layout);
+    diagnosis_text_write_scripts(&layout, &lists.diagnosis);
     add_layout(lines, &layout, diagnosis_is_healthy(&lists.diagnosis));
     diagnosis_text_deinit(&layout);
     list_diagnosis_deinit(&lists);

@@ -51,6 +51,7 @@ static void repair_deinit(Repair *repair)
     text_deinit(&repair->lua);
     text_deinit(&repair->script);
     text_deinit(&repair->loss);
+    text_deinit(&repair->summary);
     text_deinit(&repair->warning);
 }
 

@@ -33,10 +33,12 @@ typedef struct Cause {
     Text text;   /* the long form: one or two sentences */
     Text brief;  /* the short form: the sentence of `recorded`, or else the first one of `text` */
     RecordedCause
-        recorded;     /* the cause's data; its form is RECORDED_NONE if only the model knows it */
-    bool is_decisive; /* the cause makes requests fail, or prevents or delays a recovery */
-    bool lasts;       /* the cause does not end without intervention */
-    bool is_later;    /* the cause does not exist yet, but has arisen on a branch of the run */
+        recorded;       /* the cause's data; its form is RECORDED_NONE if only the model knows it */
+    bool is_decisive;   /* the cause makes requests fail, or prevents or delays a recovery */
+    bool lasts;         /* the cause does not end without intervention */
+    bool is_later;      /* the cause does not exist yet, but has arisen on a branch of the run */
+    bool has_last_copy; /* the replica `last_copy` may have the only copy of some data */
+    HostId last_copy;
     /* The number of similar causes that were omitted for brevity. Their hosts are the last entries of `hosts`. */
     uint32_t more;
     uint16_t slot; /* the open slot, for CAUSE_OPEN_SLOT and CAUSE_IMPORT_BLOCKED */
@@ -86,15 +88,15 @@ typedef struct RepairStep {
 typedef struct Repair {
     Text title; /* for a button: "Restart *n1*" */
     ARRAY_OF(RepairStep) steps;
-    Text commands;    /* the commands of all steps, with the pauses between them */
-    Text lua;         /* the steps as lines of a scenario; empty for a real cluster */
-    Text script;      /* a shell script of the steps and their checks; stops at the first failure */
-    bool calls_redis; /* the script connects to Redis, so it needs the operator's credentials */
-    bool is_tested;   /* the repair has worked on a branch of the run */
-    bool had_keys;    /* the test had keys; otherwise it proves nothing about data loss */
-    SimSpan takes;    /* how long the repair took when it was tested on a branch */
-    Text loss;        /* a sentence about what the repair would lose; empty if nothing */
-    Text warning;     /* what to check before the repair is applied; may be empty */
+    Text commands;  /* the commands of all steps, with the pauses between them */
+    Text lua;       /* the steps as lines of a scenario; empty for a real cluster */
+    Text script;    /* a shell script of the steps and their checks, or else only comments */
+    bool is_tested; /* the repair has worked on a branch of the run */
+    bool had_keys;  /* the test had keys; otherwise it proves nothing about data loss */
+    SimSpan takes;  /* how long the repair took when it was tested on a branch */
+    Text loss;      /* a sentence about what the repair would lose; empty if nothing */
+    Text summary;   /* for a real cluster: the first part of `loss`, in about two lines */
+    Text warning;   /* what to check before the repair is applied; may be empty */
 } Repair;
 
 typedef struct Diagnosis {
@@ -113,7 +115,7 @@ typedef struct Diagnosis {
     /* Some serving primary reports its own old address, so a new client that asks it cannot reach its slots. */
     bool has_misleading_owner;
     Text forecast;            /* the outlook as a sentence, such as "The cluster is healthy." */
-    ARRAY_OF(Repair) repairs; /* alternatives, the least harmful first; each is enough by itself */
+    ARRAY_OF(Repair) repairs; /* for a run: alternatives, the least harmful first */
     bool knows_keys;          /* the run records lost keys; otherwise the next two are 0 */
     uint64_t lost_keys, keys_at_risk; /* the sums over the cluster's hosts (observed.h) */
     struct Future *future;            /* the last branch of diagnose_ahead, which it may reuse */
@@ -148,6 +150,11 @@ void diagnosis_suggest_repairs(Diagnosis *diagnosis, const Trace *trace, uint64_
 
 /* Updates the outlook after the caller has added a lasting cause that makes no request fail. */
 void summarize_lasting_cause(Diagnosis *out);
+
+static inline bool repair_has_script(const Repair *repair)
+{
+    return text_chars(&repair->script)[0] == '(';
+}
 
 bool diagnosis_is_healthy(const Diagnosis *diagnosis);
 /* Returns whether some fault will not end by itself. Only then are repairs offered. */

@@ -6,10 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define NAMES_MAX    8  /* the most hosts named for one cause; further ones are only counted */
-#define COMMANDS_MAX 16 /* the most command lines shown for a repair; its shell script has all */
-#define MARGIN       "  "
-#define IN_ITEM      "     "
+#define NAMES_MAX 8 /* the most hosts named for one cause; further ones are only counted */
+#define MARGIN    "  "
+#define IN_ITEM   "     "
 
 const char *impact_id(Impact impact)
 {
@@ -60,36 +59,36 @@ static void add_cause(DiagnosisText *layout, uint32_t index, const Cause *cause,
         add_line(layout, DIAGNOSIS_PROSE, IN_ITEM, text_chars(&cause->defect_text));
     Text *details = add_line(layout, DIAGNOSIS_PROSE, IN_ITEM, "Cause: ");
     text_append(details, "%s", cause_id(cause->kind));
-    for (uint32_t i = 0; i < hosts->count && i < NAMES_MAX; i++)
+    for (uint32_t i = 0; names && i < hosts->count && i < NAMES_MAX; i++)
         text_append(details, "%s*%s*", i == 0 ? " (" : ", ", names[hosts->items[i]]);
-    if (hosts->count > NAMES_MAX) text_append(details, " and %u more", hosts->count - NAMES_MAX);
-    text_append(details, "%s.", hosts->count > 0 ? ")" : "");
+    if (names && hosts->count > NAMES_MAX)
+        text_append(details, " and %u more", hosts->count - NAMES_MAX);
+    text_append(details, "%s.", names && hosts->count > 0 ? ")" : "");
     if (rule[0] != '\0') text_append(details, " Rule: protocol %s.", rule);
     if (cause->defect != DEFECT_NONE)
         text_append(details, " See " DEFECTS_PAGE "#%s.", defect_id(cause->defect));
 }
 
-static bool has_script(const Repair *repair)
-{
-    return text_chars(&repair->script)[0] == '(';
-}
-
-static void add_steps(DiagnosisText *layout, const Repair *repair, RepairForm form)
-{
-    uint32_t first = layout->count;
-    diagnosis_text_add_commands(layout, IN_ITEM MARGIN,
-                                form == REPAIRS_FOR_SCENARIO ? &repair->lua : &repair->commands);
-    uint32_t count = layout->count - first;
-    if (form != REPAIRS_FOR_SERVERS || !has_script(repair) || count <= COMMANDS_MAX) return;
-    while (layout->count >= first + COMMANDS_MAX) text_deinit(&layout->items[--layout->count].text);
-    text_append(add_line(layout, DIAGNOSIS_COMMAND, IN_ITEM MARGIN, ""), "# and %u more lines",
-                count - COMMANDS_MAX + 1);
-}
-
 /* Adds one repair. Its risks are printed before its commands, so that they are read first. */
+static bool is_for_servers(RepairForm form)
+{
+    return form == REPAIRS_FOR_SERVERS || form == REPAIRS_FOR_SERVERS_IN_FULL;
+}
+
 static void add_repair(DiagnosisText *layout, uint32_t index, const Repair *repair, RepairForm form)
 {
     add_item(layout, index, &repair->title);
+    if (is_for_servers(form)) {
+        bool is_brief = form == REPAIRS_FOR_SERVERS;
+        Text *summary = add_line(layout, DIAGNOSIS_PROSE, IN_ITEM,
+                                 text_chars(is_brief ? &repair->summary : &repair->loss));
+        if (!is_brief && repair->warning.size > 0)
+            text_append(summary, " %s", repair->warning.chars);
+        if (repair_has_script(repair)) return;
+        text_append(summary, " There is no script.");
+        diagnosis_text_add_commands(layout, IN_ITEM MARGIN, &repair->script);
+        return;
+    }
     Text *result = add_line(layout, DIAGNOSIS_PROSE, IN_ITEM,
                             repair->is_tested ? "Tested: it takes " : "Untested");
     if (repair->is_tested) text_append_span(result, repair->takes);
@@ -100,7 +99,8 @@ static void add_repair(DiagnosisText *layout, uint32_t index, const Repair *repa
                                     : "It may lose data.");
     if (repair->warning.size > 0)
         add_line(layout, DIAGNOSIS_PROSE, IN_ITEM, text_chars(&repair->warning));
-    add_steps(layout, repair, form);
+    diagnosis_text_add_commands(layout, IN_ITEM MARGIN,
+                                form == REPAIRS_FOR_SCENARIO ? &repair->lua : &repair->commands);
 }
 
 void diagnosis_text_add_commands(DiagnosisText *layout, const char *margin, const Text *lines)
@@ -115,14 +115,10 @@ void diagnosis_text_add_commands(DiagnosisText *layout, const char *margin, cons
 static void add_usage(DiagnosisText *layout, const Diagnosis *diagnosis, RepairForm form)
 {
     static const char *const usage[] = {
-        [REPAIRS_FOR_SERVERS] =
-            "These commands show what a repair does, but they check nothing. "
-            "To carry it out, run its checked script from the end of this output.",
         [REPAIRS_FOR_SCENARIO] = "Add the lines of a repair to the scenario, at this moment.",
         [REPAIRS_FOR_MESSAGE] = "For real servers, use the scripts of `slotscope explain`."};
-    for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
+    for (uint32_t i = 0; usage[form] && i < diagnosis->repairs.count; i++) {
         const Repair *repair = &diagnosis->repairs.items[i];
-        if (form == REPAIRS_FOR_SERVERS && !has_script(repair)) continue;
         if (form == REPAIRS_FOR_MESSAGE && !strstr(text_chars(&repair->commands), "-cli "))
             continue;
         add_line(layout, DIAGNOSIS_PROSE, MARGIN, usage[form]);
@@ -157,8 +153,9 @@ void diagnosis_text_write_repairs(DiagnosisText *layout, const Diagnosis *diagno
     if (diagnosis->repairs.count == 0) return;
 
     add_line(layout, DIAGNOSIS_HEADING, "",
-             diagnosis->repairs.count == 1 ? "What would help"
-                                           : "What would help (any one of these)");
+             is_for_servers(form) ? "What would help (untested; do one, then explain new lists)"
+             : diagnosis->repairs.count == 1 ? "What would help"
+                                             : "What would help (any one of these)");
     add_usage(layout, diagnosis, form);
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++)
         add_repair(layout, i, &diagnosis->repairs.items[i], form);
@@ -168,14 +165,10 @@ void diagnosis_text_write_scripts(DiagnosisText *layout, const Diagnosis *diagno
 {
     for (uint32_t i = 0; i < diagnosis->repairs.count; i++) {
         const Repair *repair = &diagnosis->repairs.items[i];
-        if (!has_script(repair)) continue;
-        text_append(add_line(layout, DIAGNOSIS_HEADING, "", ""), "Checked script for repair %u",
-                    i + 1);
+        if (!repair_has_script(repair)) continue;
+        text_append(add_line(layout, DIAGNOSIS_HEADING, "", ""), "Script for repair %u", i + 1);
         Text *usage = add_line(layout, DIAGNOSIS_PROSE, MARGIN, text_chars(&repair->title));
-        text_append(usage, ". Paste the whole block, from `(` to `)`.");
-        if (repair->calls_redis)
-            text_append(usage, " Before that, export `REDISCLI_AUTH` for a password, and "
-                               "`CLI_OPTIONS` for options such as `--user` or `--cacert`.");
+        text_append(usage, ". Paste the whole block, from `(` to `)`. " SCRIPT_USAGE);
         diagnosis_text_add_commands(layout, MARGIN, &repair->script);
     }
 }

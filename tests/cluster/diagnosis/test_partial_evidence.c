@@ -61,12 +61,13 @@ static const char *judge_repair(const Broken *broken, const Repair *repair, Coun
     if (!HAS_ANY(&repair->script, "FAILOVER", "STABLE") && !restarts_owner(broken, repair))
         return NULL;
     counts->risky_repairs++;
-    bool keeps_keys = HAS_ANY(&repair->script, "gather_keys $slot") &&
-                      !HAS_ANY(&repair->script, "FAILOVER", "check_stranded", "check_moved") &&
-                      !restarts_owner(broken, repair);
-    return keeps_keys || HAS_ANY(&repair->loss, "This can lose keys")
+    bool keeps_keys = HAS_ANY(&repair->script, "check_migration $slot", "check_hidden $slot") &&
+                      !HAS_ANY(&repair->script, "FAILOVER") && !restarts_owner(broken, repair);
+    if (keeps_keys) return NULL;
+    if (!HAS_ANY(&repair->loss, "This can lose keys")) return "a harmful repair has no warning";
+    return !repair_has_script(repair) || HAS_ANY(&repair->script, "\n  add_risk '")
                ? NULL
-               : "a harmful repair has no warning";
+               : "a harmful repair does not ask";
 }
 
 static void judge(const Broken *broken, const Text *input, Counts *counts)

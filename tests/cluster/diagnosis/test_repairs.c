@@ -1,6 +1,7 @@
 /* test_repairs.c -- the repairs that a diagnosis offers, for chosen states. */
 #include "sim/analysis/branch/losses.h"
 #include "sim/analysis/diagnosis/repair/repair.h"
+#include "sim/analysis/metrics/impact.h"
 #include "tests/support/lone_node.h"
 #include "tests/support/script_run.h"
 
@@ -75,11 +76,12 @@ static void each_state_gets_its_repairs(void)
          "Promote *n5* without a vote | Promote *n6* without a vote | " EMPTY_RESTART("n2", "n6")},
         {"a failover is coming", CLUSTER("") KEYS "c.n1:kill() wait \"100ms\"",
          "Wait for the recovery, then restart *n1* | Force a failover to *n5*, then restart *n1* | "
-         "Restart *n1*. This loses 5 keys: *n1* restarts empty, and *n5* copies it."},
+         "Restart *n1*. This loses 5 keys and 5 acknowledged writes: *n1* restarts empty, and *n5* "
+         "copies it."},
         {"a failover is over", CLUSTER("") KEYS "c.n1:kill() wait \"10s\"", "Restart *n1*"},
         {"a shard", CLUSTER("appendonly = true") KEYS "c.n1:kill() c.n5:kill() wait \"6s\"",
          "Restart *n1* | Restart *n5*, then force a failover to *n5* | Give the slots of *n1* to "
-         "*n3*. This loses 5 keys."},
+         "*n3*. This loses 5 keys and 5 acknowledged writes."},
         {"a closed port",
          CLUSTER("") "firewall(c.n5, { port = \"bus\" }) c.n1:power_off() wait \"2min\"",
          "Open the bus port of *n5*, then force a failover to *n5* | " EMPTY_RESTART("n1", "n5")},
@@ -94,21 +96,31 @@ static void each_state_gets_its_repairs(void)
          CLUSTER("") KEYS
          "c.n2:setslot(0, \"importing\", c.n1) c.n1:setslot(0, \"migrating\", c.n2) "
          "c.n1:migrate(c.n2, \"{06S}1\", \"{06S}2\")",
-         "Finish migrating slot 0 | Cancel migrating slot 0. This loses 2 keys."},
+         "Finish migrating slot 0"},
+        {"an open slot whose keys have not moved",
+         CLUSTER("") KEYS "c.n2:setslot(0, 'importing', c.n1) c.n1:setslot(0, 'migrating', c.n2)",
+         "Finish migrating slot 0 | Cancel migrating slot 0"},
+        {"an open slot without keys, as in a twin",
+         CLUSTER("") "c.n2:setslot(0, 'importing', c.n1) c.n1:setslot(0, 'migrating', c.n2)",
+         "Finish migrating slot 0"},
         {"a crashed target", CLUSTER("") KEYS LOST_TARGET("appendonly = true", "t:kill()"),
-         "Restart *t*, then finish migrating slot 0 | Cancel migrating slot 0. This loses 1 key."},
+         "Restart *t*, then finish migrating slot 0"},
         {"a crashed target without files", CLUSTER("") KEYS LOST_TARGET("", "t:kill()"),
          "Restart *t*, then finish migrating slot 0. This loses 1 key: *t* restarts without the "
          "keys. | Cancel migrating slot 0. This loses 1 key."},
         {"an isolated target", CLUSTER("") KEYS LOST_TARGET("", "isolate(t)"),
-         "Heal the partition, then finish migrating slot 0 | Cancel migrating slot 0. This loses 1 "
-         "key."},
+         "Heal the partition, then finish migrating slot 0"},
         {"keys that only a replica has",
          CLUSTER("") KEYS "isolate(c.n5) c.n1:kill() c.n1:restart() wait '8s'",
-         "Heal the partition. This loses 5 keys."},
+         "Promote *n5* without a vote, then heal the partition | Heal the partition. This loses 5 "
+         "keys and 5 acknowledged writes."},
         {"keys that only a snapshot has",
          CLUSTER("") KEYS "c.n5:admin 'SAVE' c.n5:kill() c.n1:kill() c.n1:restart() wait '8s'",
-         "Restart *n5*. This loses 5 keys."},
+         "Restart *n5*. This loses 5 keys and 5 acknowledged writes."},
+        {"the last copy is behind a cut link",
+         CLUSTER("") KEYS "cut(c.n1, c.n5) c.n1:kill() c.n1:restart() wait '4s'",
+         "Force a failover to *n5*, then heal the partition | Heal the partition. This loses 5 "
+         "keys and 5 acknowledged writes."},
         {"removed keys on an old primary", CLUSTER("") KEYS "isolate(c.n1) wait '10s' " REMOVALS,
          "Heal the partition"},
         {"removed keys on a disk",
@@ -159,9 +171,10 @@ static void each_state_gets_its_repairs(void)
          "Stop the script on *n1*"},
         {"too large for a branch",
          "local c = cluster { primaries = 130, node_timeout = \"2s\", formed = true } c.n1:kill()",
-         "Restart *n1*. Without an AOF, *n1* restarts empty or from its last snapshot. (untested) "
-         "| Give the slots of *n1* to *n2*. This abandons any keys in the slots of *n1*. "
-         "(untested)"},
+         "Restart *n1*. This can lose keys. A restart of *n1* loses the writes that are not on its "
+         "disk. (untested) | Give the slots of *n1* to *n2*. This can lose keys. Clients lose all "
+         "keys of *n1*, also those on any disk. A primary that also claims a slot of *n2* loses "
+         "its keys in that slot. (untested)"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Text text = {0};
@@ -404,6 +417,36 @@ static void a_single_command_counts_as_a_lost_write(void)
     script_run_close(&run);
 }
 
+/* The second run has more than 500,000 records. One of the writes is a single call. */
+static void a_promotion_loses_the_writes_that_the_summary_counts(void)
+{
+    static const char *const lengths[] = {"5s", "600s"};
+    for (size_t i = 0; i < ARRAY_LENGTH(lengths); i++) {
+        char source[512];
+        uint32_t promotions = 0;
+        snprintf(source, sizeof(source),
+                 CLUSTER("") "local shop = c:client { rate = 200, keys = '{b}:1' } wait '%s' "
+                             "cut(c.n1, c.n5) wait '1s' "
+                             "shop:set('{b}:1', 'new') c.n1:kill() c.n2:kill() wait '10s'",
+                 lengths[i]);
+        ScriptRun run = script_run_whole(source, 1);
+        const Trace *trace = sim_trace(script_sim(run.script));
+        ClientImpact impact = impact_of_trace(trace, trace_end(trace));
+        Diagnosis diagnosis = repairs_of(run.script);
+        snprintf(source, sizeof(source), "This loses %u acknowledged writes.",
+                 (unsigned)impact.at_risk);
+        CU_ASSERT(impact.at_risk > 200);
+        for (EACH_ITEM(Repair, repair, &diagnosis.repairs)) {
+            if (!strstr(text_chars(&repair->title), "*n5*")) continue;
+            EXPECT_TEXT_IN(lengths[i], text_chars(&repair->loss), source);
+            promotions++;
+        }
+        CU_ASSERT(promotions > 0);
+        diagnosis_deinit(&diagnosis);
+        script_run_close(&run);
+    }
+}
+
 static void an_earlier_empty_restart_is_no_loss_of_the_repair(void)
 {
     ScriptRun run =
@@ -443,8 +486,8 @@ static void a_trace_gets_untested_repairs_with_real_commands(void)
                    "redis-cli -h 10.0.0.5 CLUSTER FAILOVER FORCE\n"
                    "ssh 10.0.0.1 systemctl start redis-server\n");
     CU_ASSERT_FATAL(diagnosis.repairs.count == 3);
-    CU_ASSERT_PTR_NOT_NULL(
-        strstr(text_chars(&diagnosis.repairs.items[2].loss), "erases the data on *n5*"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&diagnosis.repairs.items[2].loss),
+                                  "its replica *n5* copies it and loses"));
     text_deinit(&text);
     diagnosis_deinit(&diagnosis);
     script_run_close(&run);
@@ -476,6 +519,7 @@ void test_repairs_suite(void)
     CU_ADD_TEST(suite, the_lines_of_lua_give_the_same_run_as_the_tested_steps);
     CU_ADD_TEST(suite, the_loss_is_what_the_ledger_finds_afterwards);
     CU_ADD_TEST(suite, a_single_command_counts_as_a_lost_write);
+    CU_ADD_TEST(suite, a_promotion_loses_the_writes_that_the_summary_counts);
     CU_ADD_TEST(suite, an_earlier_empty_restart_is_no_loss_of_the_repair);
     CU_ADD_TEST(suite, a_trace_gets_untested_repairs_with_real_commands);
     CU_ADD_TEST(suite, a_machine_without_power_is_not_reached_by_ssh);

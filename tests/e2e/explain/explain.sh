@@ -104,7 +104,7 @@ wants 1 explain down.lua --set crashes=1 --at 2 --json -
 json_holds out "c['outlook'] == 'recovers' and 1 < c['recovers_in_s'] < 4"
 wants 0 explain 4
 
-# After a promotion, the keys of the new owner (10.0.0.5) are not stranded.
+# After a promotion, the slot is closed at the new owner (10.0.0.5), and its keys are checked only then.
 cat >promoted.lua <<'END'
 local c = cluster { primaries = 3, replicas = 1, node_timeout = "1s", formed = true, conf = "cluster-replica-no-failover yes" }
 c.n2:admin("CLUSTER SETSLOT 0 IMPORTING " .. c.n1:admin "CLUSTER MYID")
@@ -113,7 +113,7 @@ c.n1:kill()
 wait "5s"
 END
 wants 1 explain promoted.lua --json -
-json_holds out "any('n5, then cancel' in r['title'] and 'check_stranded none 0 0' in r['script'] for r in c['repairs'])"
+json_holds out "any('n5, then finish' in r['title'] and 0 < r['script'].find('FAILOVER') < r['script'].find('check_migration \$slot 10.0.0.5:6379') for r in c['repairs'])"
 
 # A replica behind a silent link is too old only until repl-timeout (protocol §6.2).
 cat >silent.lua <<'END'
@@ -131,7 +131,7 @@ wants 1 explain silent.lua --at 45s
 holds "the replica's data age is not the cause" grep -q 'Cause: stale-replica (n5, n1)' out
 holds "no recovery is predicted" grep -q 'will recover by itself' out
 
-# Keys are compared before the network is repaired.
+# The script asks before the network is repaired.
 cat >cut.lua <<'END'
 local c = cluster { primaries = 3, replicas = 1, node_timeout = "1s", formed = true }
 isolate(c.n5)
@@ -139,7 +139,7 @@ c.n2:admin("CLUSTER SETSLOT 0 IMPORTING " .. c.n1:admin "CLUSTER MYID")
 wait "5s"
 END
 wants 1 explain cut.lua --json -
-json_holds out "any(0 < r['script'].find('check_cut_copy 10.0.0.1:6379 10.0.0.5:6379') < r['script'].find('Step 1 of') for r in c['repairs'])"
+json_holds out "any(0 < r['script'].find('n5 will copy n1') < r['script'].find('ask_operator &&') < r['script'].find('Step 1 of') for r in c['repairs'])"
 
 # A trace that is reproduced gives the same result, at any level. An old one has untested repairs.
 for level in 0 2; do

@@ -94,7 +94,7 @@ with_version() {
     grep -v '^#\|_version:' "$recorded/$1".*.txt >lists.txt
     prompt=$(sed 's/> .*/>/;q' lists.txt)
     [ -z "$2" ] || printf '\n%s INFO server\n# Server\n%s\n' "$prompt" "$2" >>lists.txt
-    wants 1 explain lists.txt
+    explains 1 lists.txt
 }
 with_version slot-lost-after-failover ''
 says 'consistent with the known defect .lost-slot.' 'does not show the version' 'ADDSLOTSRANGE 7365 7365.*DELSLOTSRANGE 7365 7365'

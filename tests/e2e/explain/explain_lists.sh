@@ -22,21 +22,21 @@ done
 holds "fewer than ten recordings" test "$(find "$recorded" -name '*.txt' | wc -l)" -ge 10
 
 # One side of a partition cannot rule out a crash. With both sides, no primary that runs is replaced without a vote.
-wants 1 explain primary-cut-off.first.txt
+explains 1 primary-cut-off.first.txt
 says 'seen from a minority is not a crash' TAKEOVER
-wants 1 explain primary-cut-off.txt
+explains 1 primary-cut-off.txt
 says 'Where the nodes disagree' 'The owner of slots 0-5460 is [0-9.]*\.1:[0-9]* according'
 says 'is a replica of' 'fail. according'
 lacks TAKEOVER
-wants 1 explain shard-cut-off.txt
-holds "a partition is not one cut" test "$(grep -c 'restore the network' out)" = 1
-wants 1 explain two-clusters.txt
+explains 1 shard-cut-off.txt
+holds "a partition is not one cut" test "$(grep -c '"command".*restore the network' out)" = 1
+explains 1 two-clusters.txt
 lacks '-cli .*MEET'
-wants 1 explain new-addresses.txt
+explains 1 new-addresses.txt
 says '-cli -h [0-9.]*\.101 -p [0-9]* CLUSTER MEET [0-9.]*\.102 '
-wants 1 explain forgotten.txt
+explains 1 forgotten.txt
 says '\.6:[0-9]* is unknown according'
-wants 0 explain healthy.first.txt
+explains 0 healthy.first.txt
 says 'What was assumed' 'The input has no list of'
 lacks Risks
 
@@ -73,16 +73,16 @@ says "-h 10.1.0.6 -p 7000 CLUSTER REPLICATE $(id b)"
 # Repairs are ranked by the keys that they risk, and the counts and offsets choose the replica.
 replica_info() { printf '%s> info\n# Replication\nrole:slave\nslave_repl_offset:%s\n# Keyspace\ndb0:keys=%s,expires=0\n' "$@"; }
 replica_info 10.1.0.6:7000 900 70 >info.txt
-wants 1 explain failed.txt info.txt
-says '1\. Force a failover to 10.1.0.6:7000 Untested. This can lose keys. The copy of 10.1.0.6:7000 may be old'
+explains 1 failed.txt info.txt
+says '1\. Force a failover to 10.1.0.6:7000 This can lose keys. The copy of 10.1.0.6:7000 may be old'
 says '2\. Bring back 10.1.0.3:6379 .* copies it and loses its 70 keys'
 replica_info 10.1.0.6:7000 1 0 >info.txt
-wants 1 explain failed.txt info.txt
-says '1\. Bring back' '2\. Force a failover to 10.1.0.6:7000 Untested. This can lose keys. [^ ]* will copy 10.1.0.6:7000, which is empty'
+explains 1 failed.txt info.txt
+says '1\. Bring back' '2\. Force a failover to 10.1.0.6:7000 This can lose keys. [^ ]* will copy 10.1.0.6:7000, which is empty'
 { cat failed.txt; echo "$(id 1) 10.1.0.7:6379@16379 slave $(id c) 0 1700000100000 3 connected"; } >two.txt
 while read -r first_offset first_keys second_offset second_keys chosen; do
     { replica_info 10.1.0.6:7000 "$first_offset" "$first_keys"; replica_info 10.1.0.7:6379 "$second_offset" "$second_keys"; } >info.txt
-    wants 1 explain two.txt info.txt
+    explains 1 two.txt info.txt
     says "1\\. Force a failover to $chosen"
 done <<END
 0 0 0 50 10.1.0.7
@@ -95,19 +95,19 @@ END
 # A replica that is down can have the only copy.
 edit '4s/slave \(.*\) connected/slave,fail \1 disconnected/'
 printf '10.1.0.1:6379> info\nrole:master\n# Keyspace\n' >info.txt
-wants 1 explain edited.txt info.txt
+explains 1 edited.txt info.txt
 says 'This can lose keys. 10.1.0.4:6379 will copy 10.1.0.1:6379, which is empty'
 
 # A primary that may be frozen has the writes which a disconnected replica lacks.
 edit '3s/master - 0/master,fail - 1700000090000/'
 { replica_info 10.1.0.6:7000 900 70; echo master_link_down_since_seconds:40; } >info.txt
-wants 1 explain edited.txt info.txt
+explains 1 edited.txt info.txt
 says '1\. Bring back .* resume it' '2\. Force a failover .* no link for 40 s'
 printf '10.1.0.3:6379> cluster nodes\nError: no answer in 5 s\n' >silent.txt
 sed 's/seconds:40/seconds:95/' info.txt >longer.txt
-wants 1 explain failed.txt longer.txt
+explains 1 failed.txt longer.txt
 says '1\. Force a failover .* no link for 95 s'
-wants 1 explain failed.txt longer.txt silent.txt
+explains 1 failed.txt longer.txt silent.txt
 says '1\. Bring back'
 
 # A later failed connection outdates the list of its node.
@@ -147,7 +147,7 @@ M: $(id b) 10.1.0.2:6379
 [WARNING] Node 10.1.0.2:6379 has slots in importing state 77.
 END
 diagnoses 'none open-slot' check.txt
-says '-h 10.1.0.2 CLUSTER SETSLOT 77 STABLE'
+says '-h 10.1.0.2 CLUSTER SETSLOT 77 NODE'
 echo "$(id a) :6379@16379 myself,master - 0 0 0 connected" >lone.txt
 diagnoses 'down not-met uncovered-slots' lone.txt
 says 'cluster create'
@@ -169,9 +169,9 @@ done
 sed -e 's/myself,//' -e '2s/master/myself,master/' nodes.txt >second.txt
 wants 2 explain second.txt cut.txt
 { cat nodes.txt; echo "$(id 1) 10.1.0.9:6379@16379 handshake - 0 0 0 disconnected"; echo cluster_known_nodes:7; } >met.txt
-wants 1 explain met.txt
+explains 1 met.txt
 printf 'M: %s 10.1.0.1:6379\n   slots:[0-99] (100 slots) master\ncluster_known_nodes:3\n' "$(id a)" >short.txt
-wants 1 explain short.txt
+explains 1 short.txt
 says 'lacks 2 of the nodes'
 lacks ADDSLOTS
 wants 0 twin short.txt
@@ -189,11 +189,11 @@ diagnoses 'down not-promoted unreachable' agreeing.txt
 for evidence in 'redis-cli --tls -h 10.1.0.1 cluster nodes' 'redis-cli -u rediss://10.1.0.1:6379 cluster nodes' \
     'redis_version:7.2.4\nlistener2:name=tls,bind=*,port=6379' 'port 0\ntls-port 6379' 'port 0\ntls-port 6379\ntls-cluster yes'; do
     { printf '%b\n' "$evidence"; cat failed.txt; } >secure.txt
-    wants 1 explain secure.txt
+    explains 1 secure.txt
     says 'redis-cli --tls -h 10.1.0.6 -p 7000 CLUSTER'
 done
 { printf 'port 6379\ntls-port 6380\n'; cat failed.txt; } >both.txt
-wants 1 explain both.txt
+explains 1 both.txt
 says 'redis-cli -h 10.1.0.6 -p 7000 CLUSTER'
 
 # The repairs of a run with TLS have the option, too.

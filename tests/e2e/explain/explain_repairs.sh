@@ -45,11 +45,19 @@ done
 copies 500 b 950 a 801 >state.txt
 diagnoses 'none replica-disconnected' state.txt
 says '1\. 10.7.0.4:6379 may have the only copy of some data: its history differs from that of its primary 10.7.0.1:6379'
-says '1\. Force a failover to 10.7.0.4:6379 Untested. This can lose keys. 10.7.0.1:6379 will copy 10.7.0.4:6379'
+says '1\. Force a failover to 10.7.0.4:6379 This can lose keys. .*10.7.0.1:6379'
 copies 0 b 0 0 -1 >state.txt
 diagnoses 'none replica-disconnected' state.txt
 says '1\. 10.7.0.4:6379 may have the only copy of some data: it would replace its 500 keys with the 0 of'
 says '1\. Force a failover to 10.7.0.4:6379'
+
+# An append-only file can be older than the replica, whatever the counts and offsets are.
+for primary in '200 b 0 0 -1' '600 b 950 0 -1'; do
+    # shellcheck disable=SC2086 # the words are the arguments
+    copies $primary | awk '{ print } /^role:master/ { print "aof_enabled:1\nuptime_in_seconds:8" } /^role:slave/ { print "master_link_down_since_seconds:9" }' >state.txt
+    diagnoses 'none replica-disconnected' state.txt
+    says '1\. 10.7.0.4:6379 may have the only copy of some data' '1\. Force a failover to 10.7.0.4:6379'
+done
 
 # A frozen replica of an empty primary is not forgotten, and is not resumed without a question.
 {
@@ -58,8 +66,9 @@ says '1\. Force a failover to 10.7.0.4:6379'
     info 1 role:master '# Keyspace'
     info 2 role:master '# Keyspace' db0:keys=500,expires=0
 } >state.txt
-wants 1 explain state.txt
-says '10.7.0.4:6379 may have the only copy of some data: its primary 10.7.0.1:6379 is empty' 'check_return 10.7.0.1:6379 '
+explains 1 state.txt
+says '10.7.0.4:6379 may have the only copy of some data: its primary 10.7.0.1:6379 is empty' '1\. Save the last copy, on 10.7.0.4:6379 .* There is no script' \
+    "add_risk '10.7.0.4:6379 will copy 10.7.0.1:6379, which is empty"
 lacks FORGET
 
 # --- min-replicas-to-write ---
@@ -71,8 +80,8 @@ lacks FORGET
         printf '10.7.0.%s:6379> config get min-replicas-*\nmin-replicas-to-write\n%s\n' $n $((n / 4))
     done
 } >state.txt
-wants 1 explain state.txt
-says '1\. Force a failover to 10.7.0.4:6379, then lift .min-replicas-to-write. on 10.7.0.4:6379' '2\. Bring back 10.7.0.1:6379 Untested'
+explains 1 state.txt
+says '1\. Force a failover to 10.7.0.4:6379, then lift .min-replicas-to-write. on 10.7.0.4:6379' '2\. Bring back 10.7.0.1:6379 This'
 
 # --- open slots ---
 
@@ -85,59 +94,58 @@ open() {
 }
 open 2 >open.txt
 wants 1 explain open.txt
-few=$(sed -n '/^What would help/,$p' out | wc -l)
-holds "the commands do not come between the diagnosis and the scripts" \
-    test "$(grep -o '^Why\|^What would help\|^Checked script for repair .' out | tr '\n' /)" = \
-    'Why/What would help/Checked script for repair 1/'
-holds "a bare command overwrites keys" test "$(sed '/^Checked script/,$d' out | grep -c REPLACE)" = 0
-says 'asks before it overwrites a differing value'
-lacks evicts
+says '1\. Finish migrating slots 1-2 The lists do not show keys' '--script N' '--details'
+lacks 'redis-cli -h\|Cancel\|What was assumed'
+wants 0 explain open.txt --script 1
+holds "--script prints more than the script" test "$(sed -n '1p;$p' out | xargs)" = '( )'
+holds "the script is not valid" sh -n out
+few=$(wc -l <out)
 open 300 >many.txt
-wants 1 explain many.txt
-holds "the repairs grow with the number of slots" test "$(sed -n '/^What would help/,$p' out | wc -l)" = "$few"
+wants 0 explain many.txt --script 1
+holds "the script grows with the number of slots" test "$(wc -l <out)" = "$few"
 says 'for slot in .(seq 1 300); do'
-
-# The warning about eviction needs a limit that the keys of the source could reach.
-while read -r limit policy check; do
-    { info 1 role:master used_memory:5000000; info 2 role:master used_memory:3000000 "maxmemory:$limit" "maxmemory_policy:$policy"; } >memory.txt
-    wants 1 explain open.txt memory.txt
-    "$check" '10.7.0.2:6379 evicts keys'
-done <<END
-4000000 allkeys-lru says
-4000000 noeviction lacks
-9000000 allkeys-lru lacks
-0 allkeys-lru lacks
-END
+for options in '--script 2' '--script 0' '--script 1 --json -'; do
+    # shellcheck disable=SC2086 # several arguments
+    wants 2 explain open.txt $options
+    holds "explain $options prints something" test ! -s out
+done
 
 # An older target cannot restore the keys. Cancelling would hide the moved keys from clients, so it is never offered.
 { info 1 redis_version:8.6.2 role:master; info 2 redis_version:7.0.15 role:master; } >versions.txt
-wants 1 explain open.txt versions.txt
-lacks 'Cancel migrating'
-lacks 'Finish migrating'
+explains 1 open.txt versions.txt
+says '1\. Decide about slot 1' '10.7.0.2:6379 (Redis 7.0.15) cannot restore the keys of 10.7.0.1:6379 (Redis 8.6.2)' 'There is no script'
+lacks 'Finish migrating\|Cancel migrating\|SETSLOT'
+wants 2 explain open.txt versions.txt --script 1
 { info 1 redis_version:7.0.15 role:master; info 2 redis_version:8.6.2 role:master; } >versions.txt
-wants 1 explain open.txt versions.txt
+explains 1 open.txt versions.txt
 says '1\. Finish migrating'
 lacks 'Cancel migrating'
+
+# A dead replica gets repairs of its own.
+open 1 | sed -e '/^10.7.0.4:6379>/,$d' -e 's/ slave \([^ ]*\) 0 \(.*\) connected/ slave,fail \1 1699999990000 \2 disconnected/' >state.txt
+echo 'Could not connect to Redis at 10.7.0.4:6379: Connection refused' >>state.txt
+explains 1 state.txt
+says '1\. Finish migrating slot 1 The' '2\. Bring back 10.7.0.4:6379 This' '3\. Forget 10.7.0.4:6379 This'
 
 # --- uncovered slots ---
 
 # Their keys can be on a primary that all have forgotten while it was down. No script can search that.
 for n in 1 2 4; do node $n | sed 4d; done >gap.txt
-wants 1 explain gap.txt
-says '1\. Assign the uncovered slots Untested. The script looks for keys'
+explains 1 gap.txt
+says '1\. Assign the uncovered slots The lists do not show keys. The script asks'
 printf '10.7.0.3:6379> cluster nodes\nError: no answer in 5 s\n' >>gap.txt
-wants 1 explain gap.txt
-says 'This can lose keys. A node that is in no list' "ask_operator 'A node that is in no list"
+explains 1 gap.txt
+says 'This can lose keys. A node that is in no list' "add_risk 'A node that is in no list"
 
 # Or on a replica that has the only copy of its shard.
 copies 100 b 0 0 -1 | sed 's/ 0-5460/ 10-5460/' >gap.txt
-wants 1 explain gap.txt
-says "ask_operator 'Clients lose any keys that only 10.7.0.4:6379 has in the assigned slots'"
+explains 1 gap.txt
+says "add_risk 'Clients lose any keys that only 10.7.0.4:6379 has in the assigned slots'"
 
 # --- one list without addresses ---
 
 node 1 | sed -e '3,4s/10.7.0..:6379@16379 master \(.*\) connected/:0@0 master,noaddr \1 disconnected/' -e 5d >alone.txt
-wants 1 explain alone.txt
+explains 1 alone.txt
 says 'send CLUSTER MEET with it to 10.7.0.1:6379'
 lacks ADDSLOTS
 

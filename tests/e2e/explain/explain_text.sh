@@ -8,11 +8,19 @@ summary() {
         END { impact = match(verdict, /is (healthy|down|degraded|unknown)/) ? substr(verdict, RSTART + 3, RLENGTH - 3) : "none"
             print impact causes }' out
 }
+# explains STATUS FILE...: for node lists, `out` gets the text with all details, and then the repairs of the JSON, with their steps and scripts.
+explains() {
+    wanted=$1
+    shift
+    case $1 in *.txt) ;; *) wants "$wanted" explain "$@" && return ;; esac
+    wants "$wanted" explain "$@" --details --json repairs.json
+    sed -n '/"repairs":/,/"members":/ { s/\\"/"/g; s/\\n/ /g; p; }' repairs.json >>out
+}
 # diagnoses SUMMARY FILE...
 diagnoses() {
     expected=$1
     shift
-    if [ "$expected" = healthy ]; then wants 0 explain "$@"; else wants 1 explain "$@"; fi
+    if [ "$expected" = healthy ]; then explains 0 "$@"; else explains 1 "$@"; fi
     holds "explain $*: $(summary), not $expected" test "$(summary)" = "$expected"
 }
 # says PATTERN...: in the text, wherever its lines are wrapped.

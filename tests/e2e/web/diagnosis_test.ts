@@ -37,7 +37,17 @@ function variantsOf(nodes: string): Record<string, string> {
 
 function explain({ build, pages }: Setup, name: string, text: string): string {
   writeFileSync(join(pages, name), text);
-  return spawnSync(join(build, "slotscope"), ["explain", name], { cwd: pages, encoding: "utf8" }).stdout;
+  const run = (...options: string[]) =>
+    spawnSync(join(build, "slotscope"), ["explain", name, ...options], { cwd: pages, encoding: "utf8" });
+  if (name.endsWith(".lua")) return run().stdout;
+  // The page has no options, so it shows the details, and then each script.
+  const repairs: { title: string }[] = JSON.parse(run("--json", "-").stdout).clusters[0].repairs;
+  const scripts = repairs.map(({ title }, index) => {
+    const { status, stdout, stderr } = run("--script", String(index + 1));
+    const usage = `${title}. Paste the whole block, from ( to ). ${stderr}`;
+    return status === 0 ? `Script for repair ${index + 1}\n${usage}${stdout}` : "";
+  });
+  return run("--details").stdout + scripts.join("");
 }
 
 /** The same words, and each script of the command as one block that is copied verbatim. */

@@ -16,21 +16,22 @@ from broken_cluster import Cluster
 
 HERE = Path(__file__).resolve().parent
 INTERACTIVE = {"bash": ["bash", "--norc", "-i"], "zsh": ["zsh", "-f", "-i"]}
-QUESTION = re.compile(r"^([^%\n]*)\. Type yes to continue: \Z", re.MULTILINE)
+QUESTION = re.compile(r"At stake:((?:\n  - .*)+)\nType yes to continue: \Z")
+INSTRUCTION = re.compile(r"^Now ([^%\n]*)\. The script waits", re.MULTILINE)
 STATUS = re.compile(r"status=(\d+)\s")
-READ_ONLY = re.compile(r" (CLUSTER (NODES|INFO|\w+KEYSINSLOT)|DBSIZE|INFO|ACL WHOAMI|--cluster check)\b")
+READ_ONLY = re.compile(r" (CLUSTER (NODES|INFO|\w+KEYSINSLOT)|DBSIZE|INFO|ACL WHOAMI|CONFIG GET|--cluster check)\b")
 SILENCE_LIMIT_S = 150
 TIME_LIMIT_S = 300
 
 
 @dataclass
 class PrintedRepair:
-    prose: str  # from its title to its warnings
+    prose: str  # its title on the first line, and then its loss and warnings
     script: str
 
     @property
     def title(self) -> str:
-        return re.split(r" (?:Untested|Tested)", self.prose)[0]
+        return self.prose.partition("\n")[0]
 
     @property
     def is_block(self) -> bool:
@@ -46,31 +47,18 @@ class PrintedRepair:
         return re.search(r"This (can lose|loses)|abandons|erases|restarts? empty", self.prose) is not None
 
     def announces(self, question: str) -> bool:
-        """No evidence shows the values of keys, so only the script can find that they differ."""
-        return self.warns_of_loss or question.startswith("These keys differ")
-
-
-def read_repairs(output: str) -> list[PrintedRepair]:
-    """A repair without a checked script is carried out by its bare commands."""
-    section = re.search(r"^What would help.*\n((?: .*\n)+)", output, re.MULTILINE)
-    repairs = []
-    for number, item in enumerate(re.split(r"^  \d\. ", section[1] if section else "", flags=re.MULTILINE)[1:], 1):
-        prose, commands = item.split("\n       ", 1)
-        script = re.search(rf"^Checked script for repair {number}\n.*?^(  \(\n.*?^  \))$", output, re.MULTILINE | re.DOTALL)
-        repairs.append(PrintedRepair(" ".join(prose.split()), script[1] if script else commands.rstrip()))
-    return repairs
+        """No evidence shows keys, so only the script can find hidden or duplicate ones."""
+        return self.warns_of_loss or re.search(r" keys(, such as .*,)? of slot \d+", question) is not None
 
 
 @dataclass
 class Outcome:
     status: int = 0
     output: str = ""
-    losses: list[str] = field(default_factory=list)  # the questions about keys
+    losses: list[str] = field(default_factory=list)  # the risks that its questions have named
 
 
 class Operator:
-    question = QUESTION
-
     def __init__(self, cluster: Cluster, shell: str) -> None:
         self.cluster, self.shell = cluster, shell
         self.tools = cluster.folder / "tools"
@@ -83,6 +71,7 @@ class Operator:
             for name in ("awk", "env", "grep", "sed", "seq", "tr"):
                 (self.tools / name).symlink_to(shutil.which("busybox") or "/busybox is missing")
         self.environment = {"PATH": f"{self.tools}:{os.environ['PATH']}", "HOME": str(cluster.folder), "TERM": "dumb"}
+        self.environment["WAIT_SECONDS"] = "40"
         self.environment["CLI_OPTIONS"] = shlex.join(cluster.cli_options)
         if cluster.setup.password:
             self.environment["REDISCLI_AUTH"] = cluster.setup.password
@@ -98,23 +87,21 @@ class Operator:
                 return
         self.cluster.blocked.clear()
 
-    def agrees(self, question: str, outcome: Outcome, accepts_loss: bool) -> bool:
-        if "Now " in question:
-            self.follow(question)
-            return True
-        outcome.losses.append(question)
-        return accepts_loss
-
     def converse(self, terminal: int, accepts_loss: bool) -> Outcome:
         outcome, deadline = Outcome(), time.monotonic() + TIME_LIMIT_S
+        followed = 0
         while not (status := STATUS.search(outcome.output)):
             remaining = deadline - time.monotonic()
             if remaining <= 0 or not select.select([terminal], [], [], min(remaining, SILENCE_LIMIT_S))[0]:
                 raise TimeoutError(f"the script hangs: {outcome.output}")
             outcome.output += os.read(terminal, 65536).decode(errors="replace").replace("\r", "")
-            if question := self.question.search(outcome.output):
+            for instruction in INSTRUCTION.findall(outcome.output)[followed:]:
+                followed += 1
+                self.follow(instruction)
+            if question := QUESTION.search(outcome.output):
                 outcome.output += "\n"
-                os.write(terminal, b"yes\n" if self.agrees(question[1], outcome, accepts_loss) else b"no\n")
+                outcome.losses += question[1].split("\n  - ")[1:]
+                os.write(terminal, b"yes\n" if accepts_loss else b"no\n")
         outcome.status = int(status[1])
         return outcome
 
@@ -156,15 +143,13 @@ class Operator:
             number += 1
             (calls / "count").write_text("0\n")
             (calls / "failed").write_text("")
-            self.environment = {**usual, "PATH": f"{calls}:{usual['PATH']}", "FAILING_CALL": str(number)}
+            self.environment = {**usual, "PATH": f"{calls}:{usual['PATH']}", "FAILING_CALL": str(number), "WAIT_SECONDS": "6"}
             outcome = self.run(repair)
             self.environment = usual
             failed, *later = (calls / "failed").read_text().splitlines() or [""]
             if not failed:
                 return outcome, number - 1
             changes = [call for call in later if not READ_ONLY.search(call)]
-            if "Opening slot" in outcome.output and re.search(r" SETSLOT \d+ MIGRATING ", changes[-1]):
-                changes.pop()  # a migration that cannot be cancelled is restored
             if changes or outcome.status == 0 or "Stopped: " not in outcome.output:
                 raise RuntimeError(f"the script goes on after the failure of {failed}: {changes}\n{outcome.output}")
             if not repair.warns_of_loss and (lost := held - self.cluster.held_keys()):

@@ -8,9 +8,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from broken_cluster import PASSWORD, Cluster, Setup, wait_until
-from evidence import diagnose, read_all, read_check, read_lists, shows_fault, slotscope, summary
+from evidence import Json, diagnose, read_all, read_check, read_lists, shows_fault, slotscope, summary
 from faults import Fault, settle
-from operator_shell import Operator, PrintedRepair, read_repairs
+from operator_shell import Operator, PrintedRepair
 
 RECORDED = Path(__file__).resolve().parent / "recorded"
 FOLLOW_UPS = 4
@@ -35,6 +35,10 @@ MODES = {
     "check": Mode("check"),
     "twin": Mode("twin", Setup(password=PASSWORD, has_binary_keys=True)),
 }
+
+
+def printed(repair: Json) -> PrintedRepair:
+    return PrintedRepair(f"{repair['title']}\n{repair.get('loss', '')} {repair.get('warning', '')}", repair["script"])
 
 
 def fingerprint(cluster: Cluster) -> list[object]:
@@ -72,9 +76,14 @@ class Case:
                 raise RuntimeError(f"from {len(given)} lists: {found}; expected: {expected}")
 
     def explain(self, text: str) -> list[PrintedRepair]:
-        output = slotscope(self.slotscope, text, "explain", "-")
-        self.transcript += text + output
-        return read_repairs(output)
+        """Takes each script from `--script`, as an operator does. A repair that is only advice is left out."""
+        self.transcript += text + slotscope(self.slotscope, text, "explain", "-")
+        repairs = []
+        for number, each in enumerate(diagnose(self.slotscope, text)["repairs"], 1):
+            if each["script"].startswith("("):
+                each["script"] = slotscope(self.slotscope, text, "explain", "-", "--script", str(number)).rstrip()
+            repairs += [printed(each)] if each["script"] else []
+        return repairs
 
     def find_repairs(self, operator: Operator) -> list[PrintedRepair]:
         cluster = operator.cluster
@@ -84,10 +93,7 @@ class Case:
             twin = cluster.folder / "twin.lua"
             slotscope(self.slotscope, read_all(cluster), "twin", "-", "-o", str(twin))
             self.transcript += twin.read_text()
-            return [
-                PrintedRepair(f"{each['title']} Tested. {each.get('loss', '')} {each.get('warning', '')}", each["script"])
-                for each in diagnose(self.slotscope, twin.read_text())["repairs"]
-            ]
+            return [printed(each) for each in diagnose(self.slotscope, twin.read_text())["repairs"]]
         node = cluster.answering()[self.fault.witness % len(cluster.answering())]
         text = node.call("CLUSTER", "NODES") if self.mode.evidence == "one" else read_check(operator, node.address)
         repairs = self.explain(text) if text else []
@@ -111,22 +117,27 @@ class Case:
     def perform(self, operator: Operator, repair: PrintedRepair, mode: Mode) -> str:
         cluster = operator.cluster
         before, held = fingerprint(cluster), cluster.held_keys()
+        counts = {node: len(node.held_keys()) for node in cluster.answering()}
         outcome, calls = operator.run_failing(repair) if mode.fails_steps else (operator.run(repair), 0)
         self.transcript += outcome.output
         # Partial input can be misleading, which the script must notice before it changes anything.
         is_refused = mode.evidence in ("one", "check") and outcome.status != 0 and fingerprint(cluster) == before
-        # The final search finds keys that the faults have stranded, which no list shows.
-        has_strays = "Stopped: all steps are done" in outcome.output and bool(cluster.held_keys() - cluster.served_keys())
-        if outcome.status != 0 and not is_refused and not has_strays:
+        # The final checks find keys that the faults have stranded, or that a restarted primary lacks. No list shows either.
+        reports_loss = re.search("Stopped: (all steps are done|.* has lost keys)", outcome.output) and held - cluster.served_keys()
+        if outcome.status != 0 and not is_refused and not reports_loss:
             raise RuntimeError(f"the script has failed: {outcome.output[-400:]}")
-        if any(not repair.announces(question) for question in outcome.losses):
+        if mode.evidence != "twin" and any(not repair.announces(question) for question in outcome.losses):
             raise RuntimeError(f"only the script warns: {outcome.losses}")
         if repair.sends_commands and not is_refused:
             wait_until("the repair has an effect", lambda: fingerprint(cluster) != before, 10)
         settle()
         if not repair.warns_of_loss and (lost := held - cluster.held_keys()):
             raise RuntimeError(f"{len(lost)} keys are deleted without a warning")
-        return "refused by its checks" if is_refused else f"{calls} calls failed in turn" if calls else "works"
+        emptied = [node.address for node in cluster.answering() if 2 * len(node.held_keys()) < counts.get(node, 0)]
+        if emptied and outcome.status == 0 and re.search(r"copies it and loses its \d", repair.prose):
+            raise RuntimeError(f"the script reports success, although {emptied} have lost most keys")
+        result = "refused by its checks" if is_refused else "reports a loss" if reports_loss else "works"
+        return f"{calls} calls failed in turn" if calls and not is_refused else result
 
     def repair(self, operator: Operator, repair: PrintedRepair) -> int:
         """Returns the number of keys that some node or disk held, and that clients do not get afterwards."""

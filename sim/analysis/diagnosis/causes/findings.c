@@ -87,9 +87,11 @@ void findings_sort(Findings *findings)
     for (uint32_t i = 0; i < out->causes.count; i++) complete_brief(&out->causes.items[i]);
     Cause *sorted = mem_alloc(NULL, out->causes.capacity * sizeof(*sorted));
     uint32_t count = 0;
-    for (uint32_t rank = 0; rank < 3 * CAUSE_KIND_COUNT; rank++) {
+    for (uint32_t rank = 0; rank < 4 * CAUSE_KIND_COUNT; rank++) {
         for (EACH_CAUSE(cause, out)) {
-            uint32_t group = cause->is_decisive ? cause->is_later : 2;
+            uint32_t group = cause->has_last_copy ? 0
+                             : cause->is_decisive ? 1u + cause->is_later
+                                                  : 3;
             if (cause->kind + group * CAUSE_KIND_COUNT == rank) sorted[count++] = *cause;
         }
     }

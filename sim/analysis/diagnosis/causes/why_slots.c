@@ -187,6 +187,8 @@ static void find_open_slots(Findings *findings, NodeId node)
                 "Slot %u is open: %s from %s, which is not migrating it.", open->slot,
                 words_mark(survey, node, true).chars, NAME(survey, open->peer));
             cause->slot = open->slot;
+            if (lasts == LASTS && survey->owner[open->slot] != marked_by(survey, node))
+                text_append(&cause->text, " Clients cannot read any keys that have already moved.");
         }
     }
 }

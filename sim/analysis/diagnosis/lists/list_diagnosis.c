@@ -58,6 +58,7 @@ static void insert_all_names(ListDiagnosis *out)
         insert_names(out, &repair->commands);
         insert_names(out, &repair->script);
         insert_names(out, &repair->loss);
+        insert_names(out, &repair->summary);
         insert_names(out, &repair->warning);
         for (uint32_t k = 0; k < repair->steps.count; k++)
             insert_names(out, &repair->steps.items[k].command);

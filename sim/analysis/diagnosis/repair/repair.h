@@ -40,13 +40,10 @@ typedef enum SlotStep {
     SLOT_STEP_NONE,       /* the action is not about an open slot */
     SLOT_STEP_CORRECTION, /* SETSLOT NODE, to name the true owner at a node that imports the slot */
     SLOT_STEP_PLAIN,
-    SLOT_STEP_GATHERING, /* collects the slot's keys from further nodes; a repair script instead searches for them */
     SLOT_STEP_RELEASE, /* SETSLOT STABLE at a node whose leftover keys of the slot have been moved */
     SLOT_STEP_HANDOVER, /* SETSLOT NODE, to pass the slot from the source `other` to the target */
     SLOT_STEP_ABANDON   /* SETSLOT STABLE that leaves keys on a node that does not own the slot */
 } SlotStep;
-
-#define SLOT_OF_LOOP SLOT_COUNT /* a slot number that stands for the variable of a shell loop */
 
 typedef struct Action {
     ActionKind kind;
@@ -128,8 +125,6 @@ void trial_close(Trial *trial); /* restores the simulator to its state before th
 void trial_rewind(Trial *trial, TrialClients clients);
 /* Postpones the moment at which the run's clients stop, unless they have stopped. */
 void trial_keep_clients(Trial *trial);
-/* Returns whether the workload uses the cluster that is being repaired. */
-bool trial_has_client(const Trial *trial, uint32_t workload);
 void trial_submit(Trial *trial, const Command *command, uint32_t *number);
 bool trial_run_until(Trial *trial, SimTime time); /* false if the event budget is spent */
 /* Runs the simulator until the command with the ID `call` is answered. Returns the RESP reply, or empty on timeout. */
@@ -161,13 +156,12 @@ void action_append_command(Text *out, const Action *action, const DiagnosisInput
 /* Appends the action as a shell command. One that would strand or delete keys runs only if those keys have moved. */
 void action_append_guarded_command(Text *out, const Action *action, const DiagnosisInput *input);
 
-/* The result of a repair plan, measured on a branch or predicted, from which its risks to data are judged. */
+/* The result of a repair plan, measured on a branch, from which its risks to data are judged. */
 typedef struct Outcome {
     HostId owner[SLOT_COUNT]; /* the owner of each slot after the repair; HOST_NONE if unknown */
     /* The hosts that the repair has restarted before a failover had replaced them. */
     uint64_t restarted_owners[BITSET_WORDS_HOSTS];
-    /* The slots that had keys before the repair, and those that still have some. Both are empty if it was not
-     * tested. */
+    /* The slots that had keys before the repair, and those that still have some. */
     uint64_t had_keys[SLOT_WORDS], keeps_keys[SLOT_WORDS];
 } Outcome;
 
@@ -198,8 +192,7 @@ void risks_describe(const Risks *risks, const Survey *survey, Repair *repair);
 typedef struct Holdings {
     const Survey *survey; /* the analysis of the cluster before the repair */
     KeyMarks keys;        /* the keys that any node holds or would load from its disk; sorted */
-    uint64_t stale[BITSET_WORDS_HOSTS]; /* primaries whose slot claim has lost to a newer one */
-    uint64_t down[BITSET_WORDS_HOSTS];  /* primaries without a process */
+    uint64_t down[BITSET_WORDS_HOSTS]; /* primaries without a process */
 } Holdings;
 
 typedef struct Loss {
@@ -207,8 +200,9 @@ typedef struct Loss {
     uint64_t owners; /* a hash of the slots' owners at the time when the loss was counted */
     /* The primary whose restart explains all keys lost in the repair, and a replica of it. Each may be HOST_NONE. */
     HostId restarted, replica;
-    bool is_empty; /* the primary `restarted` came back without any of its keys */
-    bool had_keys; /* the cluster had keys before the repair */
+    bool is_empty;     /* the primary `restarted` came back without any of its keys */
+    bool had_keys;     /* the cluster had keys before the repair */
+    bool lacks_writes; /* the run does not record lost writes, so `writes` is unknown */
     Risks risks;
 } Loss;
 
@@ -224,6 +218,8 @@ typedef struct Plan {
     Remedies remedies;
     Loss loss;
     SimSpan takes;
+    bool
+        leaves_outage; /* some nodes may still refuse requests, so its script does not wait for them */
 } Plan;
 typedef ARRAY_OF(Plan) Plans;
 
@@ -243,7 +239,7 @@ void plans_keep(Plans *plans, Plan *plan);
 /* Adds the best plans to the diagnosis as repairs, and frees all plans. */
 void plans_offer(Diagnosis *diagnosis, Plans *plans, const Survey *survey, bool is_tested);
 
-/* Writes the steps of a plan and its shell script into *repair. */
+/* Writes the steps of a plan and its shell script into *repair. The script prints repair->warning. */
 void plan_write_steps(const Plan *plan, const Survey *survey, Repair *repair);
 
 /* The state of the search for repairs, which carries out each plan on a branch and judges the result. */
@@ -255,6 +251,7 @@ typedef struct Search {
     bool has_fenced; /* the plan being tested powers a node off, which then has to stay down */
     bool
         fails_operation; /* an unfinished operation cannot go on, so a repair must close its slots */
+    bool is_last_pass;   /* no plan has worked so far, so every remedy is tried */
     Holdings holdings;
     Diagnosis now; /* the latest diagnosis of the branch */
 } Search;

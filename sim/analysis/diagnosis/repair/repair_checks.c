@@ -1,9 +1,10 @@
 /* repair_checks.c -- This file writes the checks that a repair's shell script runs before and after each command. */
-#include "sim/analysis/diagnosis/repair/repair_checks.h"
+#include "sim/analysis/diagnosis/repair/repair_script.h"
 
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/base/text/quote.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 /* The longest text of slot ranges in a pattern of the shell script, because terminals limit the length of pasted
@@ -11,22 +12,6 @@
 #define RANGES_SIZE_MAX 400
 
 /* --- nodes --- */
-
-NodeId checks_node_at(const RepairScript *script, HostId host)
-{
-    return input_host(script->survey->input, host)->node;
-}
-
-const char *checks_id_of(const RepairScript *script, NodeId node)
-{
-    return script->survey->input->state.nodes.items[node].id;
-}
-
-bool checks_answers(const RepairScript *script, NodeId node)
-{
-    const Member *member = &script->survey->nodes[node];
-    return member->runs || (!member->is_replaced && bitset_has(script->started, member->host));
-}
 
 void checks_append_sentence(Text *out, const char *sentence)
 {
@@ -45,12 +30,6 @@ static Text *wait_for_line(RepairScript *script, HostId host)
     return out;
 }
 
-static void wait_until_slotless(RepairScript *script, HostId observer, NodeId node)
-{
-    text_append(wait_for_line(script, observer), "'^%.8s.*connected *$'",
-                checks_id_of(script, node));
-}
-
 /* Writes the action's command to the shell script, echoed unless it has a password. The caller appends "|| ...". */
 static Text *begin_command(RepairScript *script, const Action *action)
 {
@@ -66,35 +45,21 @@ void checks_write_command(RepairScript *script, const Action *action)
     text_append(begin_command(script, action), " || abort_repair");
 }
 
-void checks_write_command_unless(RepairScript *script, const Action *action, const char *role)
-{
-    text_append(begin_command(script, action), " ||");
-    text_append(shell_line(&script->shell), "  %s %s myself,%s || abort_repair",
-                shell_use(&script->shell, SHELL_NODE_LISTS), HOST(script, action->host), role);
-}
-
-/* --- preconditions that several commands share --- */
-
-static void announce_checks(RepairScript *script)
-{
-    if (script->shell.body.size == 0)
-        text_append(shell_line(&script->shell), "echo 'Checking the nodes before any change'");
-}
+/* --- before the first step --- */
 
 /* Writes a check that the node still has the ID, the role and the slots on which the diagnosis is based. */
 static void check_unchanged(RepairScript *script, HostId host)
 {
-    NodeId node = checks_node_at(script, host);
+    NodeId node = script_node_at(script, host);
     if (node == NODE_NONE || bitset_has(script->identified, host)) return;
     const Member *member = &script->survey->nodes[node];
     if (!member->runs || !member->has_process) return;
-    announce_checks(script);
     Text ranges = {0}, *out = shell_call(&script->shell, SHELL_CHECK_NODE);
     bitset_add(script->identified, host);
-    text_append(out, "%s '^%.8s.*myself,%s", HOST(script, host), checks_id_of(script, node),
+    text_append(out, "%s '^%.8s.*myself,%s", HOST(script, host), script_id_of(script, node),
                 member->is_primary ? "master" : "slave");
     if (member->primary != NODE_NONE)
-        text_append(out, ".* %.8s", checks_id_of(script, member->primary));
+        text_append(out, ".* %.8s", script_id_of(script, member->primary));
     text_append_ranges(&ranges, input_slots(script->survey->input, member->slots), SLOT_COUNT, ' ');
     if (member->is_primary && ranges.size <= RANGES_SIZE_MAX)
         text_append(out, ".*connected%s%s( \\[|$)", ranges.size > 0 ? " " : "",
@@ -105,14 +70,10 @@ static void check_unchanged(RepairScript *script, HostId host)
 
 void checks_identify(RepairScript *script, HostId host)
 {
-    if (checks_node_at(script, host) == NODE_NONE || bitset_has(script->identified, host)) return;
+    if (script_node_at(script, host) == NODE_NONE || bitset_has(script->identified, host)) return;
     bitset_add(script->identified, host);
     text_append(wait_for_line(script, host), "'^%.8s.*myself'",
-                checks_id_of(script, checks_node_at(script, host)));
-    if (!bitset_has(script->started, host)) return;
-    /* PING fails until the node has loaded its data. */
-    Text *out = shell_call(&script->shell, SHELL_WAIT_FOR);
-    text_append(out, "%s %s PING", shell_use(&script->shell, SHELL_QUERY_NODE), HOST(script, host));
+                script_id_of(script, script_node_at(script, host)));
 }
 
 static void confirm_down(RepairScript *script, NodeId node, HostId observer)
@@ -121,7 +82,7 @@ static void confirm_down(RepairScript *script, NodeId node, HostId observer)
     const Belief *belief = state_belief(&survey->input->state, observer, node);
     const Lists *lists = survey->input->lists;
     bool is_replaced = lists ? lists->nodes[node].is_replaced : survey->nodes[node].is_replaced;
-    if (checks_answers(script, node) || is_replaced || bitset_has(script->found_down, node)) return;
+    if (script_reaches(script, node) || is_replaced || bitset_has(script->found_down, node)) return;
     bitset_add(script->found_down, node);
     if (survey_state(survey, node)->addr != ADDR_NONE) {
         text_append(shell_call(&script->shell, SHELL_CHECK_DOWN), "%s", AT(script, node));
@@ -129,148 +90,39 @@ static void confirm_down(RepairScript *script, NodeId node, HostId observer)
         text_append(shell_line(&script->shell),
                     "old=$(%s %s CLUSTER NODES | sed -n 's/^%.8s[^ ]* \\([^@ ]*\\).*/\\1/p')",
                     shell_use(&script->shell, SHELL_QUERY_NODE), HOST(script, observer),
-                    checks_id_of(script, node));
+                    script_id_of(script, node));
         text_append(shell_line(&script->shell),
                     "case $old in \"\") abort_repair ;; :*) ;; *) %s \"$old\" ;; esac",
                     shell_use(&script->shell, SHELL_CHECK_DOWN));
     }
 }
 
-/* --- copies of data --- */
-
-static void ask_about_loss(RepairScript *script, const Overwrite *overwrite)
+/* A shard that did not answer may only be cut off from the nodes that reported it. */
+static void confirm_shard_down(RepairScript *script, NodeId primary, HostId observer)
 {
-    Text sentence = {0};
-    overwrites_append_loss(script->survey, overwrite, &sentence);
-    checks_append_sentence(shell_call(&script->shell, SHELL_ASK_OPERATOR), text_chars(&sentence));
-    text_deinit(&sentence);
+    if (primary == NODE_NONE) return;
+    confirm_down(script, primary, observer);
+    for (EACH_REPLICA(other, script->survey, primary)) confirm_down(script, other, observer);
 }
 
-/* Writes the safety check for a step that discards the data of a node that does not answer, by replacing it or by
- * bringing it back as a replica. If a primary's writes could be lost, the shell script asks the operator to confirm. */
-static void check_absent_copy(RepairScript *script, const Overwrite *overwrite)
+/* Writes checks that the nodes which the action replaces or forgets do not answer. */
+static void confirm_absent(RepairScript *script, const Action *action)
 {
-    CopyComparison copies = overwrite->copies;
-    const Member *erased = &script->survey->nodes[copies.erased];
-    bool is_promotion = overwrite->action->host != erased->host;
-    bool is_behind = copies.verdict == COPY_DISCONNECTED || copies.verdict == COPY_SMALLER ||
-                     copies.verdict == COPY_DIVERGED;
-    if (is_promotion ? is_behind : erased->is_primary && copies.verdict != COPY_CONTAINED) {
-        ask_about_loss(script, overwrite);
-    } else if (is_promotion) {
-        text_append(shell_call(&script->shell, SHELL_CHECK_PROMOTION), "%s",
-                    AT(script, copies.kept));
-    } else if (!erased->is_primary) {
-        Text *out = shell_call(&script->shell, SHELL_CHECK_RETURN);
-        text_append(out, "%s ", AT(script, copies.kept));
-        checks_append_sentence(out, NAME(script->survey, copies.erased));
-        text_append(out, " %.8s", checks_id_of(script, copies.erased));
+    const Survey *survey = script->survey;
+    uint64_t slots[SLOT_WORDS] = {0};
+    NodeId operand =
+        action_sends(action, "CLUSTER FORGET") ? overwrites_operand(survey, action) : NODE_NONE;
+    if (operand != NODE_NONE) confirm_down(script, operand, action->host);
+    if (action_sends(action, "CLUSTER FAILOVER"))
+        confirm_shard_down(script, survey->nodes[script_node_at(script, action->host)].primary,
+                           action->host);
+    action_add_assigned(action, slots);
+    for (EACH_SLOT(slot, slots)) {
+        NodeId owner = survey->owner[slot];
+        if (owner != NODE_NONE && !script_reaches(script, owner))
+            confirm_shard_down(script, owner, action->host);
     }
 }
-
-static void check_overwrite(RepairScript *script, const Overwrite *overwrite)
-{
-    CopyComparison copies = overwrite->copies;
-    bool has_kept = checks_answers(script, copies.kept),
-         has_erased = checks_answers(script, copies.erased);
-    if (copies.verdict == COPY_OF_STRANGER || overwrite->action->slot_step != SLOT_STEP_NONE) {
-        ask_about_loss(script, overwrite);
-        return;
-    }
-    if (has_kept) checks_identify(script, script->survey->nodes[copies.kept].host);
-    if (has_erased) checks_identify(script, script->survey->nodes[copies.erased].host);
-    if (!has_erased) {
-        check_absent_copy(script, overwrite);
-    } else if (has_kept) {
-        text_append(shell_call(&script->shell, SHELL_CHECK_COPY), "%s %s", AT(script, copies.kept),
-                    AT(script, copies.erased));
-    } else {
-        Text sentence = {0}, *out = shell_call(&script->shell, SHELL_CHECK_REPLICA);
-        text_append(out, "%s ", AT(script, copies.erased));
-        text_append(&sentence,
-                    "If %s restarts without its data, its replicas copy it and lose theirs, so "
-                    "back them up first",
-                    NAME(script->survey, copies.kept));
-        checks_append_sentence(out, text_chars(&sentence));
-        text_deinit(&sentence);
-    }
-}
-
-void checks_write_overwrites(RepairScript *script, const Action *action)
-{
-    for (uint32_t i = 0; i < script->overwrites.count; i++) {
-        if (script->overwrites.items[i].action == action)
-            check_overwrite(script, &script->overwrites.items[i]);
-    }
-}
-
-/* --- roles and membership --- */
-
-void checks_confirm_shard_down(RepairScript *script, HostId host, NodeId primary)
-{
-    confirm_down(script, primary, host);
-    for (EACH_REPLICA(other, script->survey, primary)) confirm_down(script, other, host);
-}
-
-/* Writes the script's lines for CLUSTER FAILOVER. An earlier promotion can restore the majority, which may then elect a
- * replica of this shard by itself, so the script checks for that first. */
-static void write_failover(RepairScript *script, const Action *action)
-{
-    NodeId primary = script->survey->nodes[checks_node_at(script, action->host)].primary;
-    bool may_be_elected = script->has_promoted && primary != NODE_NONE;
-    script->has_promoted = script->has_changed_owners = true;
-    if (primary != NODE_NONE) checks_confirm_shard_down(script, action->host, primary);
-    checks_write_overwrites(script, action);
-    if (!may_be_elected) {
-        checks_write_command(script, action);
-        text_append(wait_for_line(script, action->host), "myself,master");
-        return;
-    }
-    text_append(shell_line(&script->shell), "if %s %s 'myself,slave.* %.8s'; then",
-                shell_use(&script->shell, SHELL_NODE_LISTS), HOST(script, action->host),
-                checks_id_of(script, primary));
-    script->shell.depth++;
-    checks_write_command_unless(script, action, "master");
-    script->shell.depth--;
-    text_append(shell_line(&script->shell),
-                "else echo '  The cluster has already elected a replica'; fi");
-    wait_until_slotless(script, action->host, primary);
-}
-
-/* Makes the script wait until the node knows the primary that REPLICATE names. It then asks before REPLICATE or RESET
- * erases a replica's keys, if no primary answers to compare with. */
-static void check_departure(RepairScript *script, const Action *action)
-{
-    NodeId node = checks_node_at(script, action->host),
-           primary = script->survey->nodes[node].primary;
-    if (action_sends(action, "CLUSTER REPLICATE")) {
-        primary = overwrites_operand(script->survey, action);
-        if (primary != NODE_NONE)
-            text_append(wait_for_line(script, action->host), "'^%.8s.* master'",
-                        checks_id_of(script, primary));
-    }
-    if (script->survey->nodes[node].is_primary ||
-        (primary != NODE_NONE && checks_answers(script, primary)))
-        return;
-    text_append(shell_call(&script->shell, SHELL_CHECK_REPLICA),
-                "%s 'It will lose them, and may have the only copy'", AT(script, node));
-}
-
-static void check_forget(RepairScript *script, const Remedy *remedy, const Action *action)
-{
-    NodeId node = overwrites_operand(script->survey, action);
-    if (node == NODE_NONE || node == script->forgotten) return;
-    script->forgotten = node;
-    confirm_down(script, node, action->host);
-    /* Do not wait for the node to lose its slots before FORGET if an outdated table would list them forever. */
-    bool is_outdated =
-        script->survey->nodes[node].owned == 0 &&
-        state_belief(&script->survey->input->state, action->host, node)->slots != SLOTS_EMPTY;
-    if (remedy->harm != HARM_ABANDON_DATA && !is_outdated)
-        wait_until_slotless(script, action->host, node);
-}
-
-/* --- the interface --- */
 
 /* Returns whether the script must verify the ID of the node that gets this action, in case the address now belongs to
  * another cluster. FORGET needs no check: it names a node by ID, so it does nothing there. */
@@ -286,76 +138,230 @@ static bool has_peer(const Action *action)
            action_sends(action, "CLUSTER MEET");
 }
 
-/* Writes checks that the plan's nodes still have the diagnosed IDs, roles and slots. Stops and returns false at a step
- * that repairs the network, since the nodes of later steps may be unreachable until then. */
-static bool check_all_unchanged(RepairScript *script)
+/* Checks that each copy which others will take has at least half of the expected keys. A running node is checked before
+ * the steps. A primary that returns is checked after them, against the key count of its replica. */
+static void check_kept_copies(RepairScript *script, bool is_result)
 {
+    const Survey *survey = script->survey;
+    Overwrites overwrites = overwrites_of_plan(script->plan, survey);
+    NodeId last = NODE_NONE;
+    for (EACH_ITEM(Overwrite, overwrite, &overwrites)) {
+        NodeId kept = overwrite->copies.kept, counted = is_result ? overwrite->copies.erased : kept;
+        uint64_t keys;
+        if (kept == last || survey->nodes[kept].runs == is_result ||
+            !script_reaches(script, kept) || !shard_copy_keys(survey, counted, &keys) || keys == 0)
+            continue;
+        Text *out = shell_line(&script->shell);
+        if (is_result) text_append(out, "node_lists %s myself,slave || ", AT(script, kept));
+        text_append(out, "%s %s %" PRIu64, shell_use(&script->shell, SHELL_CHECK_HAS_KEYS),
+                    AT(script, kept), keys);
+        last = kept;
+    }
+    array_deinit(NULL, &overwrites);
+}
+
+/* The nodes of the steps after a repair of the network may be unreachable until then, so those steps identify them. */
+void checks_write_nodes(RepairScript *script)
+{
+    bool is_reachable = true;
     for (EACH_REMEDY(remedy, script->plan)) {
         for (EACH_ACTION(action, remedy)) {
-            if (action->kind == ACTION_HEAL) return false;
-            if (needs_identity(action)) check_unchanged(script, action->host);
-            if (has_peer(action)) check_unchanged(script, action->other);
+            is_reachable &= action->kind != ACTION_HEAL;
+            if (is_reachable && needs_identity(action)) check_unchanged(script, action->host);
+            if (is_reachable && has_peer(action)) check_unchanged(script, action->other);
+            if (action_brings_back(action)) bitset_add(script->started, action->host);
+            confirm_absent(script, action);
         }
     }
-    return true;
+    memset(script->started, 0, sizeof(script->started));
+    if (is_reachable) check_kept_copies(script, false);
 }
 
-/* Writes the checks before a repair's first step. Data is compared now, before a replica can sync and lose its own. */
-void checks_write_start(RepairScript *script)
+bool checks_write_proofs(RepairScript *script, const Remedy *remedy)
 {
-    ShellFunction compare = check_all_unchanged(script) ? SHELL_CHECK_COPY : SHELL_CHECK_CUT_COPY;
-    for (EACH_ITEM(Overwrite, overwrite, &script->overwrites)) {
-        if (overwrite->action) continue;
-        announce_checks(script);
-        text_append(shell_call(&script->shell, compare), "%s %s",
-                    AT(script, overwrite->copies.kept), AT(script, overwrite->copies.erased));
+    uint32_t size = script->shell.body.size;
+    bool assigns = false;
+    if (remedy->actions.items[0].slot_step != SLOT_STEP_NONE)
+        slot_loops_write_checks(script, remedy);
+    for (EACH_ACTION(action, remedy)) {
+        Proof proof = action_proof(action, script->survey);
+        const char *limit = proof == PROOF_HIGHER_LIMIT ? strrchr(action->line, ' ') + 1 : "0";
+        assigns |= proof == PROOF_EMPTY_SLOTS;
+        if (strcmp(limit, "0") != 0) /* in megabytes; 0 removes the limit */
+            text_append(shell_call(&script->shell, SHELL_CHECK_LIMIT), "%s %.*s",
+                        HOST(script, action->host), (int)strspn(limit, "0123456789"), limit);
+        NodeId newcomer = action_newcomer(action, script->survey);
+        if (proof != PROOF_EMPTY_NODE || bitset_has(script->found_empty, newcomer)) continue;
+        bitset_add(script->found_empty, newcomer);
+        text_append(shell_call(&script->shell, SHELL_CHECK_EMPTY), "%s", AT(script, newcomer));
     }
+    if (assigns) slot_checks_write_assignment(script, remedy);
+    return script->shell.body.size > size;
 }
 
+/* --- the steps --- */
+
+/* Appends the shell command that succeeds if the observer's last ping to the node has been answered. */
+static void append_link_test(RepairScript *script, HostId observer, NodeId node)
+{
+    text_append(&script->shell.body, "%s %s '^%.8s[^ ]* [^ ]* [^ ]* [^ ]* 0 .* connected'",
+                shell_use(&script->shell, SHELL_NODE_LISTS), HOST(script, observer),
+                script_id_of(script, node));
+}
+
+/* Appends a test of one link that the network fault cuts. Returns false if it cuts none between running nodes. */
+static bool append_heal_test(RepairScript *script, const Action *action)
+{
+    const Survey *survey = script->survey;
+    for (EACH_ITEM(NetRuleState, rule, &survey->input->state.rules)) {
+        if (rule->rule != action->number || (rule->port == PORT_ANY && !rule_cuts(rule))) continue;
+        for (EACH_NODE(from, &survey->members)) {
+            if (!survey->nodes[from].runs || !bitset_has(rule->from, survey->nodes[from].host))
+                continue;
+            for (EACH_NODE(to, &survey->members)) {
+                if (to == from || !survey->nodes[to].runs ||
+                    !bitset_has(rule->to, survey->nodes[to].host) ||
+                    !survey_belief(survey, from, to)->known)
+                    continue;
+                append_link_test(script, survey->nodes[from].host, to);
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* Runs a command of the operating system, or tells the operator what to do. It waits for the effect, and never asks
+ * whether the step is done, so that a yes only ever accepts a risk. */
 static void write_outside_redis(RepairScript *script, const Action *action)
 {
-    Text command = {0}, sentence = {0};
+    Shell *shell = &script->shell;
+    Text command = {0};
     action_append_command(&command, action, script->survey->input);
-    if (text_chars(&command)[0] == '#') {
-        text_append(&sentence, "Now%s", command.chars + 1);
-        quote_shell_keeping(shell_call(&script->shell, SHELL_ASK_OPERATOR),
-                            slice_of(sentence.chars), NAME_MARK);
-    } else {
-        text_append(shell_line(&script->shell), "%s || abort_repair", text_chars(&command));
-    }
-    if (action_brings_back(action)) bitset_add(script->started, action->host);
+    bool is_manual = text_chars(&command)[0] == '#';
+    NodeId node = action_brings_back(action) ? script_node_at(script, action->host) : NODE_NONE;
+    if (is_manual)
+        quote_shell_keeping(shell_call(shell, SHELL_INSTRUCT), slice_of(command.chars + 2),
+                            NAME_MARK);
+    else text_append(shell_line(shell), "%s || abort_repair", text_chars(&command));
     text_deinit(&command);
-    text_deinit(&sentence);
+    if (node != NODE_NONE && survey_state(script->survey, node)->addr != ADDR_NONE) {
+        Text *out = shell_call(shell, SHELL_AWAIT_OPERATOR);
+        text_append(out, "%s %s '^%.8s.*myself'", shell_use(shell, SHELL_NODE_IS_BACK),
+                    AT(script, node), script_id_of(script, node));
+        bitset_add(script->started, action->host);
+        bitset_add(script->identified, action->host);
+    } else if (is_manual && action->kind != ACTION_FREE_DISK) { /* BGSAVE shows its effect */
+        shell_call(shell, SHELL_AWAIT_OPERATOR);
+        script->is_impossible |= action->kind != ACTION_HEAL || !append_heal_test(script, action);
+    }
 }
 
-void checks_write_action(RepairScript *script, const Remedy *remedy, const Action *action)
+static void wait_until_slotless(RepairScript *script, HostId observer, NodeId node)
+{
+    text_append(wait_for_line(script, observer), "'^%.8s.*connected *$'",
+                script_id_of(script, node));
+}
+
+/* An earlier promotion can restore the majority, which may then elect a replica of this shard by itself. */
+static void write_failover(RepairScript *script, const Action *action)
+{
+    Shell *shell = &script->shell;
+    NodeId primary = script->survey->nodes[script_node_at(script, action->host)].primary;
+    bool may_be_elected = script->has_promoted && primary != NODE_NONE;
+    script->has_promoted = script->has_changed_owners = true;
+    if (!may_be_elected) {
+        checks_write_command(script, action);
+        text_append(wait_for_line(script, action->host), "myself,master");
+        return;
+    }
+    text_append(shell_line(shell), "if %s %s 'myself,slave.* %.8s'; then",
+                shell_use(shell, SHELL_NODE_LISTS), HOST(script, action->host),
+                script_id_of(script, primary));
+    shell->depth++;
+    text_append(begin_command(script, action), " || node_lists %s myself,master || abort_repair",
+                HOST(script, action->host));
+    shell->depth--;
+    text_append(shell_line(shell), "else echo '  The cluster has already elected a replica'; fi");
+    wait_until_slotless(script, action->host, primary);
+}
+
+/* REPLICATE needs a primary that the node knows. FORGET waits until the node's slots have another owner, unless an
+ * outdated table would list them forever. */
+static void wait_for_operand(RepairScript *script, const Action *action)
+{
+    const Survey *survey = script->survey;
+    bool replicates = action_sends(action, "CLUSTER REPLICATE");
+    NodeId node = replicates || action_sends(action, "CLUSTER FORGET")
+                      ? overwrites_operand(survey, action)
+                      : NODE_NONE;
+    if (node == NODE_NONE) return;
+    if (replicates)
+        text_append(wait_for_line(script, action->host), "'^%.8s.* master'",
+                    script_id_of(script, node));
+    else if (script->has_promoted && survey->nodes[node].owned > 0)
+        wait_until_slotless(script, action->host, node);
+}
+
+void checks_write_action(RepairScript *script, const Action *action)
 {
     if (needs_identity(action)) checks_identify(script, action->host);
     if (has_peer(action)) checks_identify(script, action->other);
-    if (action_sends(action, "CLUSTER FAILOVER")) {
-        write_failover(script, action);
-        return;
-    }
-    if (action_calls_redis(action)) slot_checks_write_assignment(script, remedy, action);
-    if (action_sends(action, "CLUSTER REPLICATE") || action_sends(action, "CLUSTER RESET"))
-        check_departure(script, action);
-    if (action_sends(action, "CLUSTER FORGET")) check_forget(script, remedy, action);
-    checks_write_overwrites(script, action);
-
-    if (action->kind == ACTION_FIX_COVERAGE) slot_checks_write_fix(script, action);
+    if (action_proof(action, script->survey) == PROOF_EMPTY_SLOTS)
+        script->has_changed_owners = script->has_assigned = true;
+    wait_for_operand(script, action);
+    if (action_sends(action, "CLUSTER FAILOVER")) write_failover(script, action);
+    else if (action->kind == ACTION_FIX_COVERAGE) slot_checks_write_fix(script, action);
     else if (action_calls_redis(action)) checks_write_command(script, action);
     else write_outside_redis(script, action);
 }
 
-/* Writes a final search for keys on nodes that do not own their slots: a promoted Redis replica has no open slots to
- * reveal the keys that its primary had migrated. It is skipped if slots stay uncovered, as such keys remain. */
-void checks_write_end(RepairScript *script)
+/* --- the result --- */
+
+/* Waits for an effect that the reply to the command does not prove. */
+static void check_effect(RepairScript *script, const Action *action)
 {
+    const Survey *survey = script->survey;
+    HostId witness = survey->witness == NODE_NONE ? HOST_NONE : survey->nodes[survey->witness].host;
+    bool announces = action_sends(action, "CONFIG SET cluster-announce-ip");
+    bool joins = action_sends(action, "CLUSTER MEET") || action->kind == ACTION_ADD_REPLICA;
+    if (action_sends(action, "BGSAVE")) {
+        Text *out = shell_call(&script->shell, SHELL_AWAIT_OPERATOR);
+        text_append(out, "%s %s", shell_use(&script->shell, SHELL_NODE_HAS_SAVED),
+                    HOST(script, action->host));
+    } else if (joins || (announces && witness != HOST_NONE && witness != action->host)) {
+        shell_call(&script->shell, SHELL_WAIT_FOR);
+        append_link_test(script, joins ? action->host : witness,
+                         script_node_at(script, joins ? action->other : action->host));
+    }
+}
+
+/* The final search finds the keys that the old primary of a promoted Redis replica had migrated, which no open slot
+ * reveals. It is skipped if slots stay uncovered, as their keys would be found too. */
+void checks_write_result(RepairScript *script)
+{
+    Shell *shell = &script->shell;
+    uint64_t serving[BITSET_WORDS_HOSTS] = {0};
+    text_append(shell_line(shell), "echo 'Checking the result'");
+    for (EACH_REMEDY(remedy, script->plan)) {
+        for (EACH_ACTION(action, remedy)) {
+            check_effect(script, action);
+            if (action->kind == ACTION_POWER_OFF || action_sends(action, "CLUSTER RESET"))
+                bitset_remove(serving, action->host);
+            else if (action->host != HOST_NONE) bitset_add(serving, action->host);
+        }
+    }
+    for (EACH_NODE(node, &script->survey->members)) {
+        if (script->plan->leaves_outage || !script_reaches(script, node) ||
+            !bitset_has(serving, script->survey->nodes[node].host))
+            continue;
+        Text *out = shell_call(shell, SHELL_WAIT_FOR);
+        text_append(out, "%s %s", shell_use(shell, SHELL_NODE_SERVES), AT(script, node));
+    }
+    check_kept_copies(script, true);
     if (!script->has_changed_owners ||
         (script->survey->assigned < SLOT_COUNT && !script->has_assigned))
         return;
-    text_append(shell_line(&script->shell),
-                "echo 'Looking on every primary for keys that clients cannot read'");
     slot_checks_find_strays(script);
-    text_append(shell_line(&script->shell), "%s", shell_use(&script->shell, SHELL_CHECK_READABLE));
+    shell_call(shell, SHELL_CHECK_READABLE);
 }

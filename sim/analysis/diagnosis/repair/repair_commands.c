@@ -9,12 +9,6 @@
 
 #define NAMES_SHOWN 4
 
-static void append_slot(Text *out, const Action *action)
-{
-    if (action->number == SLOT_OF_LOOP) text_append(out, "$slot");
-    else text_append(out, "%u", action->number);
-}
-
 const char *action_program(const DiagnosisInput *input)
 {
     bool is_valkey = input->lists && rules_version(&input->details[0].rules) == PROFILE_VALKEY_9_1;
@@ -163,9 +157,8 @@ void action_append_command(Text *out, const Action *action, const DiagnosisInput
         break;
     case ACTION_MIGRATE_KEYS:
         host_append_cli(out, state, host, cli);
-        text_append(out, " CLUSTER GETKEYSINSLOT ");
-        append_slot(out, action);
-        text_append(out, " 1000000 | tr '\\n' '\\0' | xargs -0 -n 100 ");
+        text_append(out, " CLUSTER GETKEYSINSLOT %u 1000000 | tr '\\n' '\\0' | xargs -0 -n 100 ",
+                    action->number);
         host_append_cli(out, state, host, cli);
         text_append(out, " MIGRATE %s %u '' 0 60000 KEYS",
                     addr_ip(host_address(state, action->other)).chars,
@@ -186,8 +179,7 @@ void action_append_guarded_command(Text *out, const Action *action, const Diagno
         Action count = {
             .kind = ACTION_CALL, .host = action->other, .line = "CLUSTER COUNTKEYSINSLOT "};
         action_append_command(out, &count, input);
-        append_slot(out, action);
-        text_append(out, " | grep -qx 0 && ");
+        text_append(out, "%u | grep -qx 0 && ", action->number);
     }
     action_append_command(out, action, input);
 }

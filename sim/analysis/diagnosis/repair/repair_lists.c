@@ -1,20 +1,19 @@
 /* repair_lists.c -- This file proposes repairs for a real cluster, of which only the node lists are known (lists.h).
  *
- * No simulation can show that part of a repair is enough, so each plan treats every cause, with one Approach to the
- * nodes that do not answer. The plans are ranked by the number of keys that they could lose. */
+ * Each plan treats one problem, so that the operator need not work on other shards. The alternatives for a problem
+ * differ in their Approach, and are ranked by the number of keys that they could lose. */
 #include "sim/analysis/diagnosis/repair/repair_overwrites.h"
 #include "sim/analysis/diagnosis/repair/repair_proposal.h"
 
 #define GOSSIP_WAIT_MS 3000 /* time for a node that was met to complete its handshakes */
+#define OFFERS_MOST    4
 
 /* --- by cause --- */
 
 static void restore_network(Proposal *proposal)
 {
     const TraceState *state = proposal->planner.state;
-    bool replaces =
-        proposal->approach == APPROACH_REPLACE || proposal->approach == APPROACH_PROMOTE;
-    if (replaces && survey_has_lost_owner(proposal->survey)) return;
+    if (proposal->approach != APPROACH_RESTORE) return;
     remedy_begin(&proposal->planner, HARM_NONE, "repair the network");
     for (uint32_t i = 0; i < state->rules.count; i++)
         remedy_add(
@@ -42,6 +41,21 @@ static void attach(Proposal *proposal, NodeId node, NodeId primary, uint32_t wai
                    (Action){.kind = ACTION_WAIT, .host = HOST_NONE, .number = wait_ms});
     remedy_call(&proposal->planner, node, "CLUSTER REPLICATE %.40s",
                 id_of(&proposal->planner, primary));
+}
+
+/* Gives another primary to the replicas of a slotless node that no longer exists, so that it can be forgotten. */
+static void attach_followers(Proposal *proposal)
+{
+    const Survey *survey = proposal->survey;
+    NodeId orphan = find_orphan(survey);
+    for (EACH_NODE(node, &survey->members)) {
+        NodeId primary = survey->nodes[node].primary;
+        if (!survey->nodes[node].runs || primary == NODE_NONE || survey->voters.count == 0 ||
+            !proposal->lists->nodes[primary].is_replaced || survey->nodes[primary].owned > 0)
+            continue;
+        attach(proposal, node, orphan != NODE_NONE ? orphan : survey->voters.items[0], 0);
+        proposal->is_partial = true;
+    }
 }
 
 /* Returns whether some replica has no known primary. It may have the only copy of the keys of the uncovered slots. */
@@ -85,7 +99,7 @@ static bool fix_coverage(Proposal *proposal)
         diagnosis_has(diagnosis, CAUSE_OPEN_SLOT) || diagnosis_has(diagnosis, CAUSE_NOT_MET))
         return false;
     for (EACH_NODE(node, &survey->members)) {
-        if (!proposal->planner.brings_back && shard_copy_may_be_frozen(survey, node)) return false;
+        if (shard_copy_may_be_frozen(survey, node)) return false;
     }
     remedy_begin(&proposal->planner, HARM_SETTING, "assign the uncovered slot%s",
                  survey->assigned == SLOT_COUNT - 1 ? "" : "s");
@@ -124,7 +138,6 @@ static bool treat_for_lists(Proposal *proposal, const Cause *cause)
     if (primary == NODE_NONE) attach(proposal, subject, find_orphan(survey), 0);
     else if (!survey->nodes[primary].is_primary)
         attach(proposal, subject, survey->nodes[primary].primary, 0);
-    else proposal_rescue_replica(proposal, subject);
     return true;
 }
 
@@ -165,7 +178,7 @@ static void adopt(Proposal *proposal, const Remedies *offered, uint32_t cause)
     const Remedy *chosen = NULL;
     for (EACH_ITEM(Remedy, remedy, offered)) {
         if (remedy->cause != cause || !is_adopted(proposal, remedy)) continue;
-        if (!chosen || (proposal->approach == APPROACH_DISCARD && remedy->harm > chosen->harm))
+        if (!chosen || (proposal->approach == APPROACH_REPLACE && remedy->harm > chosen->harm))
             chosen = remedy;
     }
     if (chosen && !remedies_have(&proposal->plan.remedies, chosen))
@@ -194,10 +207,10 @@ static bool may_refuse_setslot(const Proposal *proposal, NodeId primary)
     Slice version;
     bool is_redis = lists_field(proposal->lists, primary, "redis_version", &version) &&
                     rules_version(&details->rules) != PROFILE_VALKEY_9_1;
-    if (is_redis || proposal->planner.brings_back) return false;
+    if (is_redis) return false;
     for (EACH_REPLICA(replica, survey, primary)) {
         uint64_t silent_s = proposal->lists->nodes[replica].silent_ms / 1000;
-        if (!survey->nodes[replica].runs && silent_s > 0 &&
+        if (shard_copy_may_be_frozen(survey, replica) && silent_s > 0 &&
             silent_s < details->config.repl_timeout_s)
             return true;
     }
@@ -213,15 +226,36 @@ static bool names_forgotten_node(const Survey *survey, const Action *action)
            !survey_belief(survey, action->host, named)->known;
 }
 
-/* Adds the remedy for open slots. It must come last, because keys can move only while the cluster is up. */
-static void close_open_slots(Proposal *proposal)
+static void treat_cause(Proposal *proposal, const Remedies *offered, uint32_t index)
+{
+    const Cause *cause = &proposal->planner.diagnosis->causes.items[index];
+    if (treat_for_lists(proposal, cause)) return;
+    adopt(proposal, offered, index);
+    attach_newcomer(proposal, cause);
+}
+
+/* Returns whether the cause concerns one server alone, so that it can be treated during an outage elsewhere. */
+static bool is_local(CauseKind kind)
+{
+    return kind == CAUSE_MEMORY_FULL || kind == CAUSE_DISK_FULL || kind == CAUSE_WRITES_PAUSED;
+}
+
+static void end_outage(Proposal *proposal, const Remedies *offered)
 {
     const Diagnosis *diagnosis = proposal->planner.diagnosis;
-    uint64_t slots[SLOT_WORDS] = {0};
-    for (EACH_CAUSE(cause, diagnosis)) {
-        if (cause->kind == CAUSE_OPEN_SLOT || cause->kind == CAUSE_IMPORT_BLOCKED)
-            bitset_add(slots, cause->slot);
+    restore_network(proposal);
+    proposal_replace_lost_owners(proposal);
+    for (uint32_t i = 0; i < diagnosis->causes.count && !proposal->is_partial; i++) {
+        const Cause *cause = &diagnosis->causes.items[i];
+        if ((cause->is_decisive && !is_local(cause->kind)) || cause->kind == CAUSE_MIN_REPLICAS)
+            treat_cause(proposal, offered, i);
     }
+    proposal->is_partial |= proposal->survey->assigned < SLOT_COUNT;
+}
+
+/* Finishes the migrations of those `slots` that it can, and removes them from that set. */
+static void finish_migrations(Proposal *proposal, uint64_t *slots)
+{
     remedies_finish(&proposal->planner, slots);
     Remedy *remedy = &proposal->plan.remedies.items[proposal->plan.remedies.count - 1];
     bool may_fail = false;
@@ -232,57 +266,154 @@ static void close_open_slots(Proposal *proposal)
     if (may_fail) array_deinit(NULL, &remedy->actions);
     for (uint32_t i = 0; i < remedy->actions.count; i++)
         bitset_remove(slots, remedy->actions.items[i].number);
-    proposal->is_partial |= bitset_count(slots, SLOT_WORDS) > 0;
 }
 
-static void write_plan(Proposal *proposal, const Remedies *offered)
+/* --- the list of repairs --- */
+
+typedef struct Proposals {
+    Proposal blank, next;
+    ARRAY_OF(Proposal) kept;
+} Proposals;
+
+static Proposal *begin(Proposals *all, RepairScope scope, uint32_t subject, Approach approach)
 {
-    const Diagnosis *diagnosis = proposal->planner.diagnosis;
-    Remedies *remedies = proposal->planner.out = &proposal->plan.remedies;
-    restore_network(proposal);
-    proposal_treat_silent_nodes(proposal);
-    for (uint32_t i = 0; i < diagnosis->causes.count && !proposal->is_partial; i++) {
-        if (treat_for_lists(proposal, &diagnosis->causes.items[i])) continue;
-        adopt(proposal, offered, i);
-        attach_newcomer(proposal, &diagnosis->causes.items[i]);
-    }
-    proposal->is_partial |= proposal->survey->assigned < SLOT_COUNT && !may_assign_slots(proposal);
-    if (!proposal->is_partial) close_open_slots(proposal);
+    all->next = all->blank;
+    all->next.scope = scope;
+    all->next.subject = subject;
+    all->next.approach = approach;
+    all->next.planner.out = &all->next.plan.remedies;
+    return &all->next;
+}
+
+/* Keeps the proposal that was begun last, unless it does nothing, cannot work, or equals an earlier one. */
+static void keep(Proposals *all)
+{
+    Proposal *proposal = &all->next;
+    Remedies *remedies = &proposal->plan.remedies;
     for (uint32_t i = remedies->count; i-- > 0;) {
         if (remedies->items[i].actions.count == 0) array_remove(remedies, i);
     }
+    bool is_decision =
+        proposal->scope == SCOPE_LAST_COPY || proposal->scope == SCOPE_STUCK_MIGRATION;
+    bool is_wanted = !proposal->is_incomplete && (remedies->count > 0 || is_decision);
+    for (EACH_ITEM(Proposal, earlier, &all->kept)) {
+        is_wanted &= remedies->count == 0 || !plan_includes(&proposal->plan, &earlier->plan) ||
+                     !plan_includes(&earlier->plan, &proposal->plan);
+    }
+    if (is_wanted) array_push(NULL, &all->kept, *proposal);
+    else remedies_deinit(remedies);
 }
 
-/* --- the alternatives --- */
-
-static bool is_worth_offering(const Proposal *proposal, const Plans *earlier)
+static void propose_for_open_slots(Proposals *all)
 {
-    const Plan *plan = &proposal->plan;
-    if (proposal->is_incomplete || plan->remedies.count == 0) return false;
-    if (proposal->approach == APPROACH_PROMOTE && proposal->promoted == NODE_NONE) return false;
-    if (proposal->approach == APPROACH_DISCARD && !plan_has_harm(plan, HARM_ABANDON_DATA))
-        return false;
-    for (uint32_t i = 0; i < earlier->count; i++) {
-        if (plan_includes(plan, &earlier->items[i]) && plan_includes(&earlier->items[i], plan))
-            return false;
+    const Planner *planner = &all->blank.planner;
+    uint64_t slots[SLOT_WORDS] = {0};
+    for (EACH_CAUSE(cause, planner->diagnosis)) {
+        if (cause->kind == CAUSE_OPEN_SLOT || cause->kind == CAUSE_IMPORT_BLOCKED)
+            bitset_add(slots, cause->slot);
+    }
+    finish_migrations(begin(all, SCOPE_OPEN_SLOTS, 0, APPROACH_RESTORE), slots);
+    keep(all);
+    if (bitset_count(slots, SLOT_WORDS) == 0) return;
+    begin(all, SCOPE_STUCK_MIGRATION, bitset_next(slots, SLOT_COUNT, 0), APPROACH_RESTORE);
+    keep(all);
+}
+
+static void propose(Proposals *all, const Remedies *offered)
+{
+    const Survey *survey = all->blank.survey;
+    uint32_t causes = all->blank.planner.diagnosis->causes.count;
+    for (EACH_NODE(primary, &survey->members)) {
+        bool has_last_copy = false;
+        for (EACH_REPLICA(replica, survey, primary))
+            has_last_copy |= shard_copy_is_isolated(survey, replica);
+        if (!has_last_copy) continue;
+        proposal_rescue_replica(begin(all, SCOPE_LAST_COPY, primary, APPROACH_REPLACE), primary);
+        keep(all);
+    }
+    for (Approach approach = 0; approach < APPROACH_COUNT; approach++) {
+        if (survey_has_lost_owner(survey)) {
+            end_outage(begin(all, SCOPE_OUTAGE, 0, approach), offered);
+            keep(all);
+        }
+        restore_network(begin(all, SCOPE_OTHER_CAUSE, 0, approach));
+        keep(all);
+        for (uint32_t i = 0; i < causes; i++) {
+            treat_cause(begin(all, SCOPE_OTHER_CAUSE, 1 + i, approach), offered, i);
+            keep(all);
+        }
+        proposal_treat_silent_nodes(begin(all, SCOPE_SILENT_NODES, 0, approach));
+        keep(all);
+    }
+    attach_followers(begin(all, SCOPE_SILENT_NODES, 1, APPROACH_REPLACE));
+    proposal_forget_replaced(&all->next);
+    keep(all);
+    propose_for_open_slots(all);
+}
+
+static CauseKind cause_of(const Proposal *proposal)
+{
+    bool has_cause = proposal->scope == SCOPE_OTHER_CAUSE && proposal->subject > 0;
+    return has_cause ? proposal->planner.diagnosis->causes.items[proposal->subject - 1].kind
+                     : CAUSE_KIND_COUNT;
+}
+
+/* Keys can move only while their owner serves, and their target has memory. During an outage, changes of membership
+ * wait for the next diagnosis. */
+static bool is_possible_now(const Proposal *proposal)
+{
+    const Survey *survey = proposal->survey;
+    if (proposal->scope != SCOPE_OPEN_SLOTS)
+        return proposal->scope <= SCOPE_OUTAGE || !survey_has_lost_owner(survey) ||
+               is_local(cause_of(proposal));
+    for (EACH_ACTION(action, &proposal->plan.remedies.items[0])) {
+        bool is_blocked = survey->nodes[action->host].blocked_slot < SLOT_COUNT;
+        if (survey_state(survey, action->host)->state != STATE_OK && !is_blocked) return false;
+        for (EACH_CAUSE(cause, proposal->planner.diagnosis)) {
+            if (action->kind == ACTION_MIGRATE_KEYS && cause->kind == CAUSE_MEMORY_FULL &&
+                cause->hosts.items[0] == action->other)
+                return false;
+        }
     }
     return true;
 }
 
-/* Inserts the repair, sorted by keys at risk. On a tie, complete repairs come first, and then the earlier Approach. */
-static void insert_repair(Diagnosis *diagnosis, Proposal *proposal, uint64_t *risks)
+/* Returns whether another problem can keep the nodes of the plan from serving afterwards. */
+static bool leaves_outage(const Proposal *proposal)
 {
-    uint64_t keys;
-    Repair repair = proposal_describe(proposal, &keys);
-    uint64_t risk = 2 * keys + proposal->is_partial;
-    uint32_t at = diagnosis->repairs.count;
-    array_push(NULL, &diagnosis->repairs, repair);
-    for (; at > 0 && risks[at - 1] > risk; at--) {
-        diagnosis->repairs.items[at] = diagnosis->repairs.items[at - 1];
-        risks[at] = risks[at - 1];
+    const Survey *survey = proposal->survey;
+    const Diagnosis *diagnosis = proposal->planner.diagnosis;
+    if (proposal->scope == SCOPE_OPEN_SLOTS) return false;
+    return proposal->is_partial || diagnosis_has(diagnosis, CAUSE_IMPORT_BLOCKED) ||
+           (diagnosis_has(diagnosis, CAUSE_UNCOVERED_SLOTS) &&
+            cause_of(proposal) != CAUSE_UNCOVERED_SLOTS) ||
+           (survey_has_lost_owner(survey) && proposal->scope != SCOPE_OUTAGE);
+}
+
+/* Adds the repairs of the problem that the proposal at `first` is for. On a tie, the earlier Approach comes first. */
+static void add_alternatives(Diagnosis *diagnosis, Proposals *all, const Proposal *first)
+{
+    uint64_t risks[APPROACH_COUNT];
+    uint32_t start = diagnosis->repairs.count, alternatives = 0;
+    for (EACH_ITEM(Proposal, other, &all->kept))
+        alternatives += other->scope == first->scope && other->subject == first->subject;
+    for (uint32_t i = 0; i < all->kept.count; i++) {
+        Proposal *proposal = &all->kept.items[i];
+        uint64_t keys;
+        if (proposal->scope != first->scope || proposal->subject != first->subject) continue;
+        if (proposal < first) return; /* they have been added */
+        proposal->plan.leaves_outage = leaves_outage(proposal);
+        Repair repair = proposal_describe(
+            proposal, proposal->is_partial || alternatives < all->kept.count, &keys);
+        uint32_t at = diagnosis->repairs.count - start;
+        array_push(NULL, &diagnosis->repairs, repair);
+        for (; at > 0 && risks[at - 1] > keys; at--) {
+            diagnosis->repairs.items[start + at] = diagnosis->repairs.items[start + at - 1];
+            risks[at] = risks[at - 1];
+        }
+        diagnosis->repairs.items[start + at] = repair;
+        risks[at] = keys;
     }
-    diagnosis->repairs.items[at] = repair;
-    risks[at] = risk;
 }
 
 void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey)
@@ -292,8 +423,6 @@ void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey)
     Planner planner = {
         .diagnosis = diagnosis, .input = input, .state = &input->state, .hosts = hosts};
     Remedies offered = {0};
-    Plans plans = {0};
-    uint64_t risks[APPROACH_COUNT] = {0};
     if (!diagnosis_wants_repair(diagnosis) || input->lists->twin->missing_nodes > 0) return;
     for (EACH_NODE(node, &survey->members)) array_push(NULL, &planner.members, node);
     for (EACH_NODE(node, &survey->outsiders)) {
@@ -303,23 +432,21 @@ void lists_add_repairs(Diagnosis *diagnosis, const Survey *survey)
     for (uint32_t i = 0; i < planner.members.count; i++)
         bitset_add(hosts, planner.members.items[i]);
     remedies_list(&offered, diagnosis, input, hosts);
-    for (Approach approach = 0; approach < APPROACH_COUNT; approach++) {
-        Proposal proposal = {.survey = survey,
-                             .lists = input->lists,
-                             .approach = approach,
-                             .planner = planner,
-                             .sees_all = lists_are_complete(survey),
-                             .promoted = NODE_NONE};
-        write_plan(&proposal, &offered);
-        if (!is_worth_offering(&proposal, &plans)) {
-            remedies_deinit(&proposal.plan.remedies);
-            continue;
+    Proposals all = {.blank = {.survey = survey,
+                               .lists = input->lists,
+                               .planner = planner,
+                               .sees_all = lists_are_complete(survey),
+                               .promoted = NODE_NONE}};
+    propose(&all, &offered);
+    for (RepairScope scope = 0; scope <= SCOPE_STUCK_MIGRATION; scope++) {
+        for (EACH_ITEM(Proposal, proposal, &all.kept)) {
+            if (proposal->scope == scope && diagnosis->repairs.count < OFFERS_MOST &&
+                is_possible_now(proposal))
+                add_alternatives(diagnosis, &all, proposal);
         }
-        insert_repair(diagnosis, &proposal, risks);
-        array_push(NULL, &plans, proposal.plan);
     }
-    for (uint32_t i = 0; i < plans.count; i++) remedies_deinit(&plans.items[i].remedies);
-    array_deinit(NULL, &plans);
+    for (uint32_t i = 0; i < all.kept.count; i++) remedies_deinit(&all.kept.items[i].plan.remedies);
+    array_deinit(NULL, &all.kept);
     array_deinit(NULL, &planner.members);
     remedies_deinit(&offered);
 }

@@ -2,16 +2,12 @@
  * it, and acknowledged writes that are gone (protocol.md §10.5). Losses from before the repair do not count. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
-#include "sim/analysis/branch/losses.h"
 #include "sim/base/bitset.h"
 #include "sim/base/hash/hash.h"
 #include "sim/world/query/service.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-/* In a trace with more records, lost writes are not counted, because that would read the whole trace. */
-#define LEDGER_RECORDS_MOST 500000
 
 static int by_hash(const void *a, const void *b)
 {
@@ -77,7 +73,6 @@ static void read_node(Holdings *holdings, NodeId node)
     if (!member->has_process) sim_mark_saved_keys(sim, member->host, NULL, &holdings->keys);
     remove_deleted(&holdings->keys, first, sim);
     if (!member->has_process && is_needed) bitset_add(holdings->down, member->host);
-    if (is_stale && (member->has_process || is_needed)) bitset_add(holdings->stale, member->host);
 }
 
 void holdings_read(Holdings *holdings, const Survey *survey)
@@ -193,47 +188,26 @@ static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss,
     array_deinit(NULL, &after);
 }
 
-static bool has_key(const KeyMarks *keys, const char *name)
+/* Takes the lost writes from the counts that the simulator records (observed.h), as the summary of a run does. They are
+ * those discarded during the repair, and those still at risk on a primary that the repair has replaced. */
+static uint32_t count_writes(const Trial *trial, const Survey *survey, const Outcome *outcome)
 {
-    return has_mark(keys, hash_bytes(HASH_START, name, strlen(name)));
-}
-
-/* Counts the writes of replaced primaries that were discarded during the repair. Unlike the ledger, this includes
- * single commands and weighted clients. */
-static uint32_t count_discarded(const Trial *trial, const Holdings *before)
-{
-    const TraceState *state = &before->survey->input->state;
-    uint64_t count = 0;
-    if (!trace_has_observations(sim_trace(trial->sim))) return 0;
-    for (uint32_t i = 0; i < state->hosts.count; i++) {
-        const HostState *now =
-            bitset_has(before->stale, i) ? sim_self(trial->sim, (HostId)i) : NULL;
-        if (now) count += now->observed.discarded - state->hosts.items[i].observed.discarded;
+    const TraceState *state = &survey->input->state;
+    uint64_t replaced[BITSET_WORDS_HOSTS] = {0}, count = 0;
+    DiagnosisInput after;
+    input_of_sim(&after, trial->sim);
+    for (EACH_NODE(node, &survey->voters)) bitset_add(replaced, survey->nodes[node].host);
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        if (outcome->owner[slot] != HOST_NONE) bitset_remove(replaced, outcome->owner[slot]);
     }
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        if (!bitset_has(trial->hosts, host)) continue;
+        const Observed *now = &after.state.hosts.items[host].observed;
+        count += now->discarded - state->hosts.items[host].observed.discarded;
+        if (bitset_has(replaced, host)) count += now->at_risk;
+    }
+    input_deinit(&after);
     return (uint32_t)count;
-}
-
-static uint32_t count_writes(const Trial *trial, const Holdings *before)
-{
-    uint64_t clients[BITSET_WORDS_HOSTS] = {0};
-    uint32_t lost = 0;
-    if (trace_count(sim_trace(trial->sim)) > LEDGER_RECORDS_MOST) return 0;
-    for (uint32_t i = 1; i <= trial->workloads; i++) {
-        if (sim_workload_weight(trial->sim, i) == 1 && trial_has_client(trial, i))
-            bitset_add(clients, sim_workload_host(trial->sim, i));
-    }
-    if (bitset_count(clients, BITSET_WORDS_HOSTS) == 0) return 0;
-    Ledger *ledger = ledger_create(LOSSES_MARGIN);
-    ledger_limit(ledger, clients);
-    losses_judge(ledger, trial->sim, trial->hosts);
-    for (uint32_t i = 0; i < ledger_lost_count(ledger); i++) {
-        const LostWrite *write = ledger_lost(ledger, i);
-        bool was_held = write->by != HOST_NONE && bitset_has(before->stale, write->by) &&
-                        has_key(&before->keys, ledger_key(ledger, write->key));
-        lost += write->step >= trial->start || was_held;
-    }
-    ledger_destroy(ledger);
-    return lost;
 }
 
 uint64_t loss_owners(const Trial *trial)
@@ -252,9 +226,9 @@ Loss loss_measure(const Trial *trial, const Holdings *before)
     memcpy(outcome->restarted_owners, trial->restarted_owners, sizeof(trial->restarted_owners));
     count_keys(trial, before, &loss, outcome);
     loss.risks = risks_judge(before->survey, outcome);
+    loss.lacks_writes = !trace_has_observations(sim_trace(trial->sim));
+    loss.writes = count_writes(trial, before->survey, outcome);
     mem_free(NULL, outcome, sizeof(*outcome));
-    uint32_t judged = count_writes(trial, before), discarded = count_discarded(trial, before);
-    loss.writes = judged > discarded ? judged : discarded;
     loss.overwritten = trial->overwritten;
     loss.had_keys = before->keys.count > 0;
     loss.owners = loss_owners(trial);
@@ -314,4 +288,7 @@ void loss_describe(const Loss *loss, const Survey *survey, Repair *repair)
     if (loss->keys > 0 && loss->restarted != HOST_NONE) /* this restart is already described */
         bitset_remove(risks.hosts[RISK_SNAPSHOT], loss->restarted);
     risks_describe(&risks, survey, repair);
+    if (loss->lacks_writes)
+        text_append(&repair->warning, "%sLost writes are unknown at trace level 0.",
+                    repair->warning.size > 0 ? " " : "");
 }

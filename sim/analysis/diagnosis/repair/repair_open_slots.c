@@ -45,7 +45,7 @@ static HostId find_importer(const Planner *planner, uint16_t slot, HostId source
 }
 
 /* Guesses which node has replaced a primary that is down, which no node table records. It picks the primary with the
- * highest epoch, which was promoted last; the repair's shell script checks that this node has the keys. */
+ * highest epoch, which was promoted last; the repair's shell script looks for the keys on all primaries. */
 static HostId guess_successor(const Planner *planner, HostId source, NodeId node)
 {
     const Belief *former = state_belief(planner->state, source, node);
@@ -71,11 +71,7 @@ static HostId find_target(const Planner *planner, uint16_t slot, HostId source)
     HostId named = planner->state->nodes.items[mark->peer].host;
     if (primary_of(planner, named) != HOST_NONE) named = primary_of(planner, named);
     if (is_primary(planner, named)) return named == source ? HOST_NONE : named;
-    if (importer != HOST_NONE) return importer;
-    HostId successor = guess_successor(planner, source, mark->peer);
-    if (!planner->brings_back || host_of(planner, named)->addr == ADDR_NONE) return successor;
-    /* If the migration's dead target seems failed over, choose no target: its successor is unknown until it returns. */
-    return successor == HOST_NONE ? named : HOST_NONE;
+    return importer != HOST_NONE ? importer : guess_successor(planner, source, mark->peer);
 }
 
 static bool has_version(const DiagnosisInput *input, HostId host)
@@ -86,7 +82,7 @@ static bool has_version(const DiagnosisInput *input, HostId host)
 
 static bool can_restore(const DiagnosisInput *input, HostId from, HostId to)
 {
-    return !input->lists || !has_version(input, from) || !has_version(input, to) ||
+    return (input->lists && (!has_version(input, from) || !has_version(input, to))) ||
            rdb_version_reads(rdb_version_of(&input->details[to].rules),
                              rdb_version_of(&input->details[from].rules));
 }
@@ -118,15 +114,6 @@ static void correct_owners(Planner *planner, uint16_t slot)
     }
 }
 
-static void move_keys(Planner *planner, uint16_t slot, HostId from, HostId to, SlotStep step)
-{
-    remedy_add(planner, (Action){.kind = ACTION_MIGRATE_KEYS,
-                                 .host = from,
-                                 .other = to,
-                                 .number = slot,
-                                 .slot_step = step});
-}
-
 /* The plan for closing one open slot: the nodes of its migration, and the node that ends up with all its keys. */
 typedef struct Closing {
     uint16_t slot;
@@ -134,34 +121,17 @@ typedef struct Closing {
     HostId keeper; /* the node that ends up with all the slot's keys; HOST_NONE if none move */
 } Closing;
 
-/* Closes an open slot at one node, unless it still claims the slot: the newer claim will end that. Only in a real
- * cluster are its keys moved to closing.keeper first, as no step of a scenario leaves a differing value alone. */
-static void close_at(Planner *planner, Closing closing, HostId host)
-{
-    uint16_t slot = closing.slot;
-    bool has_mark = find_mark(planner, host, slot) != NULL;
-    bool is_gathered = planner->input->lists && closing.keeper != HOST_NONE &&
-                       may_have_keys(planner, host, slot, closing.owner, closing.target);
-    if (host == closing.owner || host == closing.keeper || (!has_mark && !is_gathered) ||
-        bitset_has(slots_of(planner, self_of(planner, host)), slot))
-        return;
-    if (is_gathered && !has_mark)
-        set_slot(planner, host, slot, "IMPORTING", closing.owner)->slot_step = SLOT_STEP_GATHERING;
-    if (is_gathered) move_keys(planner, slot, host, closing.keeper, SLOT_STEP_GATHERING);
-    Action *stable = set_slot(planner, host, slot, "STABLE", HOST_NONE);
-    if (closing.keeper == HOST_NONE) stable->slot_step = SLOT_STEP_ABANDON;
-    if (!is_gathered) return;
-    stable->slot_step = SLOT_STEP_RELEASE;
-    stable->other = host;
-}
-
-/* Closes an open slot at the nodes that give up its keys; first at the migration's target, which clients read. */
+/* Closes the slot at each node that neither keeps it nor claims it; the newer claim ends the latter. In a real cluster,
+ * the script has collected the keys of those nodes by then. */
 static void close_at_others(Planner *planner, Closing closing)
 {
-    if (closing.target != HOST_NONE) close_at(planner, closing, closing.target);
-    for (uint32_t i = 0; i < planner->members.count; i++) {
-        if (planner->members.items[i] != closing.target)
-            close_at(planner, closing, planner->members.items[i]);
+    for (EACH_MEMBER(host, planner)) {
+        if (host == closing.keeper || !find_mark(planner, host, closing.slot) ||
+            bitset_has(slots_of(planner, self_of(planner, host)), closing.slot))
+            continue;
+        Action *stable = set_slot(planner, host, closing.slot, "STABLE", HOST_NONE);
+        stable->other = host;
+        if (planner->input->lists) stable->slot_step = SLOT_STEP_RELEASE;
     }
 }
 
@@ -175,11 +145,10 @@ static bool can_gather(const Planner *planner, Closing closing)
     return true;
 }
 
-/* Closes the slot everywhere. The owner is first, since it refuses returning keys while it is MIGRATING (§9.4). */
+/* Closes the slot everywhere. */
 static void close_at_all(Planner *planner, Closing closing)
 {
-    if (closing.keeper != HOST_NONE && !can_gather(planner, closing)) closing.keeper = HOST_NONE;
-    if (closing.owner != HOST_NONE && find_mark(planner, closing.owner, closing.slot))
+    if (find_mark(planner, closing.owner, closing.slot))
         set_slot(planner, closing.owner, closing.slot, "STABLE", HOST_NONE)->slot_step =
             closing.keeper == HOST_NONE ? SLOT_STEP_ABANDON : SLOT_STEP_PLAIN;
     close_at_others(planner, closing);
@@ -209,7 +178,8 @@ static bool can_finish(const Planner *planner, uint16_t slot)
                can_gather(planner, closing);
     /* A migration without a target can be finished only if the owner is not MIGRATING: then only IMPORTING remains. */
     const OpenSlotState *leaving = find_mark(planner, closing.owner, slot);
-    return !leaving || leaving->importing;
+    closing.keeper = closing.owner;
+    return (!leaving || leaving->importing) && can_gather(planner, closing);
 }
 
 /* Finishes a migration: sets any missing IMPORTING and MIGRATING marks, moves the keys, and assigns the slot. */
@@ -228,7 +198,11 @@ static void finish(Planner *planner, uint16_t slot)
         set_slot(planner, target, slot, "IMPORTING", source);
     if (is_unsure || !leaving || leaving->peer != host_of(planner, target)->node)
         set_slot(planner, source, slot, "MIGRATING", target);
-    move_keys(planner, slot, source, target, SLOT_STEP_PLAIN);
+    remedy_add(planner, (Action){.kind = ACTION_MIGRATE_KEYS,
+                                 .host = source,
+                                 .other = target,
+                                 .number = slot,
+                                 .slot_step = SLOT_STEP_PLAIN});
     close_at_others(planner, closing);
     for (int is_source = 0; is_source <= 1; is_source++) {
         Action *handover = set_slot(planner, is_source ? source : target, slot, "NODE", target);
@@ -237,17 +211,46 @@ static void finish(Planner *planner, uint16_t slot)
     }
 }
 
-/* Cancels a slot's migration. In a real cluster, the keys that have moved are sent back. A target that is down is also
- * sent SETSLOT STABLE, since it would restore its IMPORTING state from nodes.conf. */
-static void cancel(Planner *planner, uint16_t slot)
+/* Returns whether the simulator shows keys of the slot on the host, or on its disk if it is down. */
+static bool has_keys(const Planner *planner, HostId host, uint16_t slot)
+{
+    KeyMarks keys = {0};
+    bool has_any = false;
+    if (input_has_process(planner->input, host))
+        sim_mark_keys(planner->input->sim, host, NULL, &keys);
+    else sim_mark_saved_keys(planner->input->sim, host, NULL, &keys);
+    for (EACH_ITEM(KeyMark, key, &keys)) has_any |= key->slot == slot;
+    array_deinit(NULL, &keys);
+    return has_any;
+}
+
+/* Cancelling hides the keys that have moved, and clients then write to a source that lacks them. So no target may have
+ * keys, which only a simulator can know. If the owner has none either, as in a twin, finishing must be impossible. */
+static bool may_cancel(const Planner *planner, uint16_t slot)
 {
     Closing closing = find_closing(planner, slot);
-    /* The slot's owner is down and the plan restarts it, so whether it is MIGRATING is not known yet. */
-    if (closing.owner == HOST_NONE && planner->brings_back) return;
-    closing.keeper = planner->input->lists ? closing.owner : HOST_NONE;
-    close_at_all(planner, closing);
-    if (closing.target != HOST_NONE && !runs(planner, closing.target))
-        set_slot(planner, closing.target, slot, "STABLE", HOST_NONE);
+    if (!planner->input->sim || closing.owner == HOST_NONE) return false;
+    const OpenSlotState *mark = find_mark(planner, closing.owner, slot);
+    for (EACH_MEMBER(host, planner)) {
+        bool is_target = (mark && mark->peer == host_of(planner, host)->node) ||
+                         may_have_keys(planner, host, slot, closing.owner, closing.target);
+        if (is_target && has_keys(planner, host, slot)) return false;
+    }
+    return !can_finish(planner, slot) || has_keys(planner, closing.owner, slot);
+}
+
+static void cancel(Planner *planner, const uint64_t *slots)
+{
+    uint64_t possible[SLOT_WORDS] = {0};
+    for (EACH_SLOT(slot, slots)) {
+        if (may_cancel(planner, slot)) bitset_add(possible, slot);
+    }
+    remedy_begin(planner, HARM_ABANDON_DATA, "cancel migrating %s", words_slots(possible).chars);
+    for (EACH_SLOT(slot, possible)) {
+        Closing closing = find_closing(planner, slot);
+        closing.keeper = HOST_NONE;
+        close_at_all(planner, closing);
+    }
 }
 
 void remedies_finish(Planner *planner, const uint64_t *slots)
@@ -261,16 +264,6 @@ void remedies_finish(Planner *planner, const uint64_t *slots)
     for (EACH_SLOT(slot, possible)) finish(planner, slot);
 }
 
-void remedies_cancel(Planner *planner, const uint64_t *slots)
-{
-    remedy_begin(planner, HARM_ABANDON_DATA, "cancel migrating %s", words_slots(slots).chars);
-    for (EACH_SLOT(slot, slots)) {
-        if (planner->input->lists) correct_owners(planner, slot);
-    }
-    for (EACH_SLOT(slot, slots)) cancel(planner, slot);
-}
-
-/* Offers two remedies for the node's open slots: to finish the migrations, or to cancel them and strand moved keys. */
 void remedies_close_slots(Planner *planner, HostId host)
 {
     const OpenSlotStates *marks = &host_of(planner, host)->open_slots;
@@ -278,5 +271,5 @@ void remedies_close_slots(Planner *planner, HostId host)
     if (!is_primary(planner, host) || marks->count == 0) return;
     for (uint32_t i = 0; i < marks->count; i++) bitset_add(slots, marks->items[i].slot);
     remedies_finish(planner, slots);
-    remedies_cancel(planner, slots);
+    cancel(planner, slots);
 }

@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/repair/repair_overwrites.h"
 
 #include "sim/analysis/diagnosis/lists/list_problems.h"
+#include "sim/analysis/diagnosis/repair/repair_stakes.h"
 
 #include <string.h>
 
@@ -36,10 +37,11 @@ NodeId overwrites_operand(const Survey *survey, const Action *action)
     return NODE_NONE;
 }
 
-static bool may_reconnect(const Plan *plan)
+static bool may_reconnect(const Plan *plan, const Survey *survey)
 {
-    for (uint32_t i = 0; i < plan->remedies.count; i++) {
-        const Action *first = &plan->remedies.items[i].actions.items[0];
+    for (EACH_REMEDY(remedy, plan)) {
+        const Action *first = &remedy->actions.items[0];
+        if (action_proof(first, survey) != PROOF_NONE) continue;
         if (first->kind == ACTION_HEAL || first->kind == ACTION_SET_MASTERAUTH ||
             first->kind == ACTION_FREE_DISK || action_sends(first, "CLUSTER MEET") ||
             action_sends(first, "CONFIG SET cluster-announce-ip"))
@@ -125,14 +127,19 @@ static void add_closing(Walk *walk, const Remedy *remedy)
 
 void overwrites_append_loss(const Survey *survey, const Overwrite *overwrite, Text *out)
 {
-    if (!overwrite->action || overwrite->action->slot_step == SLOT_STEP_NONE) {
-        shard_copy_append_loss(survey, overwrite->copies, out);
-        return;
-    }
-    text_append(out,
-                "Keys of the open slots that only the replica %s has stay behind, so promote it or "
-                "back up its data first.",
-                NAME(survey, overwrite->copies.erased));
+    const Action *action = overwrite->action;
+    CopyComparison copies = overwrite->copies;
+    if (action && action->slot_step != SLOT_STEP_NONE)
+        text_append(
+            out,
+            "Keys of the open slots that only the replica %s has stay behind, so promote it "
+            "or back up its data first.",
+            NAME(survey, copies.erased));
+    else if (action && action_sends(action, "CLUSTER FAILOVER") &&
+             copies.verdict <= COPY_UNCOMPARED)
+        text_append(out, "The writes of %s that %s has not received are lost.",
+                    NAME(survey, copies.erased), NAME(survey, copies.kept));
+    else shard_copy_append_loss(survey, copies, out);
 }
 
 static bool brings_back(const Plan *plan, HostId host)
@@ -154,14 +161,15 @@ static bool has_unlisted_node(const Lists *lists)
     return false;
 }
 
-/* Warns of keys that assigning slots can lose: on dead nodes of shards without slots, or on disconnected replicas. */
+/* Warns of keys that assigning slots can lose: in dead shards without slots, or on disconnected replicas. */
 void overwrites_append_unsearched(const Plan *plan, const Survey *survey, Text *out)
 {
     Nodes nodes = {0};
     for (EACH_NODE(node, &survey->members)) {
         const Member *member = &survey->nodes[node];
         const Member *top = member->primary == NODE_NONE ? member : &survey->nodes[member->primary];
-        if (((!member->runs && top->owned == 0) || shard_copy_is_isolated(survey, node)) &&
+        bool is_detached = !member->runs || !top->runs || (top == member && !member->is_primary);
+        if (((is_detached && top->owned == 0) || shard_copy_is_isolated(survey, node)) &&
             !brings_back(plan, member->host))
             array_push(NULL, &nodes, node);
     }
@@ -179,7 +187,7 @@ Overwrites overwrites_of_plan(const Plan *plan, const Survey *survey)
     size_t size = (survey->node_count + 1) * sizeof(NodeId);
     Walk walk = {.survey = survey, .promoted = mem_alloc(NULL, size)};
     for (uint32_t node = 0; node < survey->node_count; node++) walk.promoted[node] = NODE_NONE;
-    if (may_reconnect(plan)) {
+    if (may_reconnect(plan, survey)) {
         for (EACH_NODE(node, &survey->members)) add_reconnection(&walk, node);
     }
     for (EACH_REMEDY(remedy, plan)) {

@@ -1,7 +1,4 @@
-/* repair_overwrites.h -- This module lists the copies of data that a plan replaces with others, or makes useless.
- *
- * The warnings of a repair and the checks of its script are both written from this list, so that a copy cannot be
- * mentioned in one and be forgotten in the other. */
+/* repair_overwrites.h -- This module lists the copies of data that a plan replaces with others, or makes useless. */
 #ifndef DIAGNOSIS_REPAIR_OVERWRITES_H
 #define DIAGNOSIS_REPAIR_OVERWRITES_H
 
@@ -17,7 +14,7 @@ typedef ARRAY_OF(Overwrite) Overwrites;
 
 /* Lists the overwrites of a plan. The result borrows from the plan, and the caller frees the array. */
 Overwrites overwrites_of_plan(const Plan *plan, const Survey *survey);
-/* Appends one sentence about the data that the overwrite loses, or nothing if the input shows no loss. */
+/* Appends one sentence about the data that the overwrite can lose. */
 void overwrites_append_loss(const Survey *survey, const Overwrite *overwrite, Text *out);
 /* Appends a warning if keys of uncovered slots may be on a node that the repair script cannot search for keys. */
 void overwrites_append_unsearched(const Plan *plan, const Survey *survey, Text *out);

@@ -1,5 +1,6 @@
 /* repair_plans.c -- orders plans by their loss and risk, and turns the best ones into repairs. */
 #include "sim/analysis/diagnosis/repair/repair_overwrites.h"
+#include "sim/analysis/diagnosis/repair/repair_stakes.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -165,10 +166,13 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *sur
 {
     Repair repair = {.is_tested = is_tested, .takes = plan->takes};
     plan_append_title(plan, &repair.title);
-    plan_write_steps(plan, survey, &repair);
     if (plan_has_harm(plan, HARM_TAKEOVER)) text_append(&repair.warning, TAKEOVER_WARNING);
-    loss_describe(&plan->loss, survey, &repair);
-    if (plan->loss.keys == 0) warn_of_unique_copies(plan, survey, &repair.warning);
+    plan_write_steps(plan, survey, &repair);
+    Stakes stakes = stakes_of_plan(plan, survey);
+    if (!is_tested) stakes_append(&stakes, STAKES_SHOWN, &repair.loss);
+    stakes_deinit(&stakes);
+    if (is_tested) loss_describe(&plan->loss, survey, &repair);
+    if (is_tested && plan->loss.keys == 0) warn_of_unique_copies(plan, survey, &repair.warning);
     if (repair.loss.size == 0 && plan_has_harm(plan, HARM_ABANDON_DATA))
         text_append(&repair.warning,
                     "%sThis repair abandons data. A real cluster that has keys there loses them.",

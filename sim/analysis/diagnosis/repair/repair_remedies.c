@@ -360,6 +360,16 @@ static void list_for_cause(Planner *planner, const Cause *cause)
         list_for(planner, cause, hosts->items[hosts->count - i]);
 }
 
+/* A disconnected replica can have the only copy of some data. Only its promotion keeps that copy. */
+static void rescue_copies(Planner *planner)
+{
+    const Diagnosis *diagnosis = planner->diagnosis;
+    for (planner->cause = 0; planner->cause < diagnosis->causes.count; planner->cause++) {
+        HostId replica = diagnosis->causes.items[planner->cause].last_copy;
+        if (diagnosis->causes.items[planner->cause].has_last_copy) promote(planner, replica);
+    }
+}
+
 void remedies_list(Remedies *out, const Diagnosis *diagnosis, const DiagnosisInput *input,
                    const uint64_t *hosts)
 {
@@ -370,6 +380,7 @@ void remedies_list(Remedies *out, const Diagnosis *diagnosis, const DiagnosisInp
     }
     for (; planner.cause < diagnosis->causes.count; planner.cause++)
         list_for_cause(&planner, &diagnosis->causes.items[planner.cause]);
+    if (!input->lists) rescue_copies(&planner);
     for (uint32_t i = out->count; i-- > 0;) {
         if (out->items[i].actions.count == 0) array_remove(out, i);
     }

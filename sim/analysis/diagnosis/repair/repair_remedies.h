@@ -13,8 +13,7 @@ typedef struct Planner {
     const TraceState *state;
     const uint64_t *hosts;
     Hosts members;
-    bool brings_back; /* the plan restarts the nodes that are down, so later steps can use them */
-    uint32_t cause;   /* the index of the cause whose remedies are being written */
+    uint32_t cause; /* the index of the cause whose remedies are being written */
 } Planner;
 
 #define EACH_MEMBER(host, planner) EACH_NODE(host, &(planner)->members)
@@ -40,7 +39,6 @@ void remedies_abandon(Planner *planner, HostId primary);
 void remedies_close_slots(Planner *planner, HostId host);
 /* Adds a remedy that finishes the migration of each of these open slots, leaving out those where it is impossible. */
 void remedies_finish(Planner *planner, const uint64_t *slots);
-void remedies_cancel(Planner *planner, const uint64_t *slots);
 /* Returns the target of the slot's migration if its server version cannot RESTORE the owner's keys; else HOST_NONE. */
 HostId remedies_find_incompatible_target(const Planner *planner, uint16_t slot);
 

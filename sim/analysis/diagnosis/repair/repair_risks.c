@@ -1,7 +1,6 @@
 /* repair_risks.c -- the data that a repair risks, judged by which copy of each shard it keeps.
  *
- * A count of lost keys says nothing about a shard without keys, about older values, or about a repair
- * that no branch has tested. These rules need only the owner of each slot before and after. */
+ * These rules are needed because a count of lost keys says nothing about an empty shard, or about older values. */
 #include "sim/analysis/diagnosis/repair/repair.h"
 
 static bool restarts_without_aof(const Survey *survey, HostId host)
@@ -145,13 +144,6 @@ Risks risks_judge(const Survey *survey, const Outcome *outcome)
         if (bitset_has(done, slot)) continue;
         SlotGroup group = group_at(survey, outcome, slot, done);
         judge_group(&risks, survey, outcome, &group);
-    }
-    /* If no node runs, the slots' owners are unknown, so any node that restarts without an AOF may erase a shard. */
-    for (EACH_NODE(node, &survey->members)) {
-        HostId host = survey->nodes[node].host;
-        if (survey->witness == NODE_NONE && outcome->owner[0] == HOST_NONE &&
-            bitset_has(outcome->restarted_owners, host) && restarts_without_aof(survey, host))
-            add_erasure(&risks, &(SlotGroup){0}, RISK_EMPTY_RESTART, host);
     }
     return risks;
 }

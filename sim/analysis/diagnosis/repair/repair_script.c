@@ -1,7 +1,8 @@
 /* repair_script.c -- This file writes a plan as a list of steps, and as a shell script that runs them in order. */
-#include "sim/analysis/diagnosis/repair/repair_checks.h"
+#include "sim/analysis/diagnosis/repair/repair_script.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 /* Appends a `sleep` command, rounded up to tenths of a second. */
 static void append_sleep(Text *out, SimSpan span)
@@ -34,7 +35,9 @@ static SimSpan pause_before(const Remedy *remedy, const Action *action, SimSpan 
 static void add_step(Repair *repair, const Action *action, const DiagnosisInput *input,
                      SimSpan elapsed)
 {
-    array_push(NULL, &repair->steps, action_step(action, input));
+    RepairStep step = action_step(action, input);
+    array_push(NULL, &repair->steps, step);
+    text_append(next_line(&repair->commands), "%s", text_chars(&step.command));
     if (input->lists) return;
     if (action->after > elapsed)
         text_append(next_line(&repair->lua), "wait \"%" PRIu64 "ms\"",
@@ -44,21 +47,56 @@ static void add_step(Repair *repair, const Action *action, const DiagnosisInput 
 
 /* --- the script --- */
 
-static void announce_remedy(RepairScript *script, uint32_t index)
+static void write_message(RepairScript *script, const char *sentence)
 {
-    const Remedies *remedies = &script->plan->remedies;
-    Text sentence = {0}, *out = shell_line(&script->shell);
-    text_append(&sentence, "Step %u of %u: %s", index + 1, remedies->count,
-                remedies->items[index].title);
-    text_append(out, "printf '%%s\\n' ");
-    checks_append_sentence(out, text_chars(&sentence));
-    text_deinit(&sentence);
+    Text *out = shell_line(&script->shell);
+    text_append(out, "printf '%%s.\\n' ");
+    checks_append_sentence(out, sentence);
+}
+
+/* Returns whether the proofs of the remedy can run before the first step. Later nodes may not answer until an earlier
+ * step has restored them, and keys can be measured only while the cluster is up. */
+static bool is_provable_at_start(const Plan *plan, const Remedy *remedy)
+{
+    for (const Remedy *earlier = plan->remedies.items; earlier < remedy; earlier++) {
+        const Action *first = &earlier->actions.items[0];
+        if (action_brings_back(first) || first->kind == ACTION_HEAL || is_for_open_slots(remedy))
+            return false;
+    }
+    return true;
+}
+
+/* The operator may take long to answer, so the nodes are checked again after a question. */
+static void write_start(RepairScript *script, const Repair *repair)
+{
+    Shell *shell = &script->shell;
+    Stakes stakes = stakes_of_plan(script->plan, script->survey);
+    text_append(shell_line(shell), "check_nodes() { :");
+    shell->depth++;
+    checks_write_nodes(script);
+    shell->depth--;
+    text_append(shell_line(shell), "}");
+    if (repair->warning.size > 0) write_message(script, repair->warning.chars);
+    text_append(shell_line(shell), "check_nodes");
+    for (EACH_ITEM(Stake, stake, &stakes))
+        checks_append_sentence(shell_call(shell, SHELL_ADD_RISK), stake->sentence.chars);
+    for (EACH_REMEDY(remedy, script->plan)) {
+        if (is_provable_at_start(script->plan, remedy)) checks_write_proofs(script, remedy);
+    }
+    text_append(shell_call(shell, SHELL_ASK_OPERATOR), "&& check_nodes");
+    stakes_deinit(&stakes);
 }
 
 static void write_remedy(RepairScript *script, const Remedy *remedy, Repair *repair,
                          SimSpan *elapsed)
 {
-    const DiagnosisInput *input = script->survey->input;
+    const Remedies *remedies = &script->plan->remedies;
+    Text sentence = {0};
+    text_append(&sentence, "Step %u of %u: %s", (unsigned)(remedy - remedies->items) + 1,
+                remedies->count, remedy->title);
+    write_message(script, sentence.chars);
+    text_deinit(&sentence);
+    bool is_proved = is_provable_at_start(script->plan, remedy);
     for (EACH_ACTION(action, remedy)) {
         if (action->kind == ACTION_WAIT) continue;
         SimSpan pause = pause_before(remedy, action, *elapsed);
@@ -66,54 +104,41 @@ static void write_remedy(RepairScript *script, const Remedy *remedy, Repair *rep
             append_sleep(shell_line(&script->shell), pause);
             append_sleep(next_line(&repair->commands), pause);
         }
-        add_step(repair, action, input, *elapsed);
+        if (!is_proved && checks_write_proofs(script, remedy))
+            shell_call(&script->shell, SHELL_ASK_OPERATOR);
+        is_proved = true;
+        add_step(repair, action, script->survey->input, *elapsed);
         *elapsed = action->after;
-        script->shell.is_tls |= action_needs_tls(action, input);
-        if (is_for_open_slots(remedy)) continue;
-        action_append_guarded_command(next_line(&repair->commands), action, input);
-        checks_write_action(script, remedy, action);
+        script->shell.is_tls |= action_needs_tls(action, script->survey->input);
+        script->is_impossible |= action->slot_step == SLOT_STEP_ABANDON;
+        if (!is_for_open_slots(remedy)) checks_write_action(script, action);
     }
-    if (!is_for_open_slots(remedy)) return;
-    slot_loops_write_commands(remedy, input, next_line(&repair->commands));
-    slot_loops_write_script(script, remedy);
+    if (is_for_open_slots(remedy)) slot_loops_write_steps(script, remedy);
 }
 
-/* Returns whether the repair needs a shell script: it has a pause, calls redis-cli, or has a command among several
- * steps. */
-static bool needs_script(const Repair *repair)
+/* A repair without a script has its commands as comments, so that running the field does nothing unchecked. */
+static void write_comments(Repair *repair)
 {
-    bool has_command = false;
-    for (EACH_ITEM(RepairStep, step, &repair->steps)) {
-        if (step->after > 0) return true;
-        has_command |= text_chars(&step->command)[0] != '#';
+    text_clear(&repair->script);
+    for (const char *at = text_chars(&repair->commands); *at != '\0';) {
+        int size = (int)strcspn(at, "\n");
+        text_append(next_line(&repair->script), "%s%.*s", *at == '#' ? "" : "# ", size, at);
+        at += size + (at[size] == '\n');
     }
-    return repair->calls_redis || (has_command && repair->steps.count > 1);
 }
 
 void plan_write_steps(const Plan *plan, const Survey *survey, Repair *repair)
 {
-    RepairScript script = {.survey = survey,
-                           .plan = plan,
-                           .overwrites = overwrites_of_plan(plan, survey),
-                           .forgotten = NODE_NONE};
+    RepairScript script = {.survey = survey, .plan = plan};
     SimSpan elapsed = 0;
     script.shell.program = action_program(survey->input);
-    for (uint32_t i = 0; i < script.overwrites.count; i++) {
-        Action query = {.kind = ACTION_CALL,
-                        .host = survey->nodes[script.overwrites.items[i].copies.kept].host};
-        script.shell.is_tls |= action_needs_tls(&query, survey->input);
-    }
-    checks_write_start(&script);
-    for (uint32_t i = 0; i < plan->remedies.count; i++) {
-        announce_remedy(&script, i);
-        write_remedy(&script, &plan->remedies.items[i], repair, &elapsed);
-    }
-    checks_write_end(&script);
-    repair->calls_redis = shell_calls_redis(&script.shell);
-    bool asks = script.overwrites.count > 0;
+    script.shell.is_tls = survey->witness != NODE_NONE &&
+                          action_needs_tls(&(Action){.kind = ACTION_CALL,
+                                                     .host = survey->nodes[survey->witness].host},
+                                           survey->input);
+    write_start(&script, repair);
+    for (EACH_REMEDY(remedy, plan)) write_remedy(&script, remedy, repair, &elapsed);
+    checks_write_result(&script);
     shell_finish(&script.shell, &repair->script);
-    array_deinit(NULL, &script.overwrites);
-    if (asks || needs_script(repair)) return;
-    text_clear(&repair->script);
-    text_append(&repair->script, "%s", text_chars(&repair->commands));
+    if (script.is_impossible) write_comments(repair);
 }

@@ -6,6 +6,9 @@
 #define PROGRAM "\x01"
 #define TLS     "\x02"
 
+#define REVEALED  "become readable again, even if they are outdated or clients have deleted them"
+#define DATABASES "$(printf '%s\\n' \"$info\" | sed -n 's/^db\\([0-9]*\\):.*/\\1/p')"
+
 #define WORDS_PER_LINE 8
 
 _Static_assert(SHELL_FUNCTION_COUNT <= 64, "Shell.used has one bit for each function");
@@ -19,12 +22,24 @@ static const struct {
     const char *definition;
 } functions[SHELL_FUNCTION_COUNT] = {
     [SHELL_ABORT_REPAIR] = {"abort_repair", 0,
-        "{ echo \"Stopped: ${1:-a command has failed}.\" >&2; exit 1; }"},
-    [SHELL_ASK_OPERATOR] = {"ask_operator", 0,
-        "{ printf '%s. Type yes to continue: ' \"$1\"; read -r answer && [ \"$answer\" = yes ] || "
-            "abort_repair 'not confirmed; the steps above are done, so run the script again or explain new lists'; }"},
+        "{ printf 'Stopped: %s.\\n' \"${1:-a command has failed}\" >&2; exit 1; }"},
+    [SHELL_ADD_RISK] = {"add_risk", 0,
+        "{ risks=$(printf '%s\\n  - %s.' \"$risks\" \"$1\"); }"},
+    [SHELL_ASK_OPERATOR] = {"ask_operator", NEEDS(ADD_RISK),
+        "{\n"
+        "  [ -n \"$risks\" ] || return; printf 'At stake:%s\\nType yes to continue: ' \"$risks\"; risks=\n"
+        "  read -r answer && [ \"$answer\" = yes ] || abort_repair 'not confirmed'\n"
+        "}"},
     [SHELL_WAIT_FOR] = {"wait_for", 0,
         "{ for i in $(seq 60); do \"$@\" >/dev/null && return; sleep 1; done; abort_repair \"timeout of $*\"; }"},
+    [SHELL_INSTRUCT] = {"instruct_operator", 0,
+        "{ printf 'Now %s. The script waits for up to %s s.\\n' \"$1\" \"${WAIT_SECONDS:-600}\"; }"},
+    [SHELL_AWAIT_OPERATOR] = {"await_step", 0,
+        "{\n"
+        "  deadline=$(($(date +%s) + ${WAIT_SECONDS:-600}))\n"
+        "  until \"$@\" >/dev/null 2>&1; do [ \"$(date +%s)\" -lt $deadline ] || "
+            "abort_repair \"the step has had no effect on $2 within ${WAIT_SECONDS:-600} s\"; sleep 1; done\n"
+        "}"},
     /* Runs the CLI with $CLI_OPTIONS, through eval because zsh does not split variables. Falls back to redis-cli. */
     [SHELL_WITH_OPTIONS] = {"with_options", 0,
         "{ tool=$(command -v \"$1\" >/dev/null && echo \"$1\" || echo redis-cli); shift; "
@@ -37,14 +52,29 @@ static const struct {
         "{ query_node \"$1\" CLUSTER NODES | grep -E \"$2\" >/dev/null; }"},
     [SHELL_NODE_SERVES] = {"node_serves", NEEDS(QUERY_NODE),
         "{ query_node \"$1\" CLUSTER INFO | grep cluster_state:ok >/dev/null; }"},
+    [SHELL_NODE_HAS_SAVED] = {"node_has_saved", NEEDS(QUERY_NODE),
+        "{ query_node \"$1\" INFO | grep last_bgsave_status:ok || { sleep 4; query_node \"$1\" BGSAVE; false; }; }"},
     [SHELL_CHECK_NODE] = {"check_node", NEEDS(NODE_LISTS),
-        "{ node_lists \"$@\" || abort_repair \"cannot confirm that $1 is still as diagnosed\"; }"},
+        "{ node_lists \"$@\" || abort_repair \"$1 is not as diagnosed, so explain new lists\"; }"},
     [SHELL_READ_INFO] = {"read_info", NEEDS(QUERY_NODE),
         "{ info=$(query_node \"$1\" INFO) || abort_repair; }"},
     [SHELL_INFO_FIELD] = {"info_field", NEEDS(READ_INFO),
         "{ printf '%s\\n' \"$info\" | tr -d '\\r' | sed -n \"s/^$1://p\"; }"},
-    [SHELL_COUNT_KEYS] = {"count_keys", NEEDS(INFO_FIELD),
-        "{ info_field 'db[0-9]*' | awk -F '[=,]' '{ n += $2 } END { printf \"%.0f\", n }'; }"},
+    [SHELL_CHECK_HAS_KEYS] = {"check_has_keys", NEEDS(INFO_FIELD) | NEEDS(NODE_LISTS),
+        "{ read_info \"$1\"; count=$(info_field 'db[0-9]*' | awk -F= '{ n += $2 } END { printf \"%.0f\", n }'); "
+            "[ $((2 * count)) -ge \"$2\" ] || abort_repair \"$1 has lost keys: it has $count instead of $2\"; }"},
+    [SHELL_CHECK_EMPTY] = {"check_empty", NEEDS(INFO_FIELD) | NEEDS(ADD_RISK),
+        "{\n"
+        "  read_info \"$1\"; list=$(query_node \"$1\" CLUSTER NODES) || abort_repair\n"
+        "  [ -z \"$(info_field 'db[0-9]*')$(echo \"$list\" | grep -v 'myself.*connected$')\" ] || "
+            "add_risk \"$1 has keys or peers, so it can lose keys, or join another cluster to this one\"\n"
+        "}"},
+    [SHELL_CHECK_LIMIT] = {"check_limit", NEEDS(INFO_FIELD),
+        "{\n"
+        "  read_info \"$1\"; limit=$(info_field maxmemory)\n"
+        "  [ \"$limit\" != 0 ] && [ \"$limit\" -le $(($2 * 1048576)) ] || abort_repair \"$1 has a higher maxmemory "
+            "already\"\n"
+        "}"},
 
     /* --- nodes that do not answer --- */
 
@@ -61,130 +91,73 @@ static const struct {
         "    *) abort_repair \"$1 may be running, so add its CLUSTER NODES to the input ($reply)\" ;;\n"
         "  esac\n"
         "}"},
-
-    /* --- the copies of a shard; shard_copies.c has the same rules for the evidence of a diagnosis --- */
-
-    [SHELL_CHECK_COPY] = {"check_copy", NEEDS(COUNT_KEYS) | NEEDS(ASK_OPERATOR),
-        "{\n"
-        "  read_info \"$2\"; erased=$(count_keys) role=$(info_field role) replid=$(info_field master_replid) "
-            "offset=$(info_field master_repl_offset)\n"
-        "  read_info \"$1\"; kept=$(count_keys) known=-1\n"
-        "  [ \"$role $(info_field role) $(info_field aof_enabled) $(info_field second_repl_offset)\" != 'slave "
-            "master 1 -1' ] || known=$offset\n"
-        "  [ \"$replid\" != \"$(info_field master_replid2)\" ] || known=$(($(info_field second_repl_offset) - 1))\n"
-        "  [ \"$replid\" != \"$(info_field master_replid)\" ] || known=$(info_field master_repl_offset)\n"
-        "  if [ \"$kept\" -lt \"$erased\" ]; then ask_operator \"$2 will lose its $erased keys, and copy the $kept "
-            "of $1\"\n"
-        "  elif [ \"$erased\" != 0 ] && [ \"$known\" -lt \"$offset\" ]; "
-            "then ask_operator \"$2 will copy $1, and lose any writes that only it has received\"; fi\n"
-        "}"},
-    [SHELL_CHECK_CUT_COPY] = {"check_cut_copy", NEEDS(PING_NODE) | NEEDS(CHECK_COPY),
-        "{\n"
-        "  for node in \"$@\"; do\n"
-        "    case $(ping_node \"$node\") in \"\" | *\"not connect\"*)\n"
-        "      ask_operator \"$node does not answer, and $2 will lose any keys that $1 lacks\"\n"
-        "      return ;;\n"
-        "    esac\n"
-        "  done\n"
-        "  check_copy \"$@\"\n"
-        "}"},
-    [SHELL_CHECK_PROMOTION] = {"check_promotion", NEEDS(COUNT_KEYS) | NEEDS(ASK_OPERATOR),
-        "{\n"
-        "  read_info \"$1\"\n"
-        "  if [ \"$(count_keys)\" = 0 ]; then ask_operator \"$1 is empty, so its shard will lose all keys\"\n"
-        "  elif [ \"$(info_field master_link_down_since_seconds)\" = -1 ]; "
-            "then ask_operator \"$1 has not synchronized since its start, so its shard can lose writes\"; fi\n"
-        "}"},
-    [SHELL_CHECK_REPLICA] = {"check_replica", NEEDS(COUNT_KEYS) | NEEDS(ASK_OPERATOR),
-        "{\n"
-        "  read_info \"$1\"\n"
-        "  [ \"$(info_field role)\" = master ] || [ \"$(count_keys)\" = 0 ] || [ \"${asked-}\" = \"$2\" ] || "
-            "{ ask_operator \"$1 has $(count_keys) keys. $2\"; asked=$2; }\n"
-        "}"},
-    /* Asks the operator if a returning replica may have newer data than its restarted primary. A last pong at the
-     * primary's start time proves no contact: a server sets that time for each node in its nodes.conf. */
-    [SHELL_CHECK_RETURN] = {"check_return", NEEDS(COUNT_KEYS) | NEEDS(ASK_OPERATOR),
-        "{\n"
-        "  read_info \"$1\"; started=$(($(info_field server_time_usec) / 1000000 - $(info_field uptime_in_seconds)))\n"
-        "  list=$(query_node \"$1\" CLUSTER NODES) || abort_repair\n"
-        "  seen=$(echo \"$list\" | awk -v id=\"$3\" 'index($1, id) == 1 { pong = $6 } END { printf \"%.0f\", pong / "
-            "1000 }')\n"
-        "  [ $(($(info_field sync_full) + $(info_field sync_partial_ok))) != 0 ] || seen=0\n"
-        "  if [ \"$(count_keys)\" = 0 ]; then ask_operator \"$2 will copy $1, which is empty, so back up its data "
-            "first\"\n"
-        "  elif [ \"$(info_field aof_enabled)\" = 0 ] && [ \"$seen\" -le $((started + 1)) ]; then\n"
-        "    ask_operator \"$2 will copy $1, but may have newer data from before $1 was started, so back up its "
-            "data first\"\n"
-        "  fi\n"
-        "}"},
+    [SHELL_NODE_IS_BACK] = {"node_is_back", NEEDS(PING_NODE) | NEEDS(NODE_LISTS),
+        "{ [ -n \"$(ping_node \"$1\")\" ] && node_lists \"$@\" && query_node \"$1\" PING; }"},
 
     /* --- stray keys: those that a primary has in a slot that it does not own --- */
 
     /* Even searching a node for keys can make it evict: a server allocates statistics for each command that it runs for
      * the first time, and Redis 8.6 also counts the memory of Lua. */
-    [SHELL_CHECK_HEADROOM] = {"check_headroom", NEEDS(INFO_FIELD) | NEEDS(ASK_OPERATOR),
+    [SHELL_CHECK_HEADROOM] = {"check_headroom", NEEDS(INFO_FIELD) | NEEDS(ADD_RISK),
         "{\n"
         "  read_info \"$1\"; limit=$(info_field maxmemory)\n"
-        "  case $(info_field role):$limit:$(info_field maxmemory_policy):${full-} in slave:* | *:0:* | *:noeviction:* "
-            "| *:yes) return ;; esac\n"
-        "  [ $((limit - $(info_field used_memory))) -gt 300000 ] || { ask_operator \"$1 is close to its maxmemory, "
-            "so even the search for keys can make it evict some\"; full=yes; }\n"
+        "  case $(info_field role):$limit:$(info_field maxmemory_policy):$full in slave:* | *:0:* | *:noeviction:* "
+            "| *\" $1 \"*) return ;; esac\n"
+        "  [ $((limit - $(info_field used_memory))) -gt 300000 ] || { add_risk \"$1 is close to its maxmemory, "
+            "so even the search for keys can make it evict some\"; full=\"$full $1 \"; }\n"
         "}"},
     /* Finds keys in slots that their primary does not own, and sets $strays to lines of "SLOT NODE KEYS", plus "open"
      * if the node imports the slot. Redis 8.6 hides keys in slots that it neither owns nor imports, except from INFO,
-     * so the EVAL imports such slots briefly; no client can write meanwhile. It builds no table of all slots, which
+     * so the EVAL imports such slots briefly; no client can write meanwhile. That would clear a MIGRATING mark, so
+     * such a slot is taken to have all remaining hidden keys. It builds no table of all slots, which
      * would need half a megabyte. */
-    [SHELL_FIND_STRAYS] = {"find_strays", NEEDS(CHECK_HEADROOM),
+    [SHELL_FIND_STRAYS] = {"find_strays", NEEDS(CHECK_HEADROOM) | NEEDS(ASK_OPERATOR),
         "{\n"
-        "  for node in \"$@\"; do check_headroom \"$node\"; done\n"
+        "  searched=$* known=$full; for node in \"$@\"; do check_headroom \"$node\"; done; "
+            "[ \"$full\" = \"$known\" ] || ask_operator\n"
         "  strays=$(for node in \"$@\"; do query_node \"$node\" EVAL "
             "\"local function cluster(...) return redis.call('CLUSTER', ...) end\n"
-        "    local me, open, keys, out = cluster('NODES'):match('myself,master.-connected([^\\n]*)'), {}, {}, {}; "
-            "if not me then return out end\n"
+        "    local me, open, left, keys, out = cluster('NODES'):match('myself,master.-connected([^\\n]*)'), "
+            "{}, {}, {}, {}; if not me then return out end\n"
         "    local function foreign(f) local n = 0; for a, b in (me .. ' 16384'):gmatch(' (%d+)%-?(%d*)') do "
             "for s = n, a - 1 do f(s) end; n = (tonumber(b) or a) + 1 end end\n"
-        "    for s in me:gmatch('%[(%d+)%-<') do open[s + 0] = ' open' end\n"
+        "    for s in me:gmatch('%[(%d+)%-<') do open[s + 0] = ' open' end; "
+            "for s in me:gmatch('%[(%d+)%->') do left[s + 0] = true end\n"
         "    for db, hidden in redis.call('INFO', 'keyspace'):gmatch('db(%d+):keys=(%d+)') do "
             "redis.call('SELECT', db)\n"
         "      for s = 0, 16383 do hidden = hidden - cluster('COUNTKEYSINSLOT', s) end\n"
         "      foreign(function(s) local n = cluster('COUNTKEYSINSLOT', s); "
-            "if n == 0 and hidden > 0 and not open[s] then\n"
+            "if n == 0 and hidden > 0 and not open[s] and not left[s] then\n"
         "        cluster('SETSLOT', s, 'IMPORTING', cluster('MYID')); n = cluster('COUNTKEYSINSLOT', s); "
             "cluster('SETSLOT', s, 'STABLE'); hidden = hidden - n end\n"
-        "        if n > 0 then keys[s] = (keys[s] or 0) + n end end) end\n"
+        "        if n > 0 then keys[s] = (keys[s] or 0) + n end end)\n"
+        "      foreign(function(s) if left[s] and hidden > 0 then keys[s] = keys[s] or hidden end end) end\n"
         "    foreign(function(s) if keys[s] or open[s] then "
             "table.insert(out, s .. ' $node ' .. (keys[s] or 0) .. (open[s] or '')) end end)\n"
         "    return out\" 0 || exit; done) || abort_repair\n"
         "}"},
-    [SHELL_SHOW_STRAYS] = {"show_strays", 0,
-        "{ echo \"$found\" | awk 'NR <= 10 { print \"  \" $2 \" has \" $3 \" keys of slot \" $1 } END { if (NR > "
-            "10) print \"  and \" NR - 10 \" more\" }'; }"},
     [SHELL_SELECT_STRAYS] = {"select_strays", 0,
         "{\n"
         "  found=$(echo \"$strays\" | awk -v list=\"$*\" 'BEGIN { n = split(list, word) }\n"
         "    $3 > 0 && $2 != word[1] { for (i = 2; i < n; i += 2) if ($1 >= word[i] && $1 <= word[i + 1]) print }'); "
             "[ -n \"$found\" ]\n"
         "}"},
-    [SHELL_CHECK_STRANDED] = {"check_stranded", NEEDS(SELECT_STRAYS) | NEEDS(SHOW_STRAYS) | NEEDS(ASK_OPERATOR),
+    [SHELL_ADD_STRAY_RISKS] = {"add_stray_risks", 0,
+        "{ risks=$(printf %s \"$risks\"; echo \"$found\" | awk -v text=\"$1\" 'NF { printf \"\\n  - The keys of "
+            "slot %s on %s (%s) %s.\", $1, $2, $3, text }'); }"},
+    [SHELL_CHECK_ASSIGNED] = {"check_assigned", NEEDS(SELECT_STRAYS) | NEEDS(ADD_STRAY_RISKS),
         "{\n"
-        "  select_strays \"$@\" || return 0\n"
-        "  show_strays; ask_operator 'Clients will lose these keys'; accepted=\"${accepted-} $(echo \"$found\" | "
-            "awk '{ printf \"%s@%s \", $1, $2 }')\"\n"
+        "  select_strays \"$@\"; add_stray_risks 'are lost to clients'\n"
+        "  accepted=\"$accepted $(echo \"$found\" | awk '{ printf \"%s@%s \", $1, $2 }')\" owner=$1; shift\n"
+        "  select_strays none \"$@\"; found=$(echo \"$found\" | awk -v owner=\"$owner\" '$2 == owner'); "
+            "add_stray_risks '" REVEALED "'\n"
         "}"},
-    [SHELL_CHECK_MOVED] = {"check_moved", NEEDS(ASK_OPERATOR),
+    [SHELL_CHECK_HOLDERS] = {"check_holders", NEEDS(SELECT_STRAYS) | NEEDS(ADD_STRAY_RISKS),
         "{\n"
-        "  lost=$1; shift\n"
-        "  for slot in \"$@\"; do echo \"$strays\" | grep \"^$slot [^ ]* [1-9]\" >/dev/null && continue\n"
-        "    ask_operator \"No running node has moved keys of slot $slot. Clients will lose all keys that only node "
-            "$lost has\"; break\n"
-        "  done\n"
-        "}"},
-    [SHELL_CHECK_HOLDERS] = {"check_holders", NEEDS(SELECT_STRAYS) | NEEDS(SHOW_STRAYS),
-        "{\n"
-        "  select_strays none \"$@\" || return 0\n"
-        "  echo \"$found\" | awk 'seen[$1]++ { exit 1 }' && return; show_strays\n"
-        "  abort_repair 'two primaries have keys of one slot; send CLUSTER ADDSLOTS to one, and CLUSTER SETSLOT ... "
-            "IMPORTING to the other, and explain new lists'\n"
+        "  select_strays none \"$@\"; add_stray_risks '" REVEALED "'\n"
+        "  twice=$(echo \"$found\" | awk 'seen[$1]++ { print $1; exit }'); [ -z \"$twice\" ] ||\n"
+        "    abort_repair \"two primaries have keys of slot $twice; send CLUSTER ADDSLOTS to one, and CLUSTER SETSLOT "
+            "... IMPORTING to the other, and explain new lists\"\n"
         "}"},
     /* Makes each node own the slots in which it has keys. DELSLOTS is first, as its table may list an old owner. */
     [SHELL_CLAIM_SLOTS] = {"claim_slots", NEEDS(QUERY_NODE),
@@ -197,92 +170,131 @@ static const struct {
             "awk -v node=\"$node\" '$2 == node { print $1 }') || abort_repair\n"
         "  done\n"
         "}"},
-    [SHELL_CHECK_READABLE] = {"check_readable", NEEDS(SHOW_STRAYS),
+    [SHELL_CHECK_READABLE] = {"check_readable", 0,
         "{\n"
-        "  found=$(echo \"$strays\" | awk -v known=\" ${accepted-}\" 'NF == 3 && "
-            "index(known, \" \" $1 \"@\" $2 \" \") == 0'); [ -n \"$found\" ] || return 0\n"
-        "  show_strays; abort_repair 'all steps are done, but clients cannot read these keys. If their slot "
+        "  echo \"$strays\" | awk -v known=\" $accepted\" 'NF == 3 && index(known, \" \" $1 \"@\" $2 \" \") == 0 "
+            "{ print \"  \" $2 \" has \" $3 \" keys of slot \" $1; n++ } END { exit n > 0 }' ||\n"
+        "    abort_repair 'all steps are done, but clients cannot read these keys. If their slot "
             "has an owner, send CLUSTER SETSLOT <slot> IMPORTING <ID of the owner> to their node. "
             "Then explain new lists'\n"
         "}"},
 
-    /* --- moving keys; the first five functions work on the variables of move_keys --- */
+    /* --- moving keys; the first five functions work on $slot and $db, between the nodes $from and $to --- */
 
     /* Stores a slot's key names in $keys, quoted as by --no-raw, which redis-cli also reads on standard input. So names
      * with any bytes work, and MIGRATE can be piped in, which keeps its password out of argument lists. */
     [SHELL_LIST_KEYS] = {"list_keys", NEEDS(QUERY_NODE),
         "{\n"
-        "  keys=$(query_node \"$from\" -n \"$db\" --no-raw CLUSTER GETKEYSINSLOT \"$slot\" 1000000000) || "
+        "  keys=$(query_node \"$1\" -n \"$db\" --no-raw CLUSTER GETKEYSINSLOT \"$slot\" 1000000000) || "
             "abort_repair\n"
         "  keys=$(printf '%s\\n' \"$keys\" | sed -n 's/^ *[0-9]*) //p') count=$(printf '%s\\n' \"$keys\" | "
             "grep -c .); [ \"$count\" != 0 ]\n"
         "}"},
     [SHELL_QUERY_KEYS] = {"query_keys", NEEDS(QUERY_NODE),
-        "{ printf '%s\\n' \"$keys\" | awk -v a=\"$2\" -v b=\"${3-}\" '{ print \"ASKING\"; print a, $0, b }' | "
-            "query_node \"$1\" -n \"$db\" --no-raw; }"},
+        "{ printf '%s\\n' \"$keys\" | awk -v a=\"$1\" -v b=\"${2-}\" '{ print \"ASKING\"; print a, $0, b }' | "
+            "query_node \"$from\" -n \"$db\" --no-raw; }"},
+    /* MIGRATE blocks both nodes. At a cautious 20 MB/s, a key of 5,000 bytes for each millisecond of the node timeout
+     * blocks them for a quarter of that timeout. A key that a client has just deleted has the size 0. */
+    [SHELL_MEASURE_KEYS] = {"measure_keys", NEEDS(QUERY_KEYS),
+        "{\n"
+        "  [ -n \"$node_timeout\" ] || { node_timeout=$(for node in $(echo \"$searched\"); do "
+            "query_node \"$node\" CONFIG GET cluster-node-timeout || exit; done) || abort_repair\n"
+        "    node_timeout=$(echo \"$node_timeout\" | tr -cs 0-9 '\\n' | grep . | sort -n | head -n 1); }\n"
+        "  sizes=$(query_keys 'MEMORY USAGE' 'SAMPLES 1000' | awk -v n=\"$count\" '/^.(integer|nil|error. ASK)/ "
+            "{ printf \"%.0f\\n\", $2; n-- } END { exit n != 0 }') ||\n"
+        "    abort_repair \"cannot measure the keys of slot $slot on $from\"\n"
+        "  sized=$(printf '%s\\n' \"$sizes\" \"$keys\" | awk -v n=\"$count\" 'NR <= n + 0 { size[NR] = $0; next } "
+            "{ print size[NR - n], $0 }')\n"
+        "  size=$(echo \"$sizes\" | awk '{ n += $1 } END { printf \"%.0f\", n }') "
+            "largest=$(printf '%s\\n' \"$sized\" | sort -n | tail -n 1)\n"
+        "  [ \"${largest%% *}\" -le $((node_timeout * 5000)) ] || abort_repair \"the key ${largest#* } on $from has "
+            "${largest%% *} bytes, so moving it could cause a failover. Split it, or raise cluster-node-timeout to "
+            "$((${largest%% *} / 4500)) on all nodes first\"\n"
+        "}"},
     /* To avoid eviction, thrice the keys' size must be free: the query buffer and replication stream hold them too. */
-    [SHELL_CHECK_MEMORY] = {"check_memory", NEEDS(QUERY_KEYS) | NEEDS(INFO_FIELD) | NEEDS(ASK_OPERATOR),
+    [SHELL_CHECK_MEMORY] = {"check_memory", NEEDS(INFO_FIELD) | NEEDS(ADD_RISK),
         "{\n"
         "  read_info \"$to\"; free=$(($(info_field maxmemory) - $(info_field used_memory)))\n"
-        "  [ \"$(info_field maxmemory)\" != 0 ] && [ \"${evicting-}\" != \"$to\" ] || return 0\n"
-        "  size=$(query_keys \"$from\" 'MEMORY USAGE' 'SAMPLES 0' | awk '/^.integer/ { n += $2 } END { printf "
-            "\"%.0f\", n; exit n == 0 }') || abort_repair\n"
-        "  if [ \"$(info_field maxmemory_policy)\" = noeviction ]; then [ \"$size\" -lt \"$free\" ] || "
-            "abort_repair \"$to has $((free > 0 ? free : 0)) bytes free for keys of $size bytes, "
+        "  case $(info_field maxmemory):$evicting in 0:* | *\" $to \"*) return ;; esac\n"
+        "  if [ \"$(info_field maxmemory_policy)\" = noeviction ]; then [ \"$1\" -lt \"$free\" ] || "
+            "abort_repair \"$to has $((free > 0 ? free : 0)) bytes free for keys of $1 bytes, "
             "so raise its maxmemory\"\n"
-        "  elif [ $((3 * size + 100000)) -gt \"$free\" ]; then "
-            "ask_operator \"$to has $((free > 0 ? free : 0)) bytes free for keys of "
-            "$size bytes, and can evict keys unless you raise its maxmemory by $((3 * size + 100000 - free))\"; "
-            "evicting=$to; fi\n"
+        "  elif [ $((3 * $1 + 100000)) -gt \"$free\" ]; then "
+            "add_risk \"$to has $((free > 0 ? free : 0)) bytes free for keys of "
+            "$1 bytes, and can evict keys unless you raise its maxmemory by $((3 * $1 + 100000 - free))\"; "
+            "evicting=\"$evicting $to \"; fi\n"
         "}"},
+    /* One MIGRATE has at most 100 keys, and several keys have at most a fifth of the size that one key may have. */
     [SHELL_SEND_KEYS] = {"send_keys", NEEDS(QUERY_NODE),
         "{\n"
-        "  printf '%s\\n' \"$keys\" | awk -v n=\"$count\" '{ printf \"%s%s\", $0, NR % 100 && "
-            "NR < n + 0 ? \" \" : \"\\n\" }' | while read -r batch; do\n"
+        "  printf '%s\\n' \"$sized\" | awk -v limit=$((node_timeout * 1000)) '{ if (n == 100 || n && sum + $1 > "
+            "limit + 0) { print \"\"; n = sum = 0 }\n"
+        "    n++; sum += $1; printf \"%s\", substr($0, length($1) + 1) } END { print \"\" }' | "
+            "while read -r batch; do\n"
         "    reply=$(printf '%s\\n' \"MIGRATE ${to%:*} ${to##*:} '' $db 60000 $1 KEYS $batch\" | "
             "query_node \"$from\" -n \"$db\" 2>&1)\n"
         "    case $reply in *OK | *NOKEY | *BUSYKEY*) ;; *) abort_repair \"MIGRATE has failed ($reply)\" ;; esac; "
             "done || exit\n"
         "}"},
-    /* Compares keys by a hash of their DUMP, without its last ten bytes, which depend on the version of the server. */
-    [SHELL_COMPARE_KEYS] = {"compare_keys", NEEDS(QUERY_KEYS) | NEEDS(ASK_OPERATOR),
+    [SHELL_CHECK_HIDDEN] = {"check_hidden", NEEDS(SELECT_STRAYS) | NEEDS(ADD_STRAY_RISKS),
         "{\n"
-        "  digest=\"EVAL \\\"return redis.sha1hex(redis.call('DUMP', KEYS[1]):sub(1, -11) .. "
-            "redis.call('EXPIRETIME', KEYS[1])) .. KEYS[1]\\\" 1\"\n"
-        "  digests=$(for node in \"$1\" \"$2\"; do query_keys \"$node\" \"$digest\" | "
-            "awk -v n=\"$count\" '/^\"/ { print; n-- } END { exit n != 0 }' || exit; done) ||\n"
-        "    abort_repair \"cannot compare the keys that both $1 and $2 have\"\n"
-        "  printf '%s\\n' \"$digests\" | awk '{ key = substr($0, 42) } key in seen && "
-            "seen[key] != $0 { print \"    \\\"\" key; n++ } { seen[key] = $0 } END { exit n > 0 }' ||\n"
-        "    ask_operator \"These keys differ. Clients now read them on $1, and the values on $2 will be lost, "
-            "although they can be the newer ones. To keep those instead, decline, delete the keys with redis-cli "
-            "-c, and run the script again\"\n"
+        "  select_strays \"$2\" \"$1\" \"$1\" || return 0; disputed=\"$disputed $1 \"\n"
+        "  add_stray_risks '" REVEALED ". Where a key exists twice, the hidden copy is lost'\n"
         "}"},
-    /* If a key is on both nodes, MIGRATE leaves it behind. The copy that clients read is then kept, although it can be
-     * the older one, as after a restart from a snapshot. No client can write the other copy meanwhile. */
+    /* Clients find the target's keys only if both marks are set. The target's keys are listed first, since a key that
+     * leaves the source between the two lists would otherwise seem to be on both nodes. */
+    [SHELL_CHECK_MIGRATION] = {"check_migration", NEEDS(WAIT_FOR) | NEEDS(NODE_SERVES) | NEEDS(CHECK_HIDDEN) |
+        NEEDS(LIST_KEYS) | NEEDS(MEASURE_KEYS) | NEEDS(CHECK_MEMORY),
+        "{\n"
+        "  slot=$1 from=$2 to=$3 shown=none; wait_for node_serves \"$from\"\n"
+        "  marks=$(query_node \"$from\" CLUSTER NODES && query_node \"$to\" CLUSTER NODES) || abort_repair\n"
+        "  case $marks in *\"[$slot->-$4\"*\"[$slot-<-\"*) shown=$to ;; esac; check_hidden \"$slot\" \"$shown\"\n"
+        "  read_info \"$from\"; for db in " DATABASES "; do\n"
+        "    list_keys \"$to\"; moved=$keys; list_keys \"$from\" || continue\n"
+        "    twice=$(printf '%s\\n' \"$moved\" \"$keys\" | awk 'seen[$0]++ && ++n <= 3 { names = names \" \" $0 } "
+            "END { if (n) print n \" of the keys, such as\" names }')\n"
+        "    [ -z \"$twice\" ] || { disputed=\"$disputed $slot \"; add_risk \"Both $from and $to have $twice, of slot "
+            "$slot. The copies on $to are lost, although they can be the newer ones\"; }\n"
+        "    measure_keys; total=$((total + size)); check_memory $total; done\n"
+        "}"},
+    /* If a key is on both nodes, the copy that clients read is kept. Only the operator's yes allows REPLACE. */
     [SHELL_MOVE_KEYS] = {"move_keys", NEEDS(WAIT_FOR) | NEEDS(NODE_SERVES) | NEEDS(LIST_KEYS) |
-        NEEDS(CHECK_MEMORY) | NEEDS(SEND_KEYS) | NEEDS(COMPARE_KEYS),
+        NEEDS(MEASURE_KEYS) | NEEDS(CHECK_MEMORY) | NEEDS(ASK_OPERATOR) | NEEDS(SEND_KEYS),
         "{\n"
         "  slot=$1 from=$2 to=$3 auth=$(printf %s \"${VALKEYCLI_AUTH-${REDISCLI_AUTH-}}\" | sed 's/[\"\\\\]/\\\\&/g')\n"
         "  [ -z \"$auth\" ] || auth=\"AUTH2 $(query_node \"$from\" --csv ACL WHOAMI) \\\"$auth\\\"\" || abort_repair\n"
-        "  read_info \"$from\"; for db in $(printf '%s\\n' \"$info\" | sed -n 's/^db\\([0-9]*\\):.*/\\1/p'); do\n"
-        "    list_keys || continue; echo \"  Moving $count keys of slot $slot from $from to $to\"\n"
-        "    wait_for node_serves \"$from\"; wait_for node_serves \"$to\"; check_memory; send_keys \"$auth\"; "
-            "list_keys || continue\n"
-        "    if [ \"$4\" = served ]; then compare_keys \"$from\" \"$to\"; send_keys \"REPLACE $auth\"\n"
-        "    else compare_keys \"$to\" \"$from\"; query_keys \"$from\" DEL >/dev/null; fi\n"
-        "    if list_keys; then abort_repair \"$from still has keys of slot $slot\"; fi; done\n"
+        "  case $4$disputed in served*\" $slot \"*) auth=\"REPLACE $auth\" ;; esac\n"
+        "  read_info \"$from\"; for db in " DATABASES "; do\n"
+        "    list_keys \"$from\" || continue; echo \"  Moving $count keys of slot $slot from $from to $to\"\n"
+        "    wait_for node_serves \"$from\"; wait_for node_serves \"$to\"\n"
+        "    measure_keys; check_memory $size; ask_operator; send_keys \"$auth\"; list_keys \"$from\" || continue\n"
+        "    [ \"$4\" = served ] || { query_keys DEL >/dev/null; list_keys \"$from\" || continue; }\n"
+        "    abort_repair \"$from still has keys of slot $slot, so run the script again\"; done\n"
         "}"},
-    /* A node sends the keys of a slot that it does not own only while it imports that slot (protocol.md §9.4). Of
-     * several copies of a key, the one that arrives first is kept. */
-    [SHELL_GATHER_KEYS] = {"gather_keys", NEEDS(MOVE_KEYS),
+    /* A node sends the keys of a slot that it does not own only while it imports that slot (protocol.md §9.4). If the
+     * script ends meanwhile, that mark stays, so that the next diagnosis finds the keys. */
+    [SHELL_GATHER_KEYS] = {"gather_keys", NEEDS(SELECT_STRAYS) | NEEDS(MOVE_KEYS),
         "{\n"
-        "  holders=\"${4-} $(echo \"$strays\" | awk -v slot=\"$1\" -v to=\"$2\" -v first=\"${4-}\" '$1 == slot && "
-            "$2 != to && $2 != first { print $2 }')\"\n"
-        "  for holder in $(echo \"$holders\"); do query_node \"$holder\" CLUSTER SETSLOT \"$1\" IMPORTING \"$3\" "
-            ">/dev/null || abort_repair; move_keys \"$1\" \"$holder\" \"$2\" stray; done\n"
-        "  for holder in $(echo \"$holders\"); do query_node \"$holder\" CLUSTER SETSLOT \"$1\" STABLE >/dev/null || "
-            "abort_repair; done\n"
+        "  select_strays \"$2\" \"$1\" \"$1\"; for holder in $(echo \"$found\" | awk '{ print $2 }'); do\n"
+        "    query_node \"$holder\" CLUSTER SETSLOT \"$1\" IMPORTING \"$3\" >/dev/null || abort_repair; "
+            "move_keys \"$1\" \"$holder\" \"$2\" stray\n"
+        "    query_node \"$holder\" CLUSTER SETSLOT \"$1\" STABLE >/dev/null || abort_repair; done\n"
+        "}"},
+    /* The source deletes any keys that it has when it loses the slot. No signal separates the two SETSLOT commands.
+     * The second fails if the source has lost its last slot, and become a replica. */
+    [SHELL_HAND_OVER] = {"hand_over", NEEDS(CHECK_NODE),
+        "{\n"
+        "  check_node \"$2\" \"myself,master.*\\[$1->-$4\"; echo \"  Giving slot $1 to $3\"\n"
+        "  (trap '' HUP INT TERM; query_node \"$3\" CLUSTER SETSLOT \"$1\" NODE \"$4\" &&\n"
+        "    { query_node \"$2\" CLUSTER SETSLOT \"$1\" NODE \"$4\" || node_lists \"$2\" myself,slave; }) "
+            ">/dev/null || abort_repair\n"
+        "}"},
+    [SHELL_SLOT_IS_CLOSED] = {"slot_is_closed", NEEDS(QUERY_NODE),
+        "{\n"
+        "  query_node \"$1\" CLUSTER NODES | awk -v slot=\"$2\" -v id=\"$3\" 'index($0, \"[\" slot \"-\") { open = 1 } "
+            "index($1, id) == 1 {\n"
+        "    for (i = 9; i <= NF; i++) { n = split($i, ends, \"-\"); if ($i ~ /^[0-9]/ && "
+            "slot >= ends[1] + 0 && slot <= ends[n] + 0) owned = 1 } } END { exit open || !owned }'\n"
         "}"},
 };
 /* clang-format on */
@@ -323,11 +335,6 @@ static uint64_t functions_in_use(const Shell *shell)
     return used;
 }
 
-bool shell_calls_redis(const Shell *shell)
-{
-    return functions_in_use(shell) & NEEDS(WITH_OPTIONS);
-}
-
 static void append_definition(const Shell *shell, ShellFunction function, Text *out)
 {
     text_append(out, "  %s() ", functions[function].name);
@@ -347,6 +354,12 @@ void shell_finish(Shell *shell, Text *out)
     for (ShellFunction function = 0; function < SHELL_FUNCTION_COUNT; function++) {
         if (used & UINT64_C(1) << function) append_definition(shell, function, out);
     }
-    text_append(out, "%s\n  echo \"All steps have succeeded.\"\n)", text_chars(&shell->body));
+    /* A variable of the operator's shell must not answer a question. */
+    text_append(out,
+                "\n  risks= accepted= disputed= full= evicting= node_timeout= total=0\n"
+                "  trap 'abort_repair \"interrupted by a signal\"' HUP INT TERM%s\n"
+                "  echo 'All steps have succeeded. The script has not checked whether keys are "
+                "missing or outdated.'\n)",
+                text_chars(&shell->body));
     text_deinit(&shell->body);
 }

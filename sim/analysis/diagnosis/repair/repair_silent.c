@@ -7,26 +7,28 @@ static bool can_return(const Proposal *proposal, NodeId node)
     return !proposal->survey->nodes[node].runs && !proposal->lists->nodes[node].is_replaced;
 }
 
-/* Adds a remedy that restarts the nodes: primaries first, so that their data is checked before replicas copy it. */
 static void bring_back(Proposal *proposal, const Nodes *nodes)
 {
     remedy_begin(&proposal->planner, HARM_NONE, "bring back %s", LIST(proposal->survey, nodes));
-    for (int is_replica = 0; is_replica <= 1; is_replica++) {
-        for (EACH_NODE(node, nodes)) {
-            if ((proposal->survey->nodes[node].owned == 0) != is_replica) continue;
-            remedy_add(&proposal->planner, (Action){.kind = ACTION_START, .host = node});
-            /* Without the node's address, no later step could check it, so the plan must end here. */
-            proposal->is_partial |= host_of(&proposal->planner, node)->addr == ADDR_NONE;
-        }
-    }
+    for (EACH_NODE(node, nodes))
+        remedy_add(&proposal->planner, (Action){.kind = ACTION_START, .host = node});
 }
 
-static bool has_returning_replica(const Proposal *proposal, NodeId primary)
+/* Lists the nodes to bring back for a lost primary, and returns whether the primary is among them. A replica comes
+ * first if it may still have its data in memory, because it would copy a primary that restarts with less. */
+static bool list_returning(const Proposal *proposal, NodeId primary, Nodes *nodes)
 {
-    for (EACH_REPLICA(replica, proposal->survey, primary)) {
-        if (proposal->planner.brings_back && can_return(proposal, replica)) return true;
+    const Survey *survey = proposal->survey;
+    uint32_t before = nodes->count;
+    for (EACH_REPLICA(replica, survey, primary)) {
+        bool has_more =
+            shard_copy_may_be_frozen(survey, replica) && !shard_copy_may_be_frozen(survey, primary);
+        if (can_return(proposal, replica) && (has_more || !can_return(proposal, primary)))
+            array_push(NULL, nodes, replica);
     }
-    return false;
+    if (nodes->count > before) return false;
+    if (can_return(proposal, primary)) array_push(NULL, nodes, primary);
+    return nodes->count > before;
 }
 
 /* --- the choice of a replica --- */
@@ -136,12 +138,12 @@ static void abandon(Proposal *proposal, NodeId primary)
         !survey_has_running_replica(proposal->survey, primary))
         remedies_abandon(&proposal->planner, primary);
     proposal->is_incomplete |= proposal->planner.out->count == before;
-    bitset_add(proposal->abandoned, primary);
 }
 
 /* --- forgetting --- */
 
-/* Returns whether an open slot migrates from or to the node. FORGET would then strand moved keys (§4.6). */
+/* Returns whether an open slot migrates from or to the node. FORGET would then strand moved keys (§4.6), and a
+ * failover can make the importing node refuse all requests (§9.8). */
 static bool is_in_migration(const Survey *survey, NodeId node)
 {
     for (EACH_NODE(other, &survey->members)) {
@@ -152,21 +154,21 @@ static bool is_in_migration(const Survey *survey, NodeId node)
     return false;
 }
 
-/* Makes all running nodes forget the node, including replicas that have another primary by then. A node that may have
- * the only copy of some data is not forgotten. */
+/* Makes all running nodes forget the node, unless it may have the only copy of some data. A replica would refuse to
+ * forget its own primary. */
 static void forget(Proposal *proposal, NodeId node)
 {
     const Survey *survey = proposal->survey;
     NodeId source = shard_copy_source(survey, node);
-    if (!proposal->sees_all || proposal->is_partial || is_in_migration(survey, node)) return;
+    if (!proposal->sees_all || is_in_migration(survey, node) ||
+        survey_has_running_replica(survey, node))
+        return;
     if (can_return(proposal, node) && source != NODE_NONE &&
         shard_copy_is_unique(shard_copy_compare(survey, source, node)))
         return;
     remedy_begin(&proposal->planner, HARM_SETTING, "forget %s", NAME(survey, node));
     for (EACH_NODE(other, &survey->members)) {
-        bool still_follows = survey->nodes[other].primary == node && survey->nodes[node].owned == 0;
-        if (survey->nodes[other].runs && survey_belief(survey, other, node)->known &&
-            !still_follows)
+        if (survey->nodes[other].runs && survey_belief(survey, other, node)->known)
             remedy_call(&proposal->planner, other, "CLUSTER FORGET %.40s",
                         id_of(&proposal->planner, node));
     }
@@ -174,16 +176,13 @@ static void forget(Proposal *proposal, NodeId node)
 
 /* --- the interface --- */
 
-void proposal_rescue_replica(Proposal *proposal, NodeId replica)
+void proposal_rescue_replica(Proposal *proposal, NodeId primary)
 {
-    const Survey *survey = proposal->survey;
-    NodeId primary = survey->nodes[replica].primary;
-    bool is_wanted = shard_copy_is_empty(survey, primary) || proposal->approach == APPROACH_PROMOTE;
-    if (!is_wanted || !shard_copy_is_isolated(survey, replica) ||
-        best_replica(survey, primary) != replica)
-        return;
-    /* Plan no later step: what broke the replication link might also keep the old primary from becoming a replica. */
-    proposal->is_partial |= promote(proposal, primary);
+    NodeId replica = best_replica(proposal->survey, primary);
+    /* What broke the replication link might also keep the old primary from becoming a replica. */
+    proposal->is_partial = true;
+    if (replica == NODE_NONE || is_in_migration(proposal->survey, primary)) return;
+    if (shard_copy_is_isolated(proposal->survey, replica)) promote(proposal, primary);
 }
 
 bool survey_has_lost_owner(const Survey *survey)
@@ -194,35 +193,43 @@ bool survey_has_lost_owner(const Survey *survey)
     return false;
 }
 
-/* During an outage, nodes that may return are not forgotten: they can hold the only copy of the data. */
-void proposal_treat_silent_nodes(Proposal *proposal)
+void proposal_replace_lost_owners(Proposal *proposal)
 {
     const Survey *survey = proposal->survey;
     Approach approach = proposal->approach;
-    bool is_outage = survey_has_lost_owner(survey);
-    bool restores = approach == APPROACH_RESTORE || (approach == APPROACH_DISCARD && is_outage);
     Nodes returning = {0};
-    for (EACH_NODE(node, &survey->members)) {
-        if (restores && can_return(proposal, node)) array_push(NULL, &returning, node);
-    }
-    bring_back(proposal, &returning);
-    proposal->planner.brings_back = restores;
-    array_clear(&returning);
     for (EACH_NODE(primary, &survey->voters)) {
-        if (!survey->nodes[primary].is_lost ||
-            (restores && !proposal->lists->nodes[primary].is_replaced) ||
-            promote(proposal, primary))
-            continue;
+        bool restores = approach == APPROACH_RESTORE,
+             is_gone = proposal->lists->nodes[primary].is_replaced;
+        uint32_t before = returning.count;
+        if (!survey->nodes[primary].is_lost || (restores && survey->nodes[primary].runs)) continue;
+        if ((!restores || is_gone) && promote(proposal, primary)) continue;
+        if (restores && !list_returning(proposal, primary, &returning))
+            proposal->is_partial |= returning.count > before;
         if (approach == APPROACH_PROMOTE && can_return(proposal, primary))
             array_push(NULL, &returning, primary);
-        else if (has_returning_replica(proposal, primary)) proposal->is_partial = true;
-        else if (!offer_meeting(proposal, primary)) abandon(proposal, primary);
+        if (returning.count == before && !offer_meeting(proposal, primary))
+            abandon(proposal, primary);
     }
     bring_back(proposal, &returning);
     array_deinit(NULL, &returning);
-    for (EACH_NODE(node, &survey->members)) {
-        if (proposal->lists->nodes[node].is_replaced ||
-            (can_return(proposal, node) && approach == APPROACH_REPLACE && !is_outage))
-            forget(proposal, node);
+}
+
+void proposal_treat_silent_nodes(Proposal *proposal)
+{
+    Nodes silent = {0};
+    for (EACH_NODE(node, &proposal->survey->members)) {
+        if (!can_return(proposal, node) || proposal->survey->nodes[node].owned > 0) continue;
+        if (proposal->approach == APPROACH_RESTORE) array_push(NULL, &silent, node);
+        if (proposal->approach == APPROACH_REPLACE) forget(proposal, node);
+    }
+    bring_back(proposal, &silent);
+    array_deinit(NULL, &silent);
+}
+
+void proposal_forget_replaced(Proposal *proposal)
+{
+    for (EACH_NODE(node, &proposal->survey->members)) {
+        if (proposal->lists->nodes[node].is_replaced) forget(proposal, node);
     }
 }

@@ -2,8 +2,7 @@
  *
  * An interrupted reshard can leave hundreds of slots open between the same nodes. The steps of each slot are written
  * with a variable in place of its number, and all slots whose steps then have the same text share one loop. */
-#include "sim/analysis/diagnosis/lists/lists.h"
-#include "sim/analysis/diagnosis/repair/repair_checks.h"
+#include "sim/analysis/diagnosis/repair/repair_script.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -20,7 +19,6 @@ typedef struct SlotSteps {
 
 typedef struct Loop {
     Text body;
-    SlotSteps example;
     uint64_t slots[SLOT_WORDS];
 } Loop;
 typedef ARRAY_OF(Loop) Loops;
@@ -44,225 +42,122 @@ static bool next_steps(const Remedy *remedy, SlotSteps *steps)
 static Action with_variable(const Action *action)
 {
     Action copy = *action;
-    copy.number = SLOT_OF_LOOP;
     if (action->kind == ACTION_CALL)
         snprintf(copy.line, sizeof(copy.line), SETSLOT "$slot%.80s",
                  strchr(action->line + strlen(SETSLOT), ' '));
     return copy;
 }
 
-/* Adds the slot to the shell loop whose commands equal *body, or to a new loop. Takes ownership of *body. */
-static void add_to_loop(Loops *loops, SlotSteps steps, Text *body)
-{
-    uint32_t i = 0;
-    while (i < loops->count && strcmp(text_chars(&loops->items[i].body), text_chars(body)) != 0)
-        i++;
-    if (i == loops->count) array_push(NULL, loops, ((Loop){.body = *body, .example = steps}));
-    else text_deinit(body);
-    bitset_add(loops->items[i].slots, steps.slot);
-    *body = (Text){0};
-}
+typedef void WriteBody(RepairScript *script, SlotSteps steps);
 
-static void loops_deinit(Loops *loops)
-{
-    for (uint32_t i = 0; i < loops->count; i++) text_deinit(&loops->items[i].body);
-    array_deinit(NULL, loops);
-}
-
-/* --- bare commands --- */
-
-static void append_loop(const Loop *loop, const DiagnosisInput *input, Text *out)
-{
-    Shell header = {0};
-    if (bitset_count(loop->slots, SLOT_WORDS) == 1) {
-        for (const Action *action = loop->example.first; action < loop->example.end; action++) {
-            if (action > loop->example.first) text_append(out, "\n");
-            action_append_guarded_command(out, action, input);
-        }
-        return;
-    }
-    slot_checks_append_slots(&header, loop->slots, true);
-    text_append(out, "for slot in %s; do%s\ndone", text_chars(&header.body),
-                text_chars(&loop->body));
-    text_deinit(&header.body);
-}
-
-void slot_loops_write_commands(const Remedy *remedy, const DiagnosisInput *input, Text *out)
-{
-    Loops loops = {0};
-    for (SlotSteps steps = {0}; next_steps(remedy, &steps);) {
-        Text body = {0};
-        for (const Action *action = steps.first; action < steps.end; action++) {
-            Action looped = with_variable(action);
-            text_append(&body, "\n  ");
-            action_append_guarded_command(&body, &looped, input);
-        }
-        add_to_loop(&loops, steps, &body);
-    }
-    for (uint32_t i = 0; i < loops.count; i++) {
-        if (i > 0) text_append(out, "\n");
-        append_loop(&loops.items[i], input, out);
-    }
-    loops_deinit(&loops);
-}
-
-/* --- the checked script --- */
-
-static const OpenSlotState *find_leaving(const Survey *survey, NodeId owner, uint16_t slot)
-{
-    const OpenSlotState *mark =
-        owner == NODE_NONE ? NULL : survey_open_slot(survey, owner, slot, false);
-    return mark && mark->peer < survey->node_count ? mark : NULL;
-}
-
-static void check_mark(RepairScript *script, const Action *move)
-{
-    text_append(shell_call(&script->shell, SHELL_CHECK_NODE),
-                "%s \"myself,master.*\\[$slot->-%.8s\"", HOST(script, move->host),
-                checks_id_of(script, checks_node_at(script, move->other)));
-}
-
-static void write_gathering(RepairScript *script, HostId keeper)
-{
-    text_append(shell_call(&script->shell, SHELL_GATHER_KEYS), "$slot %s %.40s",
-                HOST(script, keeper), checks_id_of(script, checks_node_at(script, keeper)));
-}
-
-/* Writes a SETSLOT in a shell loop. Its error is ignored if the source lost its last slot and became a replica. */
-static void write_command(RepairScript *script, const Action *action)
-{
-    Action looped = with_variable(action);
-    if (action->slot_step == SLOT_STEP_GATHERING) return;
-    if (action->slot_step == SLOT_STEP_HANDOVER && action->host == action->other)
-        checks_write_command_unless(script, &looped, "slave");
-    else checks_write_command(script, &looped);
-}
-
-/* Writes the steps that finish a migration. No key can appear on the emptied source while it is MIGRATING (§9.2). */
-static void write_finish(RepairScript *script, SlotSteps steps, const Action *move)
-{
-    const Lists *lists = script->survey->input->lists;
-    NodeId source = checks_node_at(script, move->host);
-    const OpenSlotState *mark = find_leaving(script->survey, source, steps.slot);
-    const NodeList *own = lists ? lists->nodes[source].own : NULL;
-    if (mark && mark->peer == checks_node_at(script, move->other) &&
-        (!lists || (own && !own->is_anonymous)))
-        check_mark(script, move);
-    for (const Action *action = steps.first; action < steps.end; action++) {
-        if (action != move) {
-            write_command(script, action);
-            continue;
-        }
-        text_append(shell_call(&script->shell, SHELL_MOVE_KEYS), "$slot %s %s served",
-                    HOST(script, move->host), HOST(script, move->other));
-        write_gathering(script, move->other);
-        check_mark(script, move);
-    }
-}
-
-/* Writes the steps that return the moved keys to the owner. Once the owner stops MIGRATING, clients miss the keys that
- * are not back yet, so a script that aborts meanwhile sets MIGRATING again. The target's keys, which clients were
- * reading, return first, so that no copy from another node takes their place. */
-static void write_return(RepairScript *script, SlotSteps steps, NodeId owner)
-{
-    const Survey *survey = script->survey;
-    const OpenSlotState *mark = find_leaving(survey, owner, steps.slot);
-    const Action *action = steps.first;
-    bool restores =
-        mark && checks_answers(script, mark->peer) && survey->nodes[mark->peer].is_primary;
-    if (action->host == survey->nodes[owner].host) write_command(script, action++);
-    if (restores)
-        text_append(shell_line(&script->shell),
-                    "trap \"printf 'Opening slot $slot again: '; %s %s CLUSTER SETSLOT $slot "
-                    "MIGRATING %.40s\" EXIT; trap 'exit 1' INT",
-                    shell_use(&script->shell, SHELL_QUERY_NODE), AT(script, owner),
-                    checks_id_of(script, mark->peer));
-    write_gathering(script, survey->nodes[owner].host);
-    if (restores) {
-        text_append(&script->shell.body, " %s", AT(script, mark->peer));
-        text_append(shell_line(&script->shell), "trap - EXIT");
-    }
-    for (; action < steps.end; action++) write_command(script, action);
-}
-
-/* Returns whether the steps leave keys of the slot on nodes that do not own it, as when the owner does not answer. */
-static bool abandons_strays(const RepairScript *script, SlotSteps steps, NodeId owner)
-{
-    for (const Action *action = steps.first; action < steps.end; action++) {
-        if (action->kind == ACTION_MIGRATE_KEYS) return false;
-        if (action->slot_step == SLOT_STEP_ABANDON) return true;
-    }
-    return owner == NODE_NONE || !checks_answers(script, owner);
-}
-
-static void write_body(RepairScript *script, SlotSteps steps)
-{
-    NodeId owner = script->survey->newest[steps.slot];
-    for (const Action *action = steps.first; action < steps.end; action++) {
-        if (action->kind != ACTION_MIGRATE_KEYS || action->slot_step != SLOT_STEP_PLAIN) continue;
-        write_finish(script, steps, action);
-        return;
-    }
-    if (!is_correction(steps.first) && !abandons_strays(script, steps, owner)) {
-        write_return(script, steps, owner);
-        return;
-    }
-    for (const Action *action = steps.first; action < steps.end; action++)
-        write_command(script, action);
-}
-
-/* Makes the script ask the operator before it gives up keys: on a target that is down, or on any non-owner. */
-static void check_losses(RepairScript *script, const Remedy *remedy)
-{
-    const Survey *survey = script->survey;
-    uint64_t abandoned[SLOT_WORDS] = {0};
-    Loops lost = {0};
-    for (SlotSteps steps = {0}; next_steps(remedy, &steps);) {
-        NodeId owner = survey->newest[steps.slot];
-        const OpenSlotState *mark = find_leaving(survey, owner, steps.slot);
-        Text id = {0};
-        if (is_correction(steps.first)) continue;
-        if (abandons_strays(script, steps, owner)) bitset_add(abandoned, steps.slot);
-        if (!mark || checks_answers(script, mark->peer)) continue;
-        text_append(&id, "%.8s", checks_id_of(script, mark->peer));
-        add_to_loop(&lost, steps, &id);
-    }
-    for (uint32_t i = 0; i < lost.count; i++) {
-        text_append(shell_call(&script->shell, SHELL_CHECK_MOVED), "%s ",
-                    text_chars(&lost.items[i].body));
-        slot_checks_append_slots(&script->shell, lost.items[i].slots, true);
-    }
-    if (bitset_count(abandoned, SLOT_WORDS) > 0)
-        slot_checks_write_stranded(script, abandoned, HOST_NONE);
-    loops_deinit(&lost);
-}
-
-void slot_loops_write_script(RepairScript *script, const Remedy *remedy)
+/* Calls `write` for each slot, and joins the slots for which it writes the same lines into one loop. */
+static void write_loops(RepairScript *script, const Remedy *remedy, WriteBody *write)
 {
     Shell *shell = &script->shell;
     Loops loops = {0};
-    script->has_changed_owners = true;
-    for (uint32_t i = 0; i < remedy->actions.count; i++)
-        checks_identify(script, remedy->actions.items[i].host);
-    checks_write_overwrites(script, remedy->actions.items);
-    slot_checks_find_strays(script);
-    check_losses(script, remedy);
-
     Text before = shell->body;
-    shell->body = (Text){0};
     shell->depth++;
     for (SlotSteps steps = {0}; next_steps(remedy, &steps);) {
-        write_body(script, steps);
-        add_to_loop(&loops, steps, &shell->body);
+        uint32_t i = 0;
+        shell->body = (Text){0};
+        write(script, steps);
+        if (shell->body.size == 0) continue;
+        while (i < loops.count && strcmp(loops.items[i].body.chars, shell->body.chars) != 0) i++;
+        if (i == loops.count) array_push(NULL, &loops, ((Loop){.body = shell->body}));
+        else text_deinit(&shell->body);
+        bitset_add(loops.items[i].slots, steps.slot);
     }
     shell->depth--;
     shell->body = before;
-
     for (uint32_t i = 0; i < loops.count; i++) {
         text_append(shell_line(shell), "for slot in ");
         slot_checks_append_slots(shell, loops.items[i].slots, true);
         text_append(&shell->body, "; do%s", text_chars(&loops.items[i].body));
         text_append(shell_line(shell), "done");
+        text_deinit(&loops.items[i].body);
     }
-    loops_deinit(&loops);
+    array_deinit(NULL, &loops);
+}
+
+/* --- the lines for one slot --- */
+
+/* Returns the step that moves the owner's keys to the target, or NULL if the slot stays with its owner. */
+static const Action *find_move(SlotSteps steps)
+{
+    for (const Action *action = steps.first; action < steps.end; action++) {
+        if (action->kind == ACTION_MIGRATE_KEYS) return action;
+    }
+    return NULL;
+}
+
+/* Returns the node that has the slot and all its keys after the steps, or NODE_NONE. */
+static NodeId find_keeper(const RepairScript *script, SlotSteps steps)
+{
+    const Action *move = find_move(steps);
+    return move ? script_node_at(script, move->other) : script->survey->newest[steps.slot];
+}
+
+/* Writes a call of a shell function with the slot, the source, the target and the target's ID. */
+static void write_migration_call(RepairScript *script, ShellFunction function, const Action *move)
+{
+    text_append(shell_call(&script->shell, function), "$slot %s %s %.40s", HOST(script, move->host),
+                HOST(script, move->other),
+                script_id_of(script, script_node_at(script, move->other)));
+}
+
+static void write_checks(RepairScript *script, SlotSteps steps)
+{
+    const Action *move = find_move(steps);
+    if (move) write_migration_call(script, SHELL_CHECK_MIGRATION, move);
+    else if (!is_correction(steps.first))
+        text_append(shell_call(&script->shell, SHELL_CHECK_HIDDEN), "$slot none");
+}
+
+static void write_gathering(RepairScript *script, NodeId keeper)
+{
+    text_append(shell_call(&script->shell, SHELL_GATHER_KEYS), "$slot %s %.40s", AT(script, keeper),
+                script_id_of(script, keeper));
+}
+
+/* Clients find the same keys after each line, so the script may end anywhere. No key can appear on the emptied source
+ * while it is MIGRATING (§9.2). */
+static void write_steps(RepairScript *script, SlotSteps steps)
+{
+    const Action *move = find_move(steps);
+    NodeId keeper = is_correction(steps.first) ? NODE_NONE : find_keeper(script, steps);
+    if (!move && keeper != NODE_NONE) write_gathering(script, keeper);
+    for (const Action *action = steps.first; action < steps.end; action++) {
+        Action looped = with_variable(action);
+        if (action == move) {
+            text_append(shell_call(&script->shell, SHELL_CHECK_NODE),
+                        "%s \"myself,master.*\\[$slot->-%.8s\"", HOST(script, move->host),
+                        script_id_of(script, keeper));
+            text_append(shell_call(&script->shell, SHELL_MOVE_KEYS), "$slot %s %s served",
+                        HOST(script, move->host), HOST(script, move->other));
+            write_gathering(script, keeper);
+        } else if (action->slot_step != SLOT_STEP_HANDOVER) {
+            checks_write_command(script, &looped);
+        }
+    }
+    if (move) write_migration_call(script, SHELL_HAND_OVER, move);
+    if (keeper == NODE_NONE) return;
+    HostId hosts[] = {script->survey->nodes[keeper].host, move ? move->host : steps.first->host};
+    for (size_t i = 0; i < ARRAY_LENGTH(hosts); i++) {
+        Text *out = shell_call(&script->shell, SHELL_WAIT_FOR);
+        text_append(out, "%s %s $slot %.8s", shell_use(&script->shell, SHELL_SLOT_IS_CLOSED),
+                    HOST(script, hosts[i]), script_id_of(script, keeper));
+    }
+}
+
+void slot_loops_write_checks(RepairScript *script, const Remedy *remedy)
+{
+    for (EACH_ACTION(action, remedy)) checks_identify(script, action->host);
+    slot_checks_find_strays(script);
+    write_loops(script, remedy, write_checks);
+}
+
+void slot_loops_write_steps(RepairScript *script, const Remedy *remedy)
+{
+    script->has_changed_owners = true;
+    write_loops(script, remedy, write_steps);
 }

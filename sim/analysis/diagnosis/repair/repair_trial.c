@@ -184,7 +184,8 @@ static HostId add_machine(Trial *trial)
     return (HostId)host;
 }
 
-bool trial_has_client(const Trial *trial, uint32_t workload)
+/* Returns whether the workload uses the cluster that is being repaired. */
+static bool trial_has_client(const Trial *trial, uint32_t workload)
 {
     HostId known = sim_workload_owner(trial->sim, workload, 0);
     return known == HOST_NONE || bitset_has(trial->hosts, known);

@@ -63,7 +63,7 @@ static bool best_loses_data(const Plans *plans)
 static bool begins_trial(const Search *search, const Diagnosis *diagnosis, const Plans *plans,
                          const Remedy *first)
 {
-    if (best_loses_data(plans)) return true;
+    if (best_loses_data(plans) || search->is_last_pass) return true;
     if (!search->must_be_healthy && !diagnosis->causes.items[first->cause].is_decisive)
         return false;
     for (uint32_t i = 0; i < plans->count; i++) {
@@ -111,8 +111,10 @@ static void find_plans(Search *search, const Diagnosis *diagnosis, const Remedie
 {
     Remedies tried = {0};
     try_remedies(search, diagnosis, offered, &tried, plans);
-    /* If the best plan loses data, also try the remedies that the first pass skipped as unnecessary. */
-    if (best_loses_data(plans)) try_remedies(search, diagnosis, offered, &tried, plans);
+    /* Without a plan that keeps the data, also try the remedies that the first pass skipped as unnecessary. */
+    search->is_last_pass = plans->count == 0;
+    if (best_loses_data(plans) || search->is_last_pass)
+        try_remedies(search, diagnosis, offered, &tried, plans);
     remedies_deinit(&tried);
 }
 

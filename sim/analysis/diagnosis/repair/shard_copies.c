@@ -118,8 +118,7 @@ static bool has_restarted_since(const Survey *survey, NodeId node, NodeId absent
 {
     const Lists *lists = survey->input->lists;
     int64_t uptime_s;
-    if (!lists || survey_details(survey, node)->config.appendonly) return false;
-    return lists_number(lists, node, "uptime_in_seconds", &uptime_s) &&
+    return lists && lists_number(lists, node, "uptime_in_seconds", &uptime_s) &&
            lists->nodes[absent].silent_ms > 0 &&
            (uint64_t)uptime_s <= lists->nodes[absent].silent_ms / 1000;
 }
@@ -127,15 +126,22 @@ static bool has_restarted_since(const Survey *survey, NodeId node, NodeId absent
 /* --- comparing --- */
 
 /* Returns whether the replication history `kept` contains all writes of the history `erased`. An append-only file has
- * no replication ID, so a primary that has loaded one is assumed to have all that its replica has. */
-static bool continues(const Survey *survey, CopyComparison pair, const History *kept,
-                      const History *erased)
+ * no replication ID, and can be older than the replica, so a primary that has loaded one continues no history. */
+static bool continues(const History *kept, const History *erased)
 {
     if (erased->id != 0 && erased->id == kept->id) return kept->offset >= erased->offset;
-    if (kept->has_previous)
-        return erased->id == kept->previous_id && kept->previous_offset >= erased->offset;
-    return survey_details(survey, pair.kept)->config.appendonly &&
-           survey->nodes[pair.kept].is_primary && !survey->nodes[pair.erased].is_primary;
+    return kept->has_previous && erased->id == kept->previous_id &&
+           kept->previous_offset >= erased->offset;
+}
+
+/* Returns whether the primary has been started since its replica lost the link. */
+static bool has_restarted_alone(const Survey *survey, CopyComparison pair)
+{
+    const Lists *lists = survey->input->lists;
+    int64_t uptime_s, down_s;
+    return lists && lists_number(lists, pair.kept, "uptime_in_seconds", &uptime_s) &&
+           lists_number(lists, pair.erased, "master_link_down_since_seconds", &down_s) &&
+           uptime_s <= down_s + CLOCK_TOLERANCE_S;
 }
 
 static CopyVerdict compare_running(const Survey *survey, CopyComparison pair)
@@ -147,13 +153,15 @@ static CopyVerdict compare_running(const Survey *survey, CopyComparison pair)
         return COPY_UNCOMPARED;
     bool has_histories =
         read_history(survey, pair.kept, &kept) && read_history(survey, pair.erased, &erased);
-    bool is_continued = has_histories && continues(survey, pair, &kept, &erased);
+    bool is_continued = has_histories && continues(&kept, &erased);
     if (kept_keys < erased_keys) return is_continued && kept_keys > 0 ? COPY_DELETED : COPY_SMALLER;
     if (!has_histories) return COPY_UNCOMPARED;
     if (is_continued) return COPY_CONTAINED;
     /* Different replication IDs alone prove no divergence: a primary also gets a new ID when it frees its backlog. */
     bool has_forked = kept.has_previous && erased.id == kept.previous_id;
-    return has_forked || erased.offset > kept.offset ? COPY_DIVERGED : COPY_UNCOMPARED;
+    bool may_differ =
+        has_forked || erased.offset > kept.offset || has_restarted_alone(survey, pair);
+    return may_differ ? COPY_DIVERGED : COPY_UNCOMPARED;
 }
 
 static CopyVerdict compare_with_absent(const Survey *survey, CopyComparison pair)

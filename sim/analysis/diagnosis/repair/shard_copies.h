@@ -2,10 +2,9 @@
  * another.
  *
  * A replica copies whatever its primary has (protocol.md §10.2), and so does a primary that has lost its slots
- * (§6.10). The causes of a diagnosis, the warnings of a repair and the checks of its script all ask this module, which
+ * (§6.10). The causes of a diagnosis and the stakes of a repair ask this module, which
  * reads the copies from a simulator, from a trace, or from the INFO of real servers. Key counts alone cannot show that
- * one copy contains another, so it also compares the replication IDs and offsets (§10.3). `check_copy` in
- * repair_shell.c applies the same rule to the live servers. */
+ * one copy contains another, so it also compares the replication IDs and offsets (§10.3). */
 #ifndef DIAGNOSIS_SHARD_COPIES_H
 #define DIAGNOSIS_SHARD_COPIES_H
 
@@ -56,10 +55,8 @@ static inline bool shard_copy_is_unique(CopyComparison comparison)
 /* Returns whether the node is a replica, disconnected from its running primary, with the only copy of some data. */
 bool shard_copy_is_isolated(const Survey *survey, NodeId node);
 
-/* Appends one sentence about what the erased node loses by copying the kept one, or nothing if it loses no data. */
+/* Appends one sentence about what the erased node can lose by copying the kept one. */
 void shard_copy_append_loss(const Survey *survey, CopyComparison comparison, Text *out);
-/* Returns "its 114 keys", or "its keys" if the count is unknown. */
-Words shard_copy_words_keys(const Survey *survey, NodeId node);
 /* For each disconnected replica with the only copy of some data, adds a warning to the first cause that names it. */
 void shard_copies_warn(Findings *findings);
 

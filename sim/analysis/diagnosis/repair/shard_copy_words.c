@@ -3,13 +3,6 @@
 
 #include <inttypes.h>
 
-Words shard_copy_words_keys(const Survey *survey, NodeId node)
-{
-    uint64_t keys;
-    if (!shard_copy_keys(survey, node, &keys)) return words_format("its keys");
-    return words_format("its %" PRIu64 " key%s", keys, keys == 1 ? "" : "s");
-}
-
 /* Appends the template `at`. %K is the node whose data is kept, and %k its key count; %E is the node whose data is
  * erased, and %e "its N keys"; %s is the number of seconds for which the replication link has been down. */
 static void append_template(const Survey *survey, CopyComparison pair, const char *at, Text *out)
@@ -19,8 +12,9 @@ static void append_template(const Survey *survey, CopyComparison pair, const cha
         if (*at != '%') text_append_bytes(out, at, 1);
         else if (*++at == 'K') text_append(out, "%s", NAME(survey, pair.kept));
         else if (*at == 'E') text_append(out, "%s", NAME(survey, pair.erased));
-        else if (*at == 'e')
-            text_append(out, "%s", shard_copy_words_keys(survey, pair.erased).chars);
+        else if (*at == 'e' && !shard_copy_keys(survey, pair.erased, &keys))
+            text_append(out, "its keys");
+        else if (*at == 'e') text_append(out, "its %" PRIu64 " key%s", keys, keys == 1 ? "" : "s");
         else if (*at == 's')
             text_append(out, "%" PRId64, shard_copy_disconnected_s(survey, pair.kept, pair.erased));
         else if (shard_copy_keys(survey, pair.kept, &keys)) text_append(out, "%" PRIu64, keys);
@@ -30,16 +24,16 @@ static void append_template(const Survey *survey, CopyComparison pair, const cha
 void shard_copy_append_loss(const Survey *survey, CopyComparison pair, Text *out)
 {
     static const char *const templates[] = {
-        [COPY_CONTAINED] = "",
-        [COPY_UNCOMPARED] = "%E will copy %K, and nothing shows whether that has all its data.",
+        [COPY_CONTAINED] = "%E will copy %K, and lose any writes that only it has received.",
+        [COPY_UNCOMPARED] = "%E will copy %K, and lose any writes that only it has received.",
         [COPY_SUCCESSOR] =
             "If %E was replaced, it discards any writes that its successor had not received.",
         [COPY_MAY_BE_OLD] = "The copy of %K may be old, and %E discards its own when it returns.",
         [COPY_ON_DISK] =
-            "If %K restarts without its data on disk, its replica %E copies it and loses %e.",
+            "If %K restarts with missing or old files, its replica %E copies it and loses %e.",
         [COPY_OF_STRANGER] =
             "%E can copy the new node at the address of its primary, so back up its files first.",
-        [COPY_DISCONNECTED] = "%K has had no link for %s s, so only %E has the writes since then.",
+        [COPY_DISCONNECTED] = "%K has had no link for %s s, so the later writes of %E are lost.",
         [COPY_DELETED] = "%E loses %e, and copies the %k of %K.",
         [COPY_RESTARTED] =
             "%E will copy %K, which has since restarted, so back up its files first.",
@@ -80,5 +74,7 @@ void shard_copies_warn(Findings *findings)
                     text_chars(&cause->text));
         text_deinit(&cause->text);
         cause->text = text;
+        cause->has_last_copy = true;
+        cause->last_copy = survey->nodes[node].host;
     }
 }

@@ -15,8 +15,6 @@ if [ "$count" -ge "$FAILING_CALL" ]; then
     call=$(printf %s "$*" | tr '\n' ' ')
     printf '%s\n' "$call" >>"$calls/failed"
     read -r failed <"$calls/failed"
-    # The next run replays the calls before the failure, so a script must not really undo them.
-    case $call in "$failed") ;; *" MIGRATING "*) exit 0 ;; esac
     [ "$failed" != "$call" ] || set -- --user denied --pass none --no-auth-warning "$@"
     exec "$calls/real-cli" "$@"
 fi
