@@ -12,21 +12,28 @@ sys.path.append(str(Path(__file__).resolve().parents[2] / "real/broken"))
 from generated_states import main
 from state_faults import make_plan
 
-# In each state, a fault follows a migration that has moved some keys. The first repair is run, and its questions are declined.
+# In each state, a fault follows a migration that has moved some keys. The first repair is run.
 SEEDS = {
-    5504: "source-restarts-from-snapshot",  # the target has newer values than the source
-    497: "second-attempt",  # two nodes have imported keys
-    1046: "target-evicts",
-    2387: "target-is-full",  # and older than the source
-    4544: "target-has-room",
-    2842: "target-restarts-from-snapshot",
-    4313: "source-fails-over",
-    2846: "target-fails-over",
+    478: "source-restarts-from-snapshot",  # the target has newer values than the source
+    2384: "second-attempt",  # two nodes have imported keys
+    497: "target-evicts",
+    946: "target-is-full",
+    148: "target-has-room",
+    2048: "target-restarts-from-snapshot",
+    1392: "source-fails-over",
+    72: "target-fails-over",
+    14: "source-loads-older-aof",
+    669: "big-key",
+    340: "source-freezes",
 }
+# A replica of the source has the last copy. Promoting it would make the target, a Redis 7.0, refuse all requests.
+LAST_COPY_SEED = 231
 
 if __name__ == "__main__":
     for seed, fault in SEEDS.items():
         plan = make_plan(seed)
-        if plan.faults != (fault,) or set(plan.stages) != {"partly-moved"} or plan.repair or plan.accepts_loss:
+        if plan.faults != (fault,) or set(plan.stages) != {"partly-moved"} or plan.repair:
             sys.exit(f"The generator has changed, so choose another seed than {seed} for {fault}.")
-    sys.exit(main(["--seeds", ",".join(map(str, SEEDS)), f"{sys.argv[1]}/slotscope"]))
+    if "empty-primary-without-replicas" not in make_plan(LAST_COPY_SEED).faults:
+        sys.exit(f"The generator has changed, so choose another seed than {LAST_COPY_SEED}.")
+    sys.exit(main(["--seeds", ",".join(map(str, [*SEEDS, LAST_COPY_SEED])), f"{sys.argv[1]}/slotscope"]))

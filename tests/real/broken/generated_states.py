@@ -4,8 +4,10 @@
     tests/real/broken/generated_states.py [--seeds 1..500] SLOTSCOPE
     tests/real/broken/generated_states.py --backend real [--seeds 1..60] SLOTSCOPE REDIS_8_6 VALKEY_9_1
 
-It fails if a script loses, strands or reverts a value without asking first, if it hangs or has a shell error, or if too few scripts
-succeed without a question. A seed fixes the cluster, the keys and the faults, but not the timing of elections. Redis 7.0 is that of Debian.
+A client writes while each script runs. A script that asks is run twice, with the answers no and yes. The test fails if a script loses,
+strands or reverts a value that no accepted question has named, leaves fewer slots served, moves a big key, hangs or has a shell error.
+It also fails if it asks before finishing a plain open slot, or if too many diagnoses are long.
+A seed fixes the cluster, the keys and the faults, but not the timing of elections. Redis 7.0 is that of Debian.
 """
 
 import argparse
@@ -25,24 +27,26 @@ from break_clusters import BIN, free_port
 from state_cluster import StateCluster, real_cluster, served_cluster
 from state_faults import PROFILES, Plan, State, make_plan
 from state_oracle import Violation
-from state_repair import Report, StateOperator
+from state_repair import LINES_MAX, Report, StateOperator
 
-UNASKED_SHARE = 0.25  # of the states with a script, at least
-UNASKED = "states whose first script succeeded without a question"
+LONG_SHARE = 0.1  # of all states, at most
+LONG = f"states with more than {LINES_MAX} lines of output"
 ROWS = (
     "states",
     "keys",
     "newest values that the faults destroyed",
     "states with a script",
-    UNASKED,
+    "states whose first script asked",
+    "states whose first script succeeded without a question",
+    "plain open slots",
+    LONG,
     "scripts",
     "scripts that succeeded",
     "scripts that stopped",
     "scripts that asked",
-    "scripts of comments only",
-    "questions",
-    "scripts whose questions were accepted",
-    "needless questions (accepting lost nothing)",
+    "scripts that first asked after a step",
+    "scripts that lost what they had named",
+    "acknowledged changes during scripts",
     "instructions without effect",
     "states with a violation",
 )
@@ -146,10 +150,10 @@ def main(arguments: Sequence[str]) -> int:
     for row in [*ROWS, *sorted(totals.keys() - set(ROWS))]:
         print(f"{totals[row]:7}  {row}")
     # A few chosen seeds say nothing about the share.
-    asks_too_often = len(options.seeds) >= 8 and totals[UNASKED] < max(1, UNASKED_SHARE * totals["states with a script"])
-    if asks_too_often:
-        print(f"FAILED: fewer than {UNASKED_SHARE:.0%} of the first scripts succeeded without a question")
-    return 1 if asks_too_often or totals["states with a violation"] else 0
+    is_too_long = len(options.seeds) >= 8 and totals[LONG] > LONG_SHARE * totals["states"]
+    if is_too_long:
+        print(f"FAILED: more than {LONG_SHARE:.0%} of the states have more than {LINES_MAX} lines of output")
+    return 1 if is_too_long or totals["states with a violation"] else 0
 
 
 if __name__ == "__main__":

@@ -34,7 +34,7 @@ def slot_of(name: str) -> int:
 @dataclass(frozen=True)
 class Key:
     name: str
-    type: str = "string"
+    type: str = "string"  # one of TYPES, or "counter" for a key of state_traffic.py
     has_ttl: bool = False
     padding: int = 0  # bytes
 
@@ -44,6 +44,10 @@ class Key:
 
     def request(self, template: str, value: str = "") -> Request:
         return [word.format(key=self.name, value=value) for word in template.split()]
+
+
+def value_of(key: Key, version: int) -> str:
+    return str(version) if key.type == "counter" else f"v{version};" + "x" * key.padding
 
 
 class Client:
@@ -86,7 +90,7 @@ class Client:
         self.cluster.keys = list(self.keys)
 
         def requests(key: Key) -> list[Request]:
-            write = key.request(TYPES[key.type][0], f"v{versions[key]};" + "x" * key.padding)
+            write = key.request(TYPES.get(key.type, TYPES["string"])[0], value_of(key, versions[key]))
             expire: list[Request] = [["EXPIRE", key.name, 36000]] if key.has_ttl else []
             return [write, *expire, ["DEBUG", "DIGEST-VALUE", key.name]]
 

@@ -134,7 +134,7 @@ class Member(Node):
         """Of all keys in its memory, or on its disk if it is dead. DEBUG ignores redirections, and sees the keys that Redis 8.6 hides."""
         keys = self.cluster.keys
         if not self.answers:
-            return self.offline_digests
+            return {key: digest for key, digest in self.offline_digests.items() if key in keys}
         digests = self.pipeline([["DEBUG", "DIGEST-VALUE", *keys]])[0]
         if len(digests) != len(keys):
             raise RuntimeError(f"{self.name} should be running: {digests[:1]}")

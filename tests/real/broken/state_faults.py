@@ -16,6 +16,8 @@ SOURCE, TARGET, THIRD = range(3)  # the roles of shards; also without a migratio
 # How far the migration of a slot has come. In "copied", MIGRATE has timed out after the target stored some keys.
 STAGES = ("importing", "marked", *["partly-moved"] * 5, "copied", "moved", "source-stable", "target-stable", "source-done", "target-done")
 LARGE_KEYS, LARGE_BYTES = 12, 100_000  # in the first slot, if the target has a memory limit
+COUNTERS = 6  # in each migrating slot, and twice as many elsewhere
+BIG_BYTES = 6_000_000  # too big to move at a node timeout of 1 s
 LITTLE_ROOM, AMPLE_ROOM = 400_000, 50_000_000
 
 
@@ -27,7 +29,12 @@ class Plan:
     stages: tuple[str, ...]  # one for each migrating slot
     faults: tuple[str, ...]
     repair: int  # the index of the alternative, modulo their number
-    accepts_loss: bool
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether every key stays where clients find it, and can move. Such a migration must be finished without a question."""
+        harmless = {"target-has-room", "replica-crashes"}
+        return set(self.stages) <= {"importing", "marked", "partly-moved", "moved"} and set(self.faults) <= harmless
 
     def describe(self) -> str:
         layout = self.layout
@@ -115,6 +122,9 @@ class State:
         plan, rng = self.plan, self.rng
         # A crowded slot needs more than one MIGRATE.
         keys = self.new_keys("", 60) + [key for tag in self.tags for key in self.new_keys(tag, 130 if rng.random() < 0.1 else 16)]
+        keys += [Key(f"{tag}counter{next(self.numbers)}", "counter") for tag in ["", "", *self.tags] for _ in range(COUNTERS)]
+        if "big-key" in plan.faults:
+            keys.append(Key(f"{self.tags[0]}big", padding=BIG_BYTES))
         if any(FAULTS[name].limits_memory for name in plan.faults):
             keys += [Key(f"{self.tags[0]}large{i}", padding=LARGE_BYTES) for i in range(LARGE_KEYS)]
         self.client.write(keys)
@@ -142,6 +152,17 @@ class State:
 def restart(role: int, state: State) -> None:
     """Before a replica can take over."""
     for node in state.primaries(role):
+        node.crash()
+        node.bring_back()
+
+
+def load_older_aof(role: int, state: State) -> None:
+    """As after a restore of its volume. A replica that cannot reconnect then has the only copy of the later writes."""
+    for node in state.primaries(role):
+        node.must("CONFIG", "SET", "appendonly", "no")
+        state.write(0.5)
+        if state.rng.random() < 0.7:
+            lock_out_replicas(role, state)
         node.crash()
         node.bring_back()
 
@@ -255,11 +276,13 @@ FAULTS = {
     "empty-primary-without-replicas": StateFault(restart_without_replicas, 2, needs_replicas=(SOURCE, TARGET)),
     "slots-are-deleted": StateFault(delete_slots, 2),
     "node-is-forgotten": StateFault(forget_node),
+    "big-key": StateFault(lambda state: None, 1.5, needs_migration=True),
 }
 for _name, _role in (("source", SOURCE), ("target", TARGET)):
     FAULTS |= {
         f"{_name}-restarts-from-snapshot": StateFault(partial(restart, _role), 2, needs_migration=True),
         f"{_name}-restarts-empty": StateFault(partial(restart, _role), 0.7, needs_migration=True),
+        f"{_name}-loads-older-aof": StateFault(partial(load_older_aof, _role), needs_replicas=(_role,)),
         f"{_name}-crashes": StateFault(partial(stop_primary, _role, False)),
         f"{_name}-freezes": StateFault(partial(stop_primary, _role, True), 0.5),
         f"{_name}-is-replaced": StateFault(partial(replace_primary, _role), needs_migration=True, needs_replicas=(_role,)),
@@ -289,5 +312,6 @@ def make_plan(seed: int) -> Plan:
     usual, other = rng.sample([PROFILES[0], rng.choice(PROFILES[1:])], 2) if seed % 4 == 3 else [PROFILES[seed % 4]] * 2
     profiles = tuple(other if shard == shards[TARGET] else usual for shard in range(count))
     has_aof = rng.random() < 0.4 and not any("restarts" in name or "empty" in name for name in faults)
+    has_aof |= any("older-aof" in name for name in faults)
     layout = Layout(profiles, replicas, has_aof, needs_full_coverage=rng.random() < 0.75)
-    return Plan(seed, layout, shards, stages, tuple(faults), rng.choice([0, 0, 0, 0, 0, 1, 1, 2]), rng.random() < 0.3)
+    return Plan(seed, layout, shards, stages, tuple(faults), rng.choice([0, 0, 0, 0, 0, 1, 1, 2]))

@@ -1,5 +1,6 @@
 """Compares every copy of every key before and after a repair. What the faults have destroyed is missing from both."""
 
+import re
 from collections import defaultdict
 from dataclasses import dataclass
 
@@ -7,6 +8,9 @@ from state_client import Client, slot_of
 from state_cluster import Member, View
 
 UNKNOWN = -1  # the version of a value that no client has written
+# The kinds of harm that a question about one slot can name. All others change what a client reads.
+COPY_LOST, DELETION_UNDONE = "hidden copy lost", "deletion undone"
+CHANGE_LOST = "acknowledged change lost"
 
 
 @dataclass
@@ -38,6 +42,17 @@ class Census:
         slot = slot_of(key)
         return max((self.copies[key].get(node, 0) for node, view in self.views.items() if view.myself.owns(slot)), default=0)
 
+    def served_slots(self) -> int:
+        serving = [view.myself.ranges for view in self.views.values() if view.is_ok]
+        return len({slot for ranges in serving for each in ranges for slot in each})
+
+    def shards_of(self, slot: int, nodes: list[Member]) -> set[int]:
+        """The shards that own the slot, take part in its migration, or have keys of it."""
+        ids = {row.id for view in self.views.values() for row in view.rows if row.owns(slot)}
+        ids |= {peer for view in self.views.values() for number, _, peer in view.myself.open_slots if number == slot}
+        holders = {node for key, copies in self.copies.items() if slot_of(key) == slot for node in copies}
+        return {node.shard for node in nodes if node.node_id in ids or node in holders | self.open_at(slot)}
+
     def describe(self, key: str) -> str:
         copies = ", ".join(f"v{version} on {self.labels[node]}" for node, version in self.copies[key].items())
         read = self.reads.get(key)
@@ -46,6 +61,13 @@ class Census:
 
 @dataclass(frozen=True)
 class Violation:
+    kind: str
+    text: str
+
+
+@dataclass(frozen=True)
+class Harm:
+    key: str
     kind: str
     text: str
 
@@ -75,25 +97,45 @@ def harm_to(key: str, before: Census, after: Census, claims_success: bool) -> st
     destroyed = [version for node, version in before.copies[key].items() if after.copies[key].get(node, 0) < version]
     if UNKNOWN in after.copies[key].values():
         return "altered"
-    if read and read < max([before.reads.get(key, 0), *destroyed]):
+    if read and read < before.reads.get(key, 0):
         return "made older"
     # A copy on a node that is down does not make up for the running ones: it is replaced when that node synchronizes.
-    if after.newest(key) < before.newest(key) or after.newest_running(key) < before.newest_running(key):
-        return "lost"
+    is_lost = after.newest(key) < before.newest(key) or after.newest_running(key) < before.newest_running(key)
+    if is_lost or (read and read < max(destroyed, default=0)):
+        return COPY_LOST if after.newest_running(key) >= max(1, before.reads.get(key, 0)) else "lost"
     return "stranded" if claims_success and is_stranded(key, before, after) else ""
 
 
-def judge(before: Census, after: Census, claims_success: bool) -> list[Violation]:
-    """One violation for each kind of harm, with its first key as an example."""
+def find_harm(before: Census, after: Census, claims_success: bool) -> list[Harm]:
+    kinds = {key: harm_to(key, before, after, claims_success) for key in before.copies}
+    return [Harm(key, kind, f"Before: {before.describe(key)}. After: {after.describe(key)}.") for key, kind in kinds.items() if kind]
+
+
+def excuses(risk: str, harm: Harm, before: Census, after: Census) -> bool:
+    """Whether a line of an accepted question names this harm: its slot and its kind, or a node of a shard that had the key."""
+    slot, nodes = slot_of(harm.key), list(before.labels)
+    if named := re.search(r"\bslot (\d+)", risk):
+        kinds = {COPY_LOST, DELETION_UNDONE} if "readable again" in risk else {COPY_LOST} if "copies on" in risk else {"lost", "stranded"}
+        return int(named[1]) == slot and harm.kind in kinds
+    if "evict" in risk and harm.kind == DELETION_UNDONE:
+        return False
+    shards = {node.shard for node in nodes if re.search(rf"\b({re.escape(node.address)}\b|{node.node_id[:8]})", risk)}
+    return bool(shards & (before.shards_of(slot, nodes) | after.shards_of(slot, nodes)))
+
+
+def judge(harm: list[Harm], accepted: list[str], before: Census, after: Census) -> list[Violation]:
+    """One violation for each kind of harm that no accepted risk names, with its first key as an example."""
     harmed = defaultdict(list)
-    for key in before.copies:
-        if kind := harm_to(key, before, after, claims_success):
-            harmed[kind].append(key)
-    return [
-        Violation(
-            kind,
-            f"{len(keys)} keys, such as {keys[0]!a} in slot {slot_of(keys[0])}. "
-            f"Before: {before.describe(keys[0])}. After: {after.describe(keys[0])}.",
-        )
-        for kind, keys in harmed.items()
+    for each in harm:
+        if not any(excuses(risk, each, before, after) for risk in accepted):
+            harmed[each.kind].append(each)
+    violations = [
+        Violation(kind, f"{len(found)} times, such as {found[0].key!a} in slot {slot_of(found[0].key)}. {found[0].text}")
+        for kind, found in harmed.items()
     ]
+    if after.served_slots() < before.served_slots():
+        violations.append(Violation("outage", f"{before.served_slots()} slots were served before, and {after.served_slots()} after"))
+    for key in (key for key in before.copies if key.endswith("}big")):
+        if {node.shard for node in after.copies[key]} - {node.shard for node in before.copies[key]}:
+            violations.append(Violation("big key moved", after.describe(key)))
+    return violations

@@ -8,14 +8,16 @@ from collections import Counter
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from evidence import Json, diagnose, read_all
+from evidence import Json, diagnose, read_all, slotscope
 from operator_shell import Operator, Outcome, PrintedRepair
 from state_client import Client
 from state_faults import Plan
-from state_oracle import UNKNOWN, Census, Violation, judge
+from state_oracle import UNKNOWN, Census, Violation, find_harm, judge
+from state_traffic import Traffic
 
 MANUAL = Path(__file__).resolve().parents[3] / "docs/howto/explain.md"
 ROUNDS = 3
+LINES_MAX = 40  # of the default output
 RECOVERY_S = 6  # for a cluster that still refuses reads after a script has succeeded
 SHELL_ERROR = re.compile(r"^(?:sh|awk|sed|grep|tr|seq|cut|sort|expr|xargs|env|sleep): .*", re.MULTILINE)
 
@@ -30,11 +32,10 @@ class Report:
 
 
 class StateOperator(Operator):
-    question = re.compile(r"^(.*?) ?Type yes to continue: \Z", re.MULTILINE)
-
     def __init__(self, client: Client, slotscope: str, report: Report) -> None:
         super().__init__(client.cluster, "sh")
         self.client, self.slotscope, self.report = client, slotscope, report
+        self.traffic = Traffic(client, report.plan.seed)
         self.before = Census.take(client)
 
     def collect(self) -> str:
@@ -58,10 +59,6 @@ class StateOperator(Operator):
             for node in named:
                 if not node.answers:
                     node.bring_back()
-        elif re.search(r"\brestart\b", instruction, re.IGNORECASE) and named:
-            if named[0].answers or named[0].is_frozen:
-                named[0].crash()
-            named[0].bring_back()
         elif re.search("masterauth|password|network|link|connect", instruction):
             for node in named or cluster.all:
                 if node.is_locked_out and node.answers:
@@ -69,23 +66,17 @@ class StateOperator(Operator):
         else:
             self.report.counts["instructions without effect"] += 1
 
-    def agrees(self, question: str, outcome: Outcome, accepts_loss: bool) -> bool:
-        if question.lstrip().startswith("Now "):
-            self.follow(question)
-            return True
-        if not outcome.losses and accepts_loss:  # after a refusal, the census at the end covers this moment too
-            self.client.cluster.await_replication()
-            self.report.violations += judge(self.before, Census.take(self.client), claims_success=False)
-        self.report.log.append(f"question, {'accepted' if accepts_loss else 'declined'}: {question}")
-        outcome.losses.append(question)
-        return accepts_loss
-
-    def harm(self, claims_success: bool) -> list[Violation]:
+    def judge_script(self, outcome: Outcome, accepted: list[str]) -> list[Violation]:
         deadline = time.monotonic() + RECOVERY_S
         while True:
             self.client.cluster.settle()
-            violations = judge(self.before, Census.take(self.client), claims_success)
-            if all(each.kind != "stranded" for each in violations) or time.monotonic() > deadline:
+            self.traffic.read_all()
+            after = Census.take(self.client)
+            harm = find_harm(self.before, after, outcome.status == 0) + self.traffic.harm
+            violations = judge(harm, accepted, self.before, after)
+            if all(each.kind not in ("stranded", "outage") for each in violations) or time.monotonic() > deadline:
+                self.report.counts["scripts that lost what they had named"] += bool(harm and not violations)
+                self.before = after
                 return violations
 
     def check_ending(self, outcome: Outcome) -> None:
@@ -95,26 +86,26 @@ class StateOperator(Operator):
         elif not ending or not re.search(ending, outcome.output, re.MULTILINE):
             self.report.violations.append(Violation("shell error", f"status {outcome.status} after {outcome.output[-200:]!r}"))
 
-    def perform(self, repair: Json, prefix: str) -> Outcome:
-        report, printed = self.report, PrintedRepair(repair["title"], repair["script"].strip())
-        accepts = report.plan.accepts_loss
-        if all(line.lstrip().startswith("#") for line in printed.script.splitlines()):
-            # Comments cannot ask, so the stated loss takes the place of a question.
-            report.counts["scripts of comments only"] += 1
-            outcome = Outcome()
-            is_declined = "loss" in repair and not self.agrees(repair["loss"], outcome, accepts)
-            outcome.status = 1 if is_declined else self.run(printed).status
-        else:
-            outcome = self.run(printed, accepts)
+    def perform(self, script: str, prefix: str, accepts: bool) -> Outcome:
+        """Runs the script while the client writes, and gives all its questions the same answer."""
+        report, answer = self.report, "yes" if accepts else "no"
+        written, tables = self.traffic.acknowledged, self.client.cluster.views()
+        try:
+            with self.traffic.running():
+                outcome = self.run(PrintedRepair("", script), accepts)
             self.check_ending(outcome)
-        report.files[f"{prefix}-output.txt"] = outcome.output
-        report.log += re.findall(r"^Stopped: .*", outcome.output, re.MULTILINE)
-        harm = self.harm(claims_success=outcome.status == 0 and (accepts or not outcome.losses))
-        if outcome.losses and accepts:
-            report.counts["scripts whose questions were accepted"] += 1
-            report.counts["needless questions (accepting lost nothing)"] += len(outcome.losses) if outcome.status == 0 and not harm else 0
-        else:
-            report.violations += harm
+            report.files[f"{prefix}-output-{answer}.txt"] = outcome.output
+            report.log += [f"question, answered {answer}: {risk}" for risk in outcome.losses]
+            report.log += re.findall(r"^Stopped: .*", outcome.output, re.MULTILINE)
+            if outcome.losses and not accepts:
+                is_late = "Step 1 of" in outcome.output
+                report.counts["scripts that first asked after a step"] += is_late
+                if not is_late and self.client.cluster.views() != tables:
+                    report.violations.append(Violation("change before the question", outcome.output[-400:]))
+            report.violations += self.judge_script(outcome, outcome.losses if accepts else [])
+        finally:
+            self.traffic.disconnect()
+        report.counts["acknowledged changes during scripts"] += self.traffic.acknowledged - written
         return outcome
 
     def diagnose_stable_state(self, prefix: str) -> list[Json]:
@@ -124,7 +115,9 @@ class StateOperator(Operator):
             views = cluster.views()
             evidence = self.collect()
             self.report.files[f"{prefix}-evidence.txt"] = evidence
-            repairs = [repair for repair in diagnose(self.slotscope, evidence).get("repairs", []) if repair.get("script")]
+            repairs = [repair for repair in diagnose(self.slotscope, evidence).get("repairs", []) if repair["script"].startswith("(")]
+            if prefix == "round-1":
+                self.report.files["explain.txt"] = slotscope(self.slotscope, evidence, "explain", "-")
             if repairs:
                 self.before = Census.take(self.client)
             if cluster.views() == views:
@@ -137,10 +130,14 @@ class StateOperator(Operator):
         if any(UNKNOWN in copies.values() for copies in self.before.copies.values()):
             raise RuntimeError("a node has a value that no client has written")
         counts["keys"] = len(self.client.acknowledged)
-        counts["newest values that the faults destroyed"] = sum(self.before.newest(key) < n for key, n in self.client.acknowledged.items())
+        acknowledged = self.client.acknowledged
+        destroyed = [key for key in self.client.keys if self.before.newest(key) < acknowledged.get(key, 0)]
+        counts["newest values that the faults destroyed"] = len(destroyed)
         for number in range(1, ROUNDS + 1):
             prefix = f"round-{number}"
-            if not (repairs := self.diagnose_stable_state(prefix)):
+            repairs = self.diagnose_stable_state(prefix)
+            counts[f"states with more than {LINES_MAX} lines of output"] = int(report.files["explain.txt"].count("\n") > LINES_MAX)
+            if not repairs:
                 return
             index = report.plan.repair % len(repairs) if number == 1 else 0
             report.log.append(f"round {number}, repair {index + 1} of {len(repairs)}: {repairs[index]['title']}")
@@ -148,14 +145,21 @@ class StateOperator(Operator):
             counts["states with a script"] = 1
             counts["scripts"] += 1
             try:
-                outcome = self.perform(repairs[index], prefix)
+                outcome = self.perform(repairs[index]["script"], prefix, accepts=False)
+                has_asked = bool(outcome.losses)
+                if has_asked and not report.violations:
+                    outcome = self.perform(repairs[index]["script"], prefix, accepts=True)
             except TimeoutError as error:
                 report.violations.append(Violation("hang", str(error)[-400:]))
                 return
             counts["scripts that succeeded" if outcome.status == 0 else "scripts that stopped"] += 1
-            counts["scripts that asked"] += bool(outcome.losses)
-            counts["questions"] += len(outcome.losses)
-            if number == 1 and outcome.status == 0 and not outcome.losses:
-                counts["states whose first script succeeded without a question"] = 1
+            counts["scripts that asked"] += has_asked
+            if report.plan.is_plain and repairs[index]["title"].startswith("Finish"):
+                counts["plain open slots"] = 1
+                if has_asked or outcome.status != 0:
+                    report.violations.append(Violation("plain slot not finished", outcome.output[-400:]))
+            if number == 1:
+                counts["states whose first script asked"] = int(has_asked)
+                counts["states whose first script succeeded without a question"] = int(outcome.status == 0 and not has_asked)
             if outcome.status != 0 or report.violations:
                 return

@@ -1,0 +1,116 @@
+#!/usr/bin/env python3
+"""The script that finishes a plain open slot, behind `serve` and while a client writes: tests/e2e/explain/open_slot.py BUILD
+
+It asks nothing, and survives a signal at each call of redis-cli. The two signals take turns, and THOROUGH=1 sends both at each call.
+"""
+
+import itertools
+import os
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+from contextlib import ExitStack
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[2] / "real/broken"))
+
+from evidence import diagnose, read_all
+from state_client import Key, slot_of
+from state_cluster import Layout, served_cluster
+from state_faults import Plan, State
+from state_oracle import CHANGE_LOST, DELETION_UNDONE, Census, find_harm, judge
+from state_repair import Report, StateOperator
+
+PROGRAM = str(Path(sys.argv[1], "slotscope").resolve())
+# At call number CALL, this sends the signal to the whole script, as a terminal does, and then goes on.
+SIGNALLING_CLI = """#!/bin/sh
+echo >>"$HOME/calls"
+[ "$(wc -l <"$HOME/calls")" != "$CALL" ] || kill -s "$SIGNAL" 0
+exec "$REAL_CLI" "$@"
+"""
+# The repair "Cancel migrating" of release 1.2, with the pause that a loaded machine gives it.
+CANCEL = """(
+  at() {{ node=$1; shift; redis-cli -h "${{node%:*}}" -p "${{node##*:}}" "$@"; }}
+  at {source.address} CLUSTER SETSLOT {slot} STABLE
+  sleep 2
+  for key in $(at {target.address} CLUSTER GETKEYSINSLOT {slot} 1000 | grep -a counter); do
+    at {target.address} MIGRATE {source.ip} {source.port} "$key" 0 5000 REPLACE
+  done
+  at {source.address} CLUSTER SETSLOT {slot} MIGRATING {target.node_id}
+  echo 'All steps have succeeded.'
+)"""
+
+
+class OpenSlot(unittest.TestCase):
+    def open_cluster(self, stack: ExitStack) -> StateOperator:
+        plan = Plan(1, Layout(("redis-7.0",) * 3, (0, 0, 0), False, True), (0, 1, 2), ("partly-moved",), (), 0)
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        self.state = State(plan, stack.enter_context(served_cluster(plan.layout, PROGRAM, folder)))
+        self.state.build()
+        operator = StateOperator(self.state.client, PROGRAM, Report(plan))
+        stack.callback(operator.traffic.disconnect)
+        return operator
+
+    def reopen(self) -> None:
+        """Starts to move the slot back, unless it is still open."""
+        slot, views = self.state.slots[0], self.state.cluster.views()
+        if not any(view.myself.open_slots for view in views.values()):
+            source, target = sorted(self.state.cluster.all[:2], key=lambda node: not views[node].myself.owns(slot))
+            self.state.migrate(source, target, slot, "partly-moved")
+
+    def script(self) -> str:
+        repairs = diagnose(PROGRAM, read_all(self.state.cluster))["repairs"]
+        self.assertEqual([repair["title"] for repair in repairs], [f"Finish migrating slot {self.state.slots[0]}"])
+        return str(repairs[0]["script"])
+
+    def test_a_signal_at_any_call_harms_no_key(self) -> None:
+        with ExitStack() as stack:
+            operator = self.open_cluster(stack)
+            cluster, client = self.state.cluster, self.state.client
+            (cluster.folder / "signalling").mkdir()
+            (cluster.folder / "signalling/redis-cli").write_text(SIGNALLING_CLI)
+            (cluster.folder / "signalling/redis-cli").chmod(0o755)
+            path = f"{cluster.folder / 'signalling'}:{operator.environment['PATH']}"
+            for call in itertools.count(1):
+                for name in ("HUP", "TERM") if os.environ.get("THOROUGH") else [("HUP", "TERM")[call % 2]]:
+                    self.reopen()
+                    client.write([Key(f"{self.state.tags[0]}new")])
+                    before, script = Census.take(client), self.script()
+                    (cluster.folder / "calls").write_text("")
+                    variables = operator.environment | {"PATH": path, "CALL": str(call), "SIGNAL": name, "REAL_CLI": operator.cli}
+                    with operator.traffic.running():
+                        done = subprocess.run(
+                            ["sh", "-c", f"trap : HUP TERM; {script}; exit"], env=variables, stdin=subprocess.DEVNULL,
+                            capture_output=True, text=True, start_new_session=True, preexec_fn=default_signals, check=False,
+                        )
+                    operator.traffic.read_all()
+                    after = Census.take(client)
+                    self.assertEqual(judge(find_harm(before, after, True) + operator.traffic.harm, [], before, after), [], done)
+                    self.assertNotIn("At stake", done.stdout)
+                    owner = next(node for node, view in after.views.items() if view.myself.owns(slot_of(self.state.tags[0])))
+                    has_moved = not before.views[owner].myself.owns(self.state.slots[0])
+                    self.assertFalse(has_moved and after.open_at(self.state.slots[0]), "the handover is half done")
+                    if (cluster.folder / "calls").read_text().count("\n") < call:
+                        self.assertEqual((done.returncode, has_moved, call > 20), (0, True, True), done)
+                        return
+                    self.assertEqual((done.returncode, "All steps" in done.stdout), (1, False), done)
+                    self.assertIn("Stopped: interrupted by a signal", done.stderr)
+
+    def test_the_client_notices_a_cancelled_migration(self) -> None:
+        with ExitStack() as stack:
+            operator = self.open_cluster(stack)
+            source, target = self.state.cluster.all[:2]
+            operator.perform(CANCEL.format(source=source, target=target, slot=self.state.slots[0]), "cancel", accepts=False)
+            self.assertTrue({violation.kind for violation in operator.report.violations} & {CHANGE_LOST, DELETION_UNDONE})
+
+
+def default_signals() -> None:
+    """A shell cannot trap a signal that was ignored at its start, as under nohup."""
+    for number in (signal.SIGHUP, signal.SIGTERM):
+        signal.signal(number, signal.SIG_DFL)
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
