@@ -55,8 +55,11 @@ def linters_of(files: list[str], flags: list[str]) -> list[Linter]:
 
     # cppcheck analyses each file with and without SIM_SLOW_CHECKS. For a file that has no slow check, the two are the same code.
     slow = [file for file in ending(".c") if SLOW_CHECK.search(Path(file).read_bytes())]
+    compiler = ("--", "-xc", *flags, "-fno-caret-diagnostics")
     return [
-        Linter(["clang-tidy", "--quiet"], ending(".c", ".h"), ".clang-tidy", ("--", "-xc", *flags, "-fno-caret-diagnostics")),
+        Linter(["clang-tidy", "--quiet"], ending(".c"), ".clang-tidy", compiler),
+        # The members of the large structs in headers are grouped by meaning, not by size.
+        Linter(["clang-tidy", "--quiet", "--checks=-clang-analyzer-optin.performance.Padding"], ending(".h"), ".clang-tidy", compiler),
         Linter(CPPCHECK, slow),
         Linter([*CPPCHECK, "-USIM_SLOW_CHECKS"], [file for file in ending(".c") if file not in slow]),
         Linter(["shellcheck", "--external-sources"], ending(".sh", ".ci/run"), ".shellcheckrc"),

@@ -52,10 +52,12 @@ typedef enum TraceType {
 /* One struct for the fields of each record type, such as TraceHOST_ADDED. The dummy member keeps a struct without
  * fields valid C. */
 #define F(kind, name) TRACE_KIND_##kind name;
+/* NOLINTBEGIN(bugprone-macro-parentheses): `fields` is a list of declarations */
 #define TRACE_EVENT(NAME, level, fields)                                                           \
     typedef struct Trace##NAME {                                                                   \
         fields char unused_;                                                                       \
     } Trace##NAME;
+/* NOLINTEND(bugprone-macro-parentheses) */
 #include "sim/trace/trace_events.def"
 #undef TRACE_EVENT
 #undef F

@@ -3,6 +3,7 @@
 #ifndef APP_FREE_PLAY_H
 #define APP_FREE_PLAY_H
 
+#include "lua/host/script.h"
 #include "viz/screens/lesson/content.h"
 
 #define FREE_PLAY_FILE   "free-play.lua"

@@ -250,6 +250,7 @@ static inline SimSpan span_min(SimSpan a, SimSpan b)
     return a < b ? a : b;
 }
 
+/* NOLINTBEGIN(bugprone-macro-parentheses): the first argument is the name of the loop variable */
 /* Usage: for (EACH_NODE(node, &survey->members)) */
 #define EACH_NODE(node, list)                                                                      \
     NodeId node##_at = 0, node = 0;                                                                \
@@ -268,5 +269,6 @@ static inline SimSpan span_min(SimSpan a, SimSpan b)
     NodeId replica = (survey)->nodes[primary].first_replica;                                       \
     replica != NODE_NONE;                                                                          \
     replica = (survey)->nodes[replica].sibling
+/* NOLINTEND(bugprone-macro-parentheses) */
 
 #endif

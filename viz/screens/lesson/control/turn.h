@@ -6,6 +6,7 @@
 #include "viz/screens/lesson/control/try_branch.h"
 #include "viz/screens/lesson/turn.h"
 #include "viz/sdl/input.h"
+#include "viz/ui/hit.h"
 
 typedef struct App App;
 
