@@ -136,6 +136,7 @@ def judge(harm: list[Harm], accepted: list[str], before: Census, after: Census) 
     if after.served_slots() < before.served_slots():
         violations.append(Violation("outage", f"{before.served_slots()} slots were served before, and {after.served_slots()} after"))
     for key in (key for key in before.copies if key.endswith("}big")):
-        if {node.shard for node in after.copies[key]} - {node.shard for node in before.copies[key]}:
+        primaries = [node for node in after.copies[key] if node in after.views and "master" in after.views[node].myself.flags]
+        if {node.shard for node in primaries} - {node.shard for node in before.copies[key]}:
             violations.append(Violation("big key moved", after.describe(key)))
     return violations

@@ -11,6 +11,7 @@ from pathlib import Path
 from evidence import Json, diagnose, read_all, slotscope
 from operator_shell import Operator, Outcome, PrintedRepair
 from state_client import Client
+from state_cluster import Member, View
 from state_faults import Plan
 from state_oracle import UNKNOWN, Census, Violation, find_harm, judge
 from state_traffic import Traffic
@@ -20,6 +21,14 @@ ROUNDS = 3
 LINES_MAX = 40  # of the default output
 RECOVERY_S = 6  # for a cluster that still refuses reads after a script has succeeded
 SHELL_ERROR = re.compile(r"^(?:sh|awk|sed|grep|tr|seq|cut|sort|expr|xargs|env|sleep): .*", re.MULTILINE)
+
+
+def describe_changes(before: dict[Member, View], after: dict[Member, View]) -> str:
+    return "; ".join(
+        f"{node.name} now has {set(view.rows - before[node].rows)}, is_ok {view.is_ok}, is_linked {view.is_linked}"
+        for node, view in after.items()
+        if view != before[node]
+    )
 
 
 @dataclass
@@ -100,8 +109,8 @@ class StateOperator(Operator):
             if outcome.losses and not accepts:
                 is_late = "Step 1 of" in outcome.output
                 report.counts["scripts that first asked after a step"] += is_late
-                if not is_late and self.client.cluster.views() != tables:
-                    report.violations.append(Violation("change before the question", outcome.output[-400:]))
+                if not is_late and (changes := describe_changes(tables, self.client.cluster.views())):
+                    report.violations.append(Violation("change before the question", changes))
             report.violations += self.judge_script(outcome, outcome.losses if accepts else [])
         finally:
             self.traffic.disconnect()
