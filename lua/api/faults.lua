@@ -68,6 +68,7 @@ local function everybody_but(hosts, what)
 end
 
 local function new_fault(number)
+  if number >= INTERACTIVE then return faults.fault(number) end
   local fault = object.new(Fault)
   made[number], rule_of[fault], active[#active + 1], made_count = fault, number, fault, number
   return fault
@@ -81,7 +82,7 @@ local function add_fault(what, from, to, oneway, is_cut, ...)
   for _, host in ipairs(to) do
     if sides[host] then fail("%s: %s is on both sides", what, registry.by_host[host].name) end
   end
-  local number = made_count + 1
+  local number = core.user_fault() or made_count + 1
   core.rule_add(number, from, to, oneway, is_cut, ...)
   return new_fault(number)
 end
@@ -152,7 +153,7 @@ function faults.firewall(nodes, options, ...)
   local to = servers_of(nodes, "firewall: the first side")
   local from = options.from ~= nil and group_of(options.from, "firewall: from") or nil
   local bus = is_bus(options.port, to)
-  local number = made_count + 1
+  local number = core.user_fault() or made_count + 1
   core.firewall_add(number, from, to, bus, options.new_only == true)
   return new_fault(number)
 end
@@ -220,14 +221,15 @@ function fault_methods.heal(self)
   local rule = rule_of[self]
   if not rule and core.meta(self) ~= Fault then fail("heal expects a fault, as in partition:heal(); heal() ends all faults") end
   if faults.is_healed(self) then fail("the fault is already healed") end
-  note_healed(self)
+  if not core.is_acting() then note_healed(self) end
   core.rule_remove(rule) -- fails harmlessly if the user has already healed the fault in the window
 end
 
 ---@param fault Fault?
 function faults.heal(fault)
   if fault ~= nil then return fault_methods.heal(fault) end
-  while active[1] do active[1]:heal() end
+  for _, each in ipairs(table.move(active, 1, #active, 1, {})) do each:heal() end
+  for number = INTERACTIVE, (core.user_fault() or INTERACTIVE) - 1 do core.rule_remove(number) end -- only the user ends the user's faults
 end
 
 ---@param fault Fault

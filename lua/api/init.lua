@@ -27,7 +27,8 @@ local MODULES = {
 }
 -- Modules that are loaded on demand, because most runs need few of them. Each entry is a module's name, followed by the globals whose first call loads it.
 local DEFERRED_GLOBALS = { { "lesson", "beat", "backstage", "branch", "figure", "takeaway" }, { "nemesis", "nemesis" }, { "lab.goals", "goal" },
-  { "real_clients", "real_clients", "drop_reply" }, { "terminal.session", "terminal" }, { "turns", "knob", "challenge" }, { "exercises", "exercise" } }
+  { "real_clients", "real_clients", "drop_reply" }, { "terminal.session", "terminal" }, { "turns", "knob", "challenge" }, { "exercises", "exercise" },
+  { "replay", "replay" } }
 local LAB_FUNCTIONS = { "assume", "continue", "evidence", "failed", "miss", "progress", "solve", "value", "waiting" }
 local DEFERRED_METHODS = { -- methods of a cluster whose modules are loaded on the first call
   { modules = { "admin.membership" }, "add_node", "check", "create", "del_node", "info", "operation" },
@@ -39,7 +40,7 @@ local DEFERRED_METHODS = { -- methods of a cluster whose modules are loaded on t
 }
 -- Globals that were added after the first release. A scenario may define its own with the same name.
 local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true,
-  lab = true, goal = true,
+  lab = true, goal = true, replay = true,
   beat = true, backstage = true, branch = true, figure = true, takeaway = true, about = true, knob = true, challenge = true,
   drop_message = true, delay_message = true, real_clients = true, drop_reply = true, terminal = true }
 

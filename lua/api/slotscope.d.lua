@@ -462,6 +462,16 @@ function setting(name, default) end
 ---@param number integer
 function reseed(number) end
 
+---@class ReplayOptions
+---@field seed? integer
+---@field settings? table<string, string>
+---@field actions? table[] each is a time and a function
+---@field ends? DurationLike
+
+---Repeats a run of the window. *Save as* writes this call at the top of a scenario.
+---@param options ReplayOptions
+function replay(options) end
+
 ---@class ProfileOptions
 ---@field name? Profile
 ---@field rules? table<string, boolean> # Enables or disables single rules.

@@ -5,6 +5,7 @@
  * is paused. A pause does not stop periodic tasks (`every`) or operations in progress, such as a reshard. */
 #include "lua/host/host.h"
 
+#include "lua/host/replay_block.h"
 #include "sim/commands/command.h"
 #include "sim/trace/record.h"
 
@@ -116,6 +117,12 @@ bool host_excuses_failure(Script *script, const Task *task)
     if (task->by_hand) return false;
     if (script->change.is_paused) return true;
     if (!script->change.has_happened || script->options.is_strict) return false;
+    /* The author of a saved scenario must still learn of an error in it. */
+    if (script->replay.is_used && lua_isstring(task->thread, -1)) {
+        int line = 0;
+        const char *reason = host_after_place(script, lua_tostring(task->thread, -1), &line);
+        host_warn(script, line, "the script stops here, after a replayed action", reason);
+    }
     script->change.has_stopped = true;
     script->change.stopped_at = sim_now(script->sim);
     end_narration(script, "The script does not expect this change, so its narration stops here.");
@@ -127,6 +134,8 @@ bool host_excuses_failure(Script *script, const Task *task)
 bool script_submit(Script *script, const Command *command, uint32_t *number, Error *err)
 {
     if (!sim_submit(script->sim, command, number, err)) return false;
+    if (command->kind == CMD_RULE_ADD && command->u.rule.id >= replay_block_next_fault(script))
+        script->change.fault_count = command->u.rule.id - SCRIPT_INTERACTIVE_FAULTS + 1;
     if (script_is_change(command)) host_note_change(script);
     return true;
 }

@@ -91,7 +91,23 @@ typedef struct ScriptChange { /* what user actions have done to the script (chan
     bool is_silent, is_paused;
     bool has_stopped, has_failed_by_hand;
     SimTime stopped_at;
+    uint32_t fault_count; /* the IDs that the user's network faults have used up */
 } ScriptChange;
+
+typedef struct SavedSetting { /* a setting of a replay block; Lua owns the strings */
+    const char *name, *value;
+    bool is_used;
+} SavedSetting;
+
+typedef struct Replay { /* the state of the scenario's replay blocks (replay_block.h) */
+    ARRAY_OF(SavedSetting) settings;
+    bool is_used;    /* an action has been replayed */
+    bool is_pending; /* an action remains, and is due at `due` */
+    SimTime due;
+    bool is_acting; /* an action of a block or of the window is running */
+    /* A cluster outlives its failed script in the window. So the error is reported after the last action. */
+    Error error;
+} Replay;
 
 typedef struct LineVisit { /* when the scenario's main code reached `line`; 0 is its end */
     uint64_t seq;
@@ -166,6 +182,7 @@ struct Script {
     bool is_spared, is_mended;
     uint32_t spared_rule;
     ScriptChange change;
+    Replay replay;
     /* The script runs a student's code (guest_script.h), so error messages must not show the contents of tables. */
     bool has_given_text;
     int table_text; /* a Lua registry reference to the function that formats a table in errors */
@@ -248,6 +265,10 @@ bool host_skips_fault(Script *script, const Command *command);
  * and sets *err if it raises an error. */
 bool host_call_by_hand(Script *script, lua_CFunction function, void *argument, Error *err);
 
+void host_replay_action(Script *script); /* performs the next action of the replay blocks */
+SavedSetting *host_saved_setting(const Script *script,
+                                 const char *name); /* NULL if there is none */
+
 /* Call this when the user has changed the cluster. It ends a lesson's narration, which may no longer be true. */
 void host_note_change(Script *script);
 void host_check_pause(Script *script); /* pauses a lesson once it reaches options.pause */
@@ -260,6 +281,7 @@ bool host_excuses_failure(Script *script, const Task *task);
 /* Creates a task (coroutine), popping its function and arguments from `from`. Returns false if there are too many. */
 bool host_spawn(Script *script, lua_State *from, int arguments, TaskKind kind, int line);
 
+void host_warn(Script *script, int line, const char *summary, const char *reason);
 /* Call this with text that the script shows. If it has the reason of the latest warning, that is marked as shown. */
 void host_note_said(Script *script, const char *text);
 
@@ -301,7 +323,7 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_control_functions[], core_chaos_functions[], core_terminal_functions[], reply_functions[];
 /* These C functions of `core` skip sandbox_meter_core: they read no string and take a fixed number of arguments. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
-extern const luaL_Reg core_lab_functions[];
+extern const luaL_Reg core_lab_functions[], core_replay_functions[];
 /* Loads the scenario language (lua/api/init.lua). Pops the table that its modules use as their globals. */
 bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* pushes the private require() of the lua/api modules */

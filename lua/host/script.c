@@ -136,6 +136,7 @@ bool host_try(lua_State *L, const Command *command, uint32_t *number, Error *err
         typed.text2 = slice_of(COMMAND_TYPED);
         command = &typed;
     }
+    if (script->replay.is_acting && host_skips_fault(script, command)) return true;
     if (script->by_hand) return script_submit(script, command, number, err);
     if (host_omits_command(L, command) || host_skips_fault(script, command)) return true;
     if ((command->kind != CMD_FORM && command->kind != CMD_KILL) || !host_can_suspend(L))
@@ -463,6 +464,7 @@ static void end_run(Script *script)
     array_deinit(NULL, &script->visits);
     array_deinit(NULL, &script->dates);
     array_deinit(NULL, &script->handlers);
+    array_deinit(NULL, &script->replay.settings);
 }
 
 /* What open_api has left. It is restored at the same addresses, so its pointers stay valid. */

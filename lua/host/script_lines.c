@@ -19,7 +19,7 @@ void host_date_lines(lua_State *L, const Command *command)
 {
     Script *script = host_of(L);
     lua_Debug where;
-    if (!script->options.dates_lines || script->by_hand) return;
+    if (!script->options.dates_lines || (script->by_hand && !script->replay.is_acting)) return;
     bool has_failed = command && command->kind == CMD_NOTE &&
                       command->u.note.type == TRACE_EXPECT && !command->u.note.number;
     for (int level = 0; level < LEVELS_MAX && lua_getstack(L, level, &where); level++) {

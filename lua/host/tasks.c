@@ -52,6 +52,8 @@ void host_charge_query(lua_State *L, uint64_t steps, uint64_t most)
 void host_begin_wait(lua_State *L, WaitKind wait, SimTime time, uint32_t call)
 {
     Script *script = host_of(L);
+    if (script->replay.is_acting)
+        host_error(L, "an action cannot wait; put its lines into spawn(function() ... end)");
     if (!lua_isyieldable(L))
         host_error(L, "cannot wait inside a callback of a library function or a metamethod");
     Task *task = &script->tasks.items[script->current];
@@ -381,6 +383,7 @@ static bool is_stopped_by_watchdog(Script *script)
     if (!script->options.watchdog || script->tasks.count == 0) return false;
     const char *reason = script->options.watchdog();
     if (reason) host_fail(script, script_line(script), "%s", reason);
+    script->replay.is_pending &= !reason;
     return reason != NULL;
 }
 
@@ -486,8 +489,9 @@ static bool begin_end(Script *script)
  * happen. */
 static SimTime next_time(const Script *script, SimTime until, bool *notices)
 {
-    *notices = script->handlers.count > 0;
-    for (uint32_t i = 0; i < script->tasks.count; i++) {
+    *notices = script->handlers.count > 0 && !script->failed;
+    if (script->replay.is_pending && script->replay.due < until) until = script->replay.due;
+    for (uint32_t i = 0; i < script->tasks.count && !script->failed; i++) {
         const Task *task = &script->tasks.items[i];
         if (task->wait == WAIT_NOTICE || task->wait == WAIT_CALL) *notices = true;
         if (task->time < until) until = task->time;
@@ -524,6 +528,14 @@ static bool complete_command(Script *script)
     return !sim_has_incomplete_command(script->sim);
 }
 
+/* An action is replayed where script_run would return to the window: after all events of its time, unless the script
+ * has ended among them. */
+static bool is_action_due(const Script *script)
+{
+    return script->replay.is_pending && script->replay.due <= sim_now(script->sim) &&
+           (!script->round.follows_notice || script->failed || !has_work(script));
+}
+
 ScriptStatus script_run(Script *script, SimTime until, Error *err)
 {
     if (!script_is_suspended(script)) script->round.follows_notice = false;
@@ -531,18 +543,22 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err)
     script->lua_revision++; /* the caller may have run a line of the user */
     if (sim_has_incomplete_command(script->sim) && !complete_command(script)) return SCRIPT_RUNNING;
     if (script->round.awaits_events && !run_events(script, until)) return SCRIPT_RUNNING;
-    while (!script->failed) {
+    while (!script->failed || script->replay.is_pending) {
         bool noticed = script->round.follows_notice;
-        run_due(script, noticed);
-        if (script->failed) break;
+        if (!script->failed) run_due(script, noticed);
+        if (script->failed && !script->replay.is_pending) break;
         if (script->round.is_suspended) return SCRIPT_RUNNING;
         if (script->verdict > 0) return SCRIPT_FINISHED;
-        bool is_ending = !script->change.is_paused && is_finished(script);
+        bool is_ending = !script->failed && !script->change.is_paused && is_finished(script);
         if (is_ending) end_tasks(script);
         if (is_ending && begin_end(script)) continue;
         if (is_ending) host_end_script(script);
-        bool is_over = is_ending || script->change.is_paused;
-        if (!has_work(script)) return SCRIPT_FINISHED;
+        if (is_action_due(script)) {
+            host_replay_action(script);
+            continue;
+        }
+        bool is_over = (is_ending || script->change.is_paused) && !script->replay.is_pending;
+        if (!has_work(script) && !script->replay.is_pending) return SCRIPT_FINISHED;
         if (!noticed && sim_now(script->sim) >= until)
             return is_over ? SCRIPT_FINISHED : SCRIPT_RUNNING;
         if (!run_events(script, until)) return SCRIPT_RUNNING;

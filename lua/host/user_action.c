@@ -33,7 +33,7 @@ bool host_call_by_hand(Script *script, lua_CFunction function, void *argument, E
     lua_pushcfunction(L, function);
     lua_pushlightuserdata(L, argument);
     int status = lua_pcall(L, 1, 0, 0);
-    script->is_inside = script->by_hand = false;
+    script->is_inside = script->by_hand = script->replay.is_acting = false;
     if (status == LUA_OK) return true;
     const char *why = lua_tostring(L, -1);
     error_set(err, "%s", why ? host_after_place(script, why, &place) : "the command failed");
@@ -44,13 +44,15 @@ bool host_call_by_hand(Script *script, lua_CFunction function, void *argument, E
 static int call_chunk(lua_State *L)
 {
     const Text *chunk = lua_touserdata(L, 1);
+    bool is_action = host_of(L)->replay.is_acting;
+    if (is_action) api_push_function(L, "replay", "perform");
     if (luaL_loadbufferx(L, chunk->chars, chunk->size, "=command", "t") != LUA_OK)
         return lua_error(L);
     lua_rawgeti(L, LUA_REGISTRYINDEX, host_of(L)->cluster);
     api_push_require(L);
     lua_pushliteral(L, "init");
     lua_call(L, 1, 1); /* the built-in globals */
-    lua_call(L, 2, 0);
+    lua_call(L, 2 + is_action, 0);
     return 0;
 }
 

@@ -41,6 +41,11 @@ static void add(Script *script, ScriptWarning warning, int line, const char *sum
     array_push(NULL, &script->warnings, warning);
 }
 
+void host_warn(Script *script, int line, const char *summary, const char *reason)
+{
+    add(script, (ScriptWarning){0}, line, summary, reason);
+}
+
 void warnings_check_source(Script *script)
 {
     Mistakes found = {0};
@@ -48,7 +53,7 @@ void warnings_check_source(Script *script)
                   &found);
     for (uint32_t i = 0; i < found.count; i++) {
         const Mistake *mistake = &found.items[i];
-        add(script, (ScriptWarning){0}, mistake->line, mistake->summary.text, mistake->remedy);
+        host_warn(script, mistake->line, mistake->summary.text, mistake->remedy);
     }
     array_deinit(NULL, &found);
 }

@@ -148,6 +148,8 @@ static void a_lesson_returns_to_its_beat_and_records_no_work(void)
     save(LESSON("beat 'Zwei.'"));
     lesson_go_to(app, 1);
     shell_frame(&desktop.shell);
+    desktop_give((Input){.kind = INPUT_TEXT, .text = "1", .is_repeat = true});
+    CU_ASSERT_EQUAL(app->lesson.screen.predictions.count, 0);
     type_text("1");
     CU_ASSERT_EQUAL(app->lesson.screen.predictions.count, 1);
     lesson_go_to(app, 2);
@@ -276,9 +278,14 @@ static void saving_a_run_overwrites_nothing_unasked(void)
     type_text("d");
     desktop_key(KEY_RETURN);
     CU_ASSERT(file_has("old.lua", "-- old") && strstr(panel->notice.chars, "exists"));
+    desktop_give((Input){.kind = INPUT_KEY, .key = KEY_RETURN, .is_repeat = true});
+    desktop_give(
+        (Input){.kind = INPUT_KEY, .key = 's', .modifiers = MODIFIER_CTRL, .is_repeat = true});
+    CU_ASSERT(file_has("old.lua", "-- old"));
     desktop_key(KEY_RETURN);
 
-    CU_ASSERT(file_has("old.lua", "c.n3:freeze()") && !panel->is_naming);
+    CU_ASSERT(file_has("old.lua", "find(\"n3\"):freeze()") && !panel->is_naming);
+    CU_ASSERT(shell_may_leave(&desktop.shell));
     shell_act(&desktop.shell, (Hit){.action = RUN_COPY_SCRIPT});
     CU_ASSERT(file_has("old.lua", text_chars(&desktop.shell.copied)) &&
               desktop.shell.copied.size > 0);
@@ -304,6 +311,152 @@ static void going_back_warns_before_it_discards_actions(void)
     desktop_key(KEY_ESCAPE);
 
     CU_ASSERT_PTR_NULL(desktop.start.run);
+    desktop_end();
+}
+
+/* --- no action is lost unasked --- */
+
+static void perform(App *app, ViewAction action, HostId host, int64_t argument)
+{
+    run_command(app, (RunCommand){action, host, argument});
+    for (int i = 0; i < 3 || app->run.pending.action || learner_is_replaying(app); i++) {
+        run_pass_time(app, 0, NULL);
+        shell_frame(app->shell);
+    }
+}
+
+/* Returns a bit for each host that the user has crashed in this run. */
+static uint32_t crashed(const App *app)
+{
+    uint32_t hosts = 0;
+    for (uint32_t i = 0; i < app->source.by_hand.count; i++) {
+        const HandCommand *entry = &app->source.by_hand.items[i];
+        if (!entry->is_line &&
+            sim_host_status(script_sim(app->source.script), entry->command.host) == PROCESS_DEAD)
+            hosts |= 1U << entry->command.host;
+    }
+    return hosts;
+}
+
+static void every_way_of_leaving_asks_first(void)
+{
+    static const Input ways[] = {{.kind = INPUT_TEXT, .text = "q"},
+                                 {.kind = INPUT_QUIT},
+                                 {.kind = INPUT_KEY, .key = 'c', .modifiers = MODIFIER_CTRL},
+                                 {.kind = INPUT_KEY, .key = KEY_ESCAPE},
+                                 {.kind = INPUT_DROP, .pasted = "missing.lua"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(ways); i++) {
+        Input held = ways[i];
+        held.is_repeat = true;
+        perform(open_file(CRASH("Mine")), RUN_CRASH, 2, 0);
+        desktop_give(ways[i]);
+        desktop_pass(100); /* an old warning is no consent */
+        desktop_give(ways[i]);
+        if (binding_key(&held) != KEY_NONE) desktop_give(held);
+        CU_ASSERT(desktop.start.run && !desktop.shell.wants_quit && desktop_shows("not saved"));
+
+        desktop_give(ways[i]);
+
+        CU_ASSERT(!desktop.start.run || desktop.shell.wants_quit);
+        desktop_end();
+    }
+}
+
+static void undo_restores_the_actions_from_before_a_reload(void)
+{
+    App *app = open_file(CRASH("First"));
+    pause_at(app, SIM_SEC);
+    perform(app, RUN_CRASH, 2, 0);
+    save(CRASH("Second"));
+    CU_ASSERT(crashed(app) == 0 && desktop_shows("Undo restores"));
+    save(CRASH("Third"));
+    perform(app, RUN_CRASH, 3, 0);
+
+    perform(app, RUN_UNDO, HOST_NONE, 0);
+    CU_ASSERT(crashed(app) == 0 && desktop_shows("Third"));
+    perform(app, RUN_UNDO, HOST_NONE, 0);
+
+    CU_ASSERT_EQUAL(crashed(app), 1U << 2);
+    CU_ASSERT(desktop_shows("First"));
+    desktop_end();
+}
+
+static App *open_free_play(void)
+{
+    if (desktop.start.run) desktop_close_run();
+    CU_ASSERT_FATAL(start_choose_free_play(&desktop.start, FREE_PLAY_FILE));
+    return desktop.start.run;
+}
+
+static void new_runs_of_free_play_keep_the_earlier_ones(void)
+{
+    desktop_begin();
+    for (HostId host = 0; host < 3; host++) {
+        free_play_introduce(open_free_play()); /* as a click on the start screen does */
+        perform(desktop.start.run, RUN_CRASH, host, 0);
+        CU_ASSERT(crashed(desktop.start.run) == 1U << host && shell_may_leave(&desktop.shell));
+    }
+    App *app = open_free_play();
+    desktop_pass(20);
+
+    for (uint32_t host = 4; host >= 2; host--) {
+        perform(app, RUN_UNDO, HOST_NONE, UNDO_TO_BACKUP);
+        CU_ASSERT_EQUAL(crashed(app), 1U << host % 3);
+    }
+    free_play_start(app, true);
+    perform(app, RUN_UNDO, HOST_NONE, 0);
+
+    CU_ASSERT_EQUAL(crashed(app), 1U << 2);
+    desktop_end();
+}
+
+static void two_windows_keep_the_actions_of_both(void)
+{
+    desktop_begin();
+    App *first = open_free_play();
+    App *second =
+        app_create(first->source.name, &(AppOptions){.source.seed = first->source.options.seed},
+                   &(Error){{0}});
+    LearnerStore store = learner_store(first);
+    learner_attach(second, &store);
+    app_resize(second, 1280, 720, 1);
+    app_present(second, 0);
+    app_frame(second, &desktop.shell.metrics);
+    for (HostId host = 0; host < 4; host++) perform(host % 2 ? second : first, RUN_CRASH, host, 0);
+    app_destroy(&second);
+
+    App *app = open_free_play();
+    desktop_pass(20);
+    CU_ASSERT_EQUAL(crashed(app), 0xA);
+    perform(app, RUN_UNDO, HOST_NONE, UNDO_TO_BACKUP);
+    CU_ASSERT_EQUAL(crashed(app), 0x5);
+    desktop_end();
+}
+
+static void a_name_does_not_make_a_file_a_built_in_one(void)
+{
+    const char *names[] = {FREE_PLAY_FILE, EMPTY_NODES_FILE, course_get()->lessons[0].file};
+    desktop_begin();
+    perform(open_free_play(), RUN_CRASH, 1, 0);
+    for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
+        desktop_close_run();
+        CU_ASSERT_FATAL(start_choose_file(&desktop.start, desktop_put(names[i], CRASH("Mine"))));
+        const App *app = desktop.start.run;
+        desktop_pass(5);
+        CU_ASSERT(app->file.is_watched && !app->run.screen.is_endless && crashed(app) == 0);
+        CU_ASSERT_EQUAL(app->lesson.screen.course.number, 0);
+    }
+    desktop_end();
+}
+
+static void a_note_stays_text(void)
+{
+    App *app = open_file(CRASH("Mine"));
+    pause_at(app, SIM_SEC);
+    edit_set(&app->remark, "2*n1*3");
+    perform(app, RUN_ADD_NOTE, HOST_NONE, 0);
+    desktop_pass(2);
+    CU_ASSERT(desktop_shows("2*n1*3"));
     desktop_end();
 }
 
@@ -338,5 +491,11 @@ void test_author_suite(void)
     CU_ADD_TEST(suite, a_version_with_an_error_does_not_lose_the_moment);
     CU_ADD_TEST(suite, saving_a_run_overwrites_nothing_unasked);
     CU_ADD_TEST(suite, going_back_warns_before_it_discards_actions);
+    CU_ADD_TEST(suite, every_way_of_leaving_asks_first);
+    CU_ADD_TEST(suite, undo_restores_the_actions_from_before_a_reload);
+    CU_ADD_TEST(suite, new_runs_of_free_play_keep_the_earlier_ones);
+    CU_ADD_TEST(suite, two_windows_keep_the_actions_of_both);
+    CU_ADD_TEST(suite, a_name_does_not_make_a_file_a_built_in_one);
+    CU_ADD_TEST(suite, a_note_stays_text);
     CU_ADD_TEST(suite, the_start_screen_creates_a_scenario);
 }

@@ -3,6 +3,8 @@
  * LISTING_FIRST=7 LISTING_RUNS=1 repeats one random series of actions, and prints its scenario. */
 #include "tests/viz/live_bench.h"
 
+#include "lua/host/lab.h"
+#include "lua/host/replay_block.h"
 #include "sim/analysis/export/jsonl.h"
 #include "sim/base/rng.h"
 #include "tests/support/depth.h"
@@ -12,6 +14,8 @@
 
 #include <CUnit/CUnit.h>
 #include <cjson/cJSON.h>
+
+#include <glob.h>
 
 void test_listing_suite(void);
 
@@ -82,8 +86,10 @@ static bool is_left_out(const cJSON *record)
 {
     const char *type = cJSON_GetStringValue(cJSON_GetObjectItem(record, "type"));
     const char *kind = cJSON_GetStringValue(cJSON_GetObjectItem(record, "kind"));
-    return !type || strcmp(type, "COMMAND") == 0 || strcmp(type, "TITLE") == 0 ||
-           strcmp(type, "EXPECT") == 0 || strcmp(type, "RULES_SET") == 0 ||
+    bool is_setup = type && app->run.screen.setup[0] &&
+                    (strcmp(type, "TITLE") == 0 || strcmp(type, "EXPECT") == 0 ||
+                     strcmp(type, "RULES_SET") == 0);
+    return !type || strcmp(type, "COMMAND") == 0 || is_setup ||
            (strcmp(type, "TERMINAL") == 0 && strcmp(kind, "action") == 0);
 }
 
@@ -119,8 +125,18 @@ static Text transcript_of(const Trace *trace, SimTime end)
 /* Runs the scenario of the panel as `slotscope run` does, and compares it with the run on the screen. */
 static bool is_repeated(void)
 {
-    ScriptRun saved = script_run_text(listing(), app->source.options.seed);
-    bool is_same = saved.status == SCRIPT_FINISHED;
+    ScriptOptions options = {.seed = 1};
+    ScriptRun saved = {0};
+    bool is_running = app->source.status == SCRIPT_RUNNING;
+    frame(&bench);
+    CU_ASSERT(listing_export(app, &saved.err));
+    Slice text = slice_of(text_chars(&panel->text));
+    replay_block_seed(text, &options.seed);
+    saved.script = runner_open(app->source.name, text, RUN_RECORDED, options, &saved.err);
+    bool is_same =
+        saved.script && runner_is_ok(runner_advance_to(
+                            saved.script, is_running ? source_end(&app->source) : SIM_TIME_MAX,
+                            &saved.err)) == (app->source.status != SCRIPT_FAILED);
     if (!is_same) printf("\n%s\n", saved.err.text);
     if (is_same) {
         SimTime end = source_end(&app->source);
@@ -256,6 +272,99 @@ static void random_actions_in_free_play_are_repeated(void)
         play_a_series(seed++);
 }
 
+/* Shows a later moment. It stops early where the script ends, and after a fixed amount of work in a busy run. */
+static void advance(SimSpan span)
+{
+    Source *source = &app->source;
+    SimTime time = app->time + span;
+    ScriptStatus before = source->status;
+    uint64_t most = sim_event_count(script_sim(source->script)) + 10000;
+    while (source_end(source) < time && source->status == before &&
+           sim_event_count(script_sim(source->script)) < most)
+        (before == SCRIPT_RUNNING ? source_run_script : source_run)(source,
+                                                                    source_end(source) + SIM_MS);
+    go(&bench, source_end(source) < time ? source_end(source) : time);
+}
+
+/* Acts at the start, within and after the script, at round and odd times. Then it closes the run. */
+static void check_scenario(const char *name, Slice text, uint32_t seed)
+{
+    static const char *const profiles[] = {"redis-8.6", "valkey-9.1"};
+    AppOptions options = {
+        .source = {.seed = seed,
+                   .setting_count = seed % 3,
+                   .settings = {{"odd name", "a \"b\"\n]]"}, {"profile", profiles[seed % 2]}}}};
+    Rng rng = rng_derive(seed, name, 0);
+    if (strstr(name, "experiments/")) { /* by default they have up to 2,000 nodes */
+        options.source.settings[options.source.setting_count++] = (ScriptSetting){"shards", "15"};
+        options.source.settings[options.source.setting_count++] = (ScriptSetting){"crashes", "5"};
+    }
+    bench = (Bench){.log = tmpfile()};
+    CU_ASSERT_FATAL(source_open_script(&app->source, "my.lua", text.chars, text.size,
+                                       &options.source, &(Error){{0}}));
+    app_start(app, &options);
+    app_resize(app, 1280, 720, 1);
+    run_open(app);
+    bool is_lesson = script_has_beats(app->source.script) || script_is_lab(app->source.script);
+    for (uint32_t i = 0; !is_lesson && (i < 8 || (app->source.by_hand.count == 0 && i < 50)); i++) {
+        advance(rng_below(&rng, 4) * rng_below(&rng, 900) * SIM_MS);
+        play_pass_over(app);
+        app->ui.paused = rng_below(&rng, 2) == 0;
+        if (app->model.hosts.count > 0) act_at_random(&rng);
+    }
+    for (uint32_t i = 0; !is_lesson && i < test_depth(2, 20); i++) advance(2 * SIM_SEC);
+    listing_update(app);
+    bool is_right = is_lesson ? !panel->can_save : app->source.by_hand.count > 0 && is_repeated();
+    if (!is_right) printf("\n%s, with LISTING_FIRST=%u LISTING_RUNS=1\n", name, seed);
+    CU_ASSERT(is_right);
+    bench_close(&bench);
+}
+
+static void check_seeds(const char *name, Slice text, uint32_t seed, uint32_t count)
+{
+    const char *first = getenv("LISTING_FIRST"), *runs = getenv("LISTING_RUNS");
+    if (first) seed = (uint32_t)strtoul(first, NULL, 10);
+    if (runs) count = (uint32_t)strtoul(runs, NULL, 10);
+    while (count-- > 0) check_scenario(name, text, seed++);
+}
+
+static void random_actions_in_shipped_scenarios_are_repeated(void)
+{
+    glob_t found;
+    size_t size;
+    CU_ASSERT_EQUAL_FATAL(glob("scenarios/*/*.lua", 0, NULL, &found), 0);
+    for (uint32_t i = 0; i < found.gl_pathc; i++) {
+        char *text = script_read_file(found.gl_pathv[i], &size);
+        if (!test_skips_scenario(found.gl_pathv[i]))
+            check_seeds(found.gl_pathv[i], slice_of(text), i + 1, test_depth(1, 3));
+        free(text);
+    }
+    globfree(&found);
+}
+
+static void random_actions_in_awkward_scripts_are_repeated(void)
+{
+    size_t size;
+    uint32_t count = 0;
+    char *all = script_read_file("tests/viz/awkward_scripts.txt", &size);
+    for (char *name = strstr(all, "\n== "), *next; name; name = next) {
+        Text text = {0};
+        char *body = strchr(name + 1, '\n');
+        next = strstr(body, "\n== ");
+        if (next) *next = '\0';
+        *body++ = '\0';
+        const char *call = strstr(body, "CLUSTER");
+        text_append(
+            &text,
+            "%.*scluster { primaries = 3, replicas = 1, node_timeout = '1s', formed = true }%s",
+            (int)(call - body), body, call + strlen("CLUSTER"));
+        check_seeds(name + 4, slice_of(text.chars), ++count, test_depth(1, 20));
+        text_deinit(&text);
+    }
+    CU_ASSERT(count >= 30);
+    free(all);
+}
+
 /* --- the text --- */
 
 static bool ends_with(const char *text, const char *ending)
@@ -297,10 +406,11 @@ static const char scripted[] = "local c = cluster { primaries = 3, replicas = 1,
                                "end\n"
                                "expect(c:owner(0) == c.n2, 'n2 owns slot 0')\n";
 
-static void actions_in_a_scenario_stand_among_its_lines(void)
+static void actions_in_a_scenario_are_one_block_above_it(void)
 {
     bench_open_at(&bench, scripted, SIM_SEC);
     CU_ASSERT_STRING_EQUAL(listing(), scripted);
+    CU_ASSERT(is_repeated()); /* the file has the seed */
     app->ui.paused = true;
     bench_command(&bench, RUN_FREEZE, 5);
     go(&bench, 2 * SIM_SEC);
@@ -308,11 +418,12 @@ static void actions_in_a_scenario_stand_among_its_lines(void)
     bench_command(&bench, RUN_RESTART, 0);
     run_complete(app);
 
-    CU_ASSERT_PTR_NOT_NULL(
-        strstr(listing(), "end\nat(\"1s\", function() c.n6:freeze() end)\npause()"));
-    CU_ASSERT_PTR_NOT_NULL(
-        strstr(listing(), "kill()\nat(\"2s\", function() c.n1:restart() end)\nfor "));
-    CU_ASSERT(ends_with(listing(), "wait \"39s\"\n-- Run this with --seed 3\n"));
+    static const char block[] =
+        "replay {\n  seed = 3,\n  actions = {\n"
+        "    { \"1s\", function() find(\"n6\"):freeze() end },\n"
+        "    { \"2s\", function() find(\"n1\"):restart() end },\n  },\n  ends = \"47s\",\n};\n";
+    CU_ASSERT_NSTRING_EQUAL_FATAL(listing(), block, strlen(block));
+    CU_ASSERT_STRING_EQUAL(listing() + strlen(block), scripted);
     CU_ASSERT(is_repeated());
     bench_close(&bench);
 }
@@ -345,7 +456,9 @@ void test_listing_suite(void)
 {
     CU_pSuite suite = CU_add_suite("listing", NULL, NULL);
     CU_ADD_TEST(suite, free_play_reads_like_an_example);
-    CU_ADD_TEST(suite, actions_in_a_scenario_stand_among_its_lines);
+    CU_ADD_TEST(suite, actions_in_a_scenario_are_one_block_above_it);
+    CU_ADD_TEST(suite, random_actions_in_awkward_scripts_are_repeated);
+    CU_ADD_TEST(suite, random_actions_in_shipped_scenarios_are_repeated);
     CU_ADD_TEST(suite, lines_have_their_times_and_a_click_goes_there);
     CU_ADD_TEST(suite, random_actions_in_free_play_are_repeated);
 }

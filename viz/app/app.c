@@ -319,6 +319,14 @@ static void follow_selection(App *app)
                   ui->selected != HOST_NONE ? ui->selected : app->run.screen.figure.subject);
 }
 
+static void report_failed_copy(App *app)
+{
+    if (!app->shell->has_copy_failed) return;
+    app->shell->has_copy_failed = false;
+    text_clear(&app->run.screen.script.notice);
+    app_message(app, "Nothing was copied: the clipboard is not available.");
+}
+
 void app_begin_frame(App *app)
 {
     UiState *ui = &app->ui;
@@ -335,6 +343,7 @@ void app_begin_frame(App *app)
     ui->bus = source_bus_log(&app->source);
     ui->known_to = source_end(&app->source);
     follow_selection(app);
+    report_failed_copy(app);
     learner_update(app);
     request_title(app);
     draw_clear(&app->list);

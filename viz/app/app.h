@@ -43,7 +43,6 @@ typedef struct App {
     ARRAY_OF(Answer) answers;
     ARRAY_OF(Tally) tallies;
     FILE *log;               /* receives the Lua lines of the user's actions; may be NULL */
-    uint32_t next_fault;     /* numbers the network faults that the user creates */
     const char *want_select; /* the node named by --select (want_as: by --as), until it exists */
     const char *want_as;
     uint64_t title_seq; /* the TITLE record whose text is in the window's title bar */

@@ -1,6 +1,7 @@
 /* fault.c -- breaking things by hand: a key or a gesture becomes a Command (hand.c). */
 #include "viz/app/app.h"
 
+#include "lua/host/replay_block.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
@@ -33,7 +34,7 @@ void fault_add_cut(App *app, Command *command)
 {
     command->kind = CMD_RULE_ADD;
     command->host = HOST_NONE;
-    command->u.rule.id = SCRIPT_INTERACTIVE_FAULTS + app->next_fault++;
+    command->u.rule.id = replay_block_next_fault(app->source.script);
     command->u.rule.cut = true;
     hand_act(app, command);
 }
@@ -100,7 +101,11 @@ void fault_heal(App *app)
     }
     while (app->model.state.rules.count > 0) {
         Command command = {.kind = CMD_RULE_REMOVE, .host = HOST_NONE};
-        command.u.rule.id = app->model.state.rules.items[0].rule;
+        command.u.rule.id = UINT32_MAX; /* the lowest ID goes first, as with heal() in Lua */
+        for (uint32_t i = 0; i < app->model.state.rules.count; i++) {
+            uint32_t id = app->model.state.rules.items[i].rule;
+            if (id < command.u.rule.id) command.u.rule.id = id;
+        }
         if (!hand_act(app, &command)) return;
     }
 }

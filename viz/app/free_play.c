@@ -4,6 +4,7 @@
 #include "lua/classroom/work/work.h"
 #include "sim/base/text/quote.h"
 #include "viz/app/learner.h"
+#include "viz/course/course.h"
 #include "viz/screens/run/control/terminal.h"
 
 #include <stdlib.h>
@@ -43,10 +44,9 @@ bool free_play_is_named(const char *scenario)
            slice_equal(name, work_scenario_name(EMPTY_NODES_FILE));
 }
 
-bool free_play_is_file(const char *path)
+bool free_play_is_source(const Source *source)
 {
-    const char *file = text_file_name(path);
-    return strcmp(file, FREE_PLAY_FILE) == 0 || strcmp(file, EMPTY_NODES_FILE) == 0;
+    return source->script && course_is_free_play(source->name, source->text);
 }
 
 void free_play_introduce(App *app)
@@ -199,7 +199,7 @@ bool free_play_append_script(const App *app, Text *out)
 void free_play_open(App *app)
 {
     Source *source = &app->source;
-    if (!source->script || app->ui.is_served || !free_play_is_file(source->name)) return;
+    if (app->ui.is_served || !free_play_is_source(source)) return;
     if (strcmp(text_file_name(source->name), FREE_PLAY_FILE) == 0) write_label(app);
     app->run.opens_free_play = true;
     while (source->status == SCRIPT_RUNNING && source_end(source) < SIM_SEC * 60 &&

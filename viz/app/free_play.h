@@ -3,7 +3,7 @@
 #ifndef APP_FREE_PLAY_H
 #define APP_FREE_PLAY_H
 
-#include "lua/host/script.h"
+#include "viz/app/source.h"
 #include "viz/screens/lesson/content.h"
 
 #define FREE_PLAY_FILE   "free-play.lua"
@@ -12,8 +12,8 @@
 
 typedef struct App App;
 
-bool free_play_is_named(const char *scenario); /* `scenario` has no folder or extension */
-bool free_play_is_file(const char *path);
+bool free_play_is_named(const char *scenario);  /* `scenario` has no folder or extension */
+bool free_play_is_source(const Source *source); /* false for a user's own file of such a name */
 /* If the scenario is one for free play, makes its run endless once the script has ended. That is at once for a small
  * cluster. Call it after run_open. */
 void free_play_open(App *app);

@@ -17,7 +17,8 @@ void learner_init_record(const Source *source, WorkRecord *record)
 void learner_create(App *app)
 {
     Learner *self = app->learner = mem_alloc(NULL, sizeof(*self));
-    *self = (Learner){.card.can_hand_in = app->source.script != NULL,
+    *self = (Learner){.is_free_play = free_play_is_source(&app->source),
+                      .card.can_hand_in = app->source.script != NULL,
                       .card.form.is_for_one_scenario = true};
     learner_init_record(&app->source, &self->record);
     hand_in_form_reset(&self->card.form);
@@ -216,7 +217,7 @@ void learner_update(App *app)
     update_notice(app);
     if (self->is_dirty) {
         summarize(app);
-        learner_save(self);
+        learner_save(app);
     }
     self->card.again_label = again_label(app);
     if (is_at_end_card(app)) learner_fill_card(app);

@@ -13,6 +13,7 @@
  * work, has such a suffix. */
 #define LEARNER_KEY_MARK "~"
 #define LEARNER_OLD_MARK "~old-" /* occurs in the storage key of archived work */
+#define LEARNER_OWN_MARK "~own" /* follows the name of a user's file that is named like free play */
 #define LEARNER_NAME_KEY "~name" /* the storage key of the student's name */
 
 typedef struct WorkEntry WorkEntry; /* one answer or action in a learner's saved work */
@@ -33,8 +34,12 @@ typedef struct LearnerStore {
  * the goal it had reached, unless a later one is requested. */
 void learner_attach(App *app, const LearnerStore *store);
 LearnerStore learner_store(const App *app); /* all zero before learner_attach */
-/* Sets the saved actions of free play aside, and starts its run again. */
+/* Makes a backup of the saved actions of free play, and starts its run again. */
 void learner_restart_free_play(App *app);
+bool learner_has_backup(const App *app);
+/* Returns to the newest backup of free play. The present run becomes the oldest, so repeated calls visit them all. */
+void learner_restore_backup(App *app);
+bool learner_has_saved_actions(App *app); /* are all actions of this run in the store? */
 /* Appends the actions of free play, to be shared in a link. Appends nothing outside free play, or without actions. */
 void learner_write_link(App *app, Text *out);
 /* Makes free play replay the actions of a link instead of the stored ones. Call it after learner_attach. */

@@ -92,6 +92,15 @@ void learner_record_actions(App *app)
                            : "Your last changes cannot be recorded. Undo them, or start again.");
 }
 
+bool learner_has_saved_actions(App *app)
+{
+    const Learner *self = app->learner;
+    learner_update(app);
+    return learner_is_replaying(app) ||
+           (is_recording(app) && self->store.save && !self->has_save_failed &&
+            self->recorded == app->source.by_hand.count);
+}
+
 void learner_add_goal(App *app)
 {
     Learner *self = app->learner;
@@ -153,13 +162,8 @@ static bool submit(App *app, const WorkEntry *action)
     Error err = {{0}};
     Text line = {0};
     Command command;
-    if (action->kind == WORK_COMMAND) {
-        if (!work_action_command(action, &command)) return false;
-        if (command.kind == CMD_RULE_ADD &&
-            command.u.rule.id >= SCRIPT_INTERACTIVE_FAULTS + app->next_fault)
-            app->next_fault = command.u.rule.id - SCRIPT_INTERACTIVE_FAULTS + 1;
-        return source_submit(&app->source, &command, &err);
-    }
+    if (action->kind == WORK_COMMAND)
+        return work_action_command(action, &command) && source_submit(&app->source, &command, &err);
     work_action_line(action, &line);
     bool is_accepted = source_do(&app->source, text_chars(&line), &err);
     text_deinit(&line);
@@ -189,6 +193,7 @@ bool learner_replay(App *app)
             self, "A saved action cannot be repeated. Your work is restored up to that action.");
     else if (app->lab && !self->card.notice)
         learner_notify(self, "Your earlier commands are restored.");
+    self->needs_backup |= self->is_free_play && app->source.by_hand.count < self->replay.count;
     array_clear(&self->replay);
     learner_match_actions(app);
     return false;
@@ -196,12 +201,22 @@ bool learner_replay(App *app)
 
 void learner_restart_free_play(App *app)
 {
-    Learner *self = app->learner;
-    array_clear(&self->replay);
+    WorkRecord empty;
+    learner_update(app);
+    array_clear(&app->learner->replay);
     learner_reload(app);
-    learner_set_aside(self, 0);
+    app->learner->needs_backup = true;
+    learner_init_record(&app->source, &empty);
+    learner_begin_free_play(app, empty);
+}
+
+void learner_begin_free_play(App *app, WorkRecord record)
+{
+    Learner *self = app->learner;
     work_deinit(&self->record);
-    learner_init_record(&app->source, &self->record);
+    self->record = record;
+    self->records_actions = false; /* until learner_resume replays those of the record */
+    self->recorded = 0;
     self->is_dirty = true;
     learner_notify(self, NULL);
     run_forget_replaced(app);

@@ -23,6 +23,8 @@ struct Learner {
     Text old_key;
     bool is_dirty; /* the learner's work has changed since it was saved */
     bool has_save_failed;
+    bool is_free_play, has_backup;
+    bool needs_backup; /* the next save replaces a run of free play by another */
 
     bool records_actions;
     uint32_t recorded; /* how many of the user's actions in the run are in the saved work */
@@ -45,8 +47,12 @@ void learner_match_actions(App *app); /* rewinds the saved actions to those that
 
 /* Adopts the work that another window has saved in the meantime. Call this before changing the learner's work. */
 void learner_reload(App *app);
-void learner_save(Learner *self);
-void learner_set_aside(Learner *self, uint64_t id); /* makes the next save archive the old work */
+void learner_save(App *app);
+
+void learner_find_backup(Learner *self); /* sets has_backup */
+bool learner_back_up(App *app);          /* makes the stored run of free play the newest backup */
+/* Takes over `record`, and starts free play again with its actions. */
+void learner_begin_free_play(App *app, WorkRecord record);
 
 /* Fills in the score and the rows of the final summary of a lesson or lab. */
 void learner_fill_card(App *app);

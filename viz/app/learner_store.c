@@ -25,10 +25,12 @@ static uint64_t edition_id(const WorkRecord *record)
     return hash_text(record->edition, text_chars(&record->version));
 }
 
-static void append_key(const WorkRecord *record, Text *key)
+static void append_key(const Learner *self, Text *key)
 {
+    const WorkRecord *record = &self->record;
     uint64_t hash = hash_u64(HASH_START, record->seed);
     text_append(key, "%s", text_chars(&record->scenario));
+    if (!self->is_free_play && free_play_is_named(key->chars)) text_append(key, LEARNER_OWN_MARK);
     if (record->seed == USUAL_SEED && record->settings.count == 0) return;
     for (uint32_t i = 0; i < record->settings.count; i++)
         hash = hash_text(hash_text(hash, record->settings.items[i].name),
@@ -39,11 +41,6 @@ static void append_key(const WorkRecord *record, Text *key)
 static void append_old_key(const Learner *self, uint64_t id, Text *key)
 {
     text_append(key, "%s" LEARNER_OLD_MARK "%" PRIx64, text_chars(&self->key), id);
-}
-
-void learner_set_aside(Learner *self, uint64_t id)
-{
-    if (self->stored.size > 0 && self->old_key.size == 0) append_old_key(self, id, &self->old_key);
 }
 
 static Text load(const Learner *self, const char *key)
@@ -88,8 +85,7 @@ static bool fits_edition(const App *app, WorkRecord *found)
 {
     const WorkRecord *own = &app->learner->record;
     const Script *script = app->source.script;
-    if (work_same_edition(found, own) || free_play_is_named(text_chars(&own->scenario)))
-        return true;
+    if (work_same_edition(found, own) || app->learner->is_free_play) return true;
     if (script_is_lab(script))
         return has_same_questions(script, found) && meets_same_goals(script, found);
     return script_has_beats(script) && has_same_questions(script, found);
@@ -143,11 +139,12 @@ void learner_reload(App *app)
     Fit fit = adopt(app, text_chars(&text), &id);
     if (fit == FIT_EXACT) {
         learner_match_actions(app);
-        if (self->is_dirty)
+        self->needs_backup = self->is_dirty && self->is_free_play;
+        if (self->is_dirty && !self->is_free_play)
             learner_notify(self, "The commands here replace those of another window; points stay.");
         return;
     }
-    learner_set_aside(self, id);
+    append_old_key(self, id, &self->old_key);
     learner_notify(self,
                    fit == FIT_OTHER
                        ? "Your saved work is for another edition. It is kept, but not used here."
@@ -178,23 +175,25 @@ static bool save_displaced(const Learner *self)
     if (!save(self, &self->old_key, &self->stored)) return false;
     if (!work_parse(&old, text_chars(&self->stored), &err)) return true;
     append_old_key(self, old.summary.questions, &key);
-    bool ok = free_play_is_named(text_chars(&old.scenario)) || save(self, &key, &self->stored);
+    bool ok = self->is_free_play || save(self, &key, &self->stored);
     text_deinit(&key);
     work_deinit(&old);
     return ok;
 }
 
-void learner_save(Learner *self)
+void learner_save(App *app)
 {
+    Learner *self = app->learner;
     Text text = {0};
     self->is_dirty = false;
-    bool is_free_play =
-        self->records_actions && free_play_is_named(text_chars(&self->record.scenario));
+    bool is_free_play = self->is_free_play && (self->records_actions || self->needs_backup);
     if (!self->store.save || (!is_free_play && !has_own_entry(&self->record))) return;
     work_write(&self->record, &text);
-    bool is_saved =
-        (self->old_key.size == 0 || save_displaced(self)) && save(self, &self->key, &text);
+    bool is_saved = (self->old_key.size > 0 ? save_displaced(self)
+                                            : !self->needs_backup || learner_back_up(app)) &&
+                    save(self, &self->key, &text);
     if (is_saved) {
+        self->needs_backup = false;
         text_clear(&self->old_key);
         text_clear(&self->stored);
         text_append_bytes(&self->stored, text.chars, text.size);
@@ -252,14 +251,15 @@ void learner_attach(App *app, const LearnerStore *store)
     Learner *self = app->learner;
     if (!app->source.script) return;
     self->store = *store;
-    append_key(&self->record, &self->key);
+    append_key(self, &self->key);
+    learner_find_backup(self);
     learner_reload(app);
     Text name = load(self, LEARNER_NAME_KEY);
     Text usual = load(self, text_chars(&self->record.scenario));
     learner_set_name(app, text_chars(&name));
     if (self->old_key.size > 0) load_displaced(app);
     else if (has_answer(&self->record)) learner_notify(self, LEARNER_RESTORED);
-    else if (self->stored.size == 0 && usual.size > 0)
+    else if (self->stored.size == 0 && usual.size > 0 && !strstr(self->key.chars, LEARNER_OWN_MARK))
         learner_notify(self, "Work with another seed or other settings is saved separately.");
     text_deinit(&name);
     text_deinit(&usual);
@@ -286,7 +286,7 @@ void learner_read_link(App *app, const char *text)
 {
     Learner *self = app->learner;
     uint64_t id;
-    if (self->records_actions || !free_play_is_named(text_chars(&self->record.scenario))) return;
+    if (self->records_actions || !self->is_free_play) return;
     bool had_actions = self->record.entries.count > 0;
     Fit fit = adopt(app, text, &id);
     if (fit != FIT_EXACT) {
@@ -295,7 +295,7 @@ void learner_read_link(App *app, const char *text)
                            ? "The actions of this link are for other settings, and are not used."
                            : "The actions of this link cannot be read. Ask for the complete link.");
     } else if (had_actions) {
-        learner_set_aside(self, 0);
+        self->needs_backup = true;
         learner_notify(self,
                        "These are the actions of a link. If you continue, they replace your own.");
     }

@@ -1,11 +1,11 @@
-/* listing.c -- merges the user's actions into the text of the script; see listing.h.
+/* listing.c -- adds the user's actions to the text of the script; see listing.h.
  *
- * An action after the end of the script is appended, with the wait before it. One that interrupts the script becomes a
- * call of `at` before the statement that it interrupts. */
+ * The script of free play is known, so its actions follow it as ordinary lines. Any other script stays as it is, below
+ * a call of `replay` that has the actions. */
 #include "viz/app/listing.h"
 
+#include "lua/host/replay_block.h"
 #include "lua/host/script_lines.h"
-#include "lua/syntax/statements.h"
 #include "sim/base/text/quote.h"
 #include "viz/app/action_commands.h"
 #include "viz/app/app.h"
@@ -70,6 +70,13 @@ static bool is_heal(const Source *source, uint32_t first)
            action_end(source, first) > first + 1;
 }
 
+static SimTime end_of(const Source *source)
+{
+    return (source_end(source) + RUN_ACTION_GRAIN - 1) / RUN_ACTION_GRAIN * RUN_ACTION_GRAIN;
+}
+
+/* --- the lines of free play --- */
+
 /* A network fault needs a name only if a later action removes it alone. */
 static bool needs_name(const Source *source, uint32_t index)
 {
@@ -90,7 +97,7 @@ static void append_entry(const Source *source, uint32_t index, Text *out)
 {
     const HandCommand *entry = &source->by_hand.items[index];
     const char *lua = entry->lua;
-    /* The name is a global, because Lua allows only 200 local variables, and `at` would hide one. */
+    /* The name is a global, because Lua allows only 200 local variables. */
     if (is_command(entry, CMD_RULE_ADD) && strncmp(lua, LOCAL, strlen(LOCAL)) == 0)
         lua = needs_name(source, index) ? lua + strlen(LOCAL) : strchr(lua, '=') + 2;
     text_append(out, entry->is_branch ? "spawn(function() %s\nend)" : "%s", lua);
@@ -116,18 +123,6 @@ static SimTime next_time(const Writer *writer)
     return has_next ? source->by_hand.items[writer->next].time : SIM_TIME_NEVER;
 }
 
-static void add_timed_actions(Writer *writer, SimTime before)
-{
-    for (SimTime time; (time = next_time(writer)) < before;) {
-        text_append(&writer->line, "at(");
-        line_span(time, &writer->line);
-        text_append(&writer->line, ", function() ");
-        append_action(writer);
-        text_append(&writer->line, " end)");
-        flush(writer, time);
-    }
-}
-
 /* Adds a wait until a time. It gives its length if writer->now is a round time, and otherwise the time of its end. */
 static void add_wait(Writer *writer, SimTime until)
 {
@@ -143,7 +138,7 @@ static void add_wait(Writer *writer, SimTime until)
 /* A wait of no time lets the tasks of an action begin before the next one, as they do in the view. */
 static void add_later_actions(Writer *writer)
 {
-    SimTime origin = writer->app->run.origin.time, end = source_end(writer->source);
+    SimTime origin = writer->app->run.origin.time, end = end_of(writer->source);
     if (origin > writer->now) add_wait(writer, origin);
     for (SimTime time; (time = next_time(writer)) != SIM_TIME_NEVER;) {
         const HandCommand *entry = &writer->source->by_hand.items[writer->next];
@@ -154,46 +149,90 @@ static void add_later_actions(Writer *writer)
         append_action(writer);
         flush(writer, entry->time);
     }
-    end += (RUN_ACTION_GRAIN - end % RUN_ACTION_GRAIN) % RUN_ACTION_GRAIN;
     if (end > writer->now) add_wait(writer, end);
+}
+
+/* --- the replay block --- */
+
+/* The block stands above the script's variables, so it finds hosts by name, and network faults by ID. */
+static void append_command(const Source *source, Command command, Text *out)
+{
+    LineNames names = {.sim = script_sim(source->script), .cluster = "", .may_isolate = true};
+    if (command.kind == CMD_RULE_ADD) command.u.rule.id = 0; /* so that it gets no variable */
+    if (command.kind == CMD_RULE_REMOVE) text_append(out, "fault(%u):heal()", command.u.rule.id);
+    else line_of_command(&names, &command, out);
+}
+
+/* Each line of Lua gets a row of its own, because its tasks begin before the next line. */
+static void add_action_row(Writer *writer)
+{
+    const Source *source = writer->source;
+    const HandCommand *entries = source->by_hand.items;
+    Text *out = &writer->line;
+    uint32_t first = writer->next;
+    bool is_line = entries[first].is_line;
+    writer->next = is_line ? first + 1 : action_end(source, first);
+    if (action_commands_is_printed(&entries[first])) return;
+    bool has_cluster = is_line && !action_commands_is_shell(&entries[first]);
+    text_append(out, "    { ");
+    line_span(entries[first].time, out);
+    text_append(out, ", function(%s) ",
+                has_cluster ? replay_block_cluster_name(source->script) : "");
+    if (is_line) append_entry(source, first, out);
+    else if (is_heal(source, first)) text_append(out, "heal()");
+    else {
+        for (writer->next = first;
+             writer->next < action_end(source, first) && !entries[writer->next].is_line;
+             writer->next++) {
+            text_append(out, "%s", writer->next > first ? "; " : "");
+            append_command(source, entries[writer->next].command, out);
+        }
+    }
+    text_append(out, " end },");
+    flush(writer, entries[first].time);
+}
+
+static void append_settings(const SourceOptions *options, Text *out)
+{
+    for (uint32_t i = 0; i < options->setting_count; i++) {
+        text_append(out, "%s[", i == 0 ? "  settings = { " : ", ");
+        quote_lua(out, slice_of(options->settings[i].name));
+        text_append(out, "] = ");
+        quote_lua(out, slice_of(options->settings[i].value));
+    }
+    if (options->setting_count > 0) text_append(out, " },\n");
+}
+
+/* Adds nothing if the script alone gives this run. */
+static void add_block(Writer *writer, bool has_settings, bool has_actions)
+{
+    const Source *source = writer->source;
+    uint64_t seed = 1;
+    bool has_seed = replay_block_seed(slice_of(source->text), &seed) || source->options.seed != 1;
+    has_settings &= source->options.setting_count > 0;
+    if (!has_actions && !has_settings && seed == source->options.seed) return;
+    text_append(&writer->line, "replay {\n");
+    if (has_seed) text_append(&writer->line, "  seed = %" PRIu64 ",\n", source->options.seed);
+    if (has_settings) append_settings(&source->options, &writer->line);
+    if (has_actions && source->by_hand.count > 0) {
+        text_append(&writer->line, "  actions = {");
+        flush(writer, SIM_TIME_NEVER);
+        while (writer->next < source->by_hand.count) add_action_row(writer);
+        text_append(&writer->line, "  },\n");
+    }
+    if (has_actions && source->status != SCRIPT_RUNNING) {
+        text_append(&writer->line, "  ends = ");
+        line_span(end_of(source), &writer->line);
+        text_append(&writer->line, ",\n");
+    }
+    text_append(&writer->line, "};"); /* the script may begin with a parenthesis */
+    flush(writer, SIM_TIME_NEVER);
 }
 
 /* --- the script --- */
 
-/* Stores, for each line that begins a statement of the outermost block, when that statement first acts. */
-static void date_statements(const Source *source, SimTime *times, uint32_t line_count)
-{
-    Statements found = {0};
-    statements_find((Slice){source->text, (uint32_t)source->text_size}, &found);
-    for (uint32_t i = 0, end = 0, first = 0, last = 0; i < found.items.count; i++) {
-        const Statement *statement = &found.items.items[i];
-        if (statement->from < end) continue;
-        end = statement->to;
-        uint32_t line = (uint32_t)found.tokens.items[statement->token].line;
-        if (line > last) first = line;
-        last = (uint32_t)found.tokens.items[statement->token_end - 1].line;
-        for (; line <= last && line <= line_count; line++) {
-            SimTime time = script_line_date(source->script, line).time;
-            if (time < times[first]) times[first] = time;
-        }
-    }
-    statements_deinit(&found);
-}
-
-/* Changes those times to the time at which a later statement takes over, or to 0 if the statement has not acted. */
-static void find_interruptions(const Source *source, SimTime *times, uint32_t line_count)
-{
-    SimTime until = script_main_ended_at(source->script);
-    for (uint32_t line = 0; line <= line_count; line++) times[line] = SIM_TIME_NEVER;
-    date_statements(source, times, line_count);
-    for (uint32_t line = line_count; line > 0; line--) {
-        SimTime begin = times[line];
-        times[line] = begin < until ? until : 0;
-        if (begin < until) until = begin;
-    }
-}
-
-static void add_script(Writer *writer)
+/* Adds the lines of the script from number `first` to number `last`. */
+static void add_script(Writer *writer, uint32_t first, uint32_t last)
 {
     const Source *source = writer->source;
     const Model *model = &writer->app->model;
@@ -201,42 +240,34 @@ static void add_script(Writer *writer)
     uint32_t failed = has_failed ? script_errors_line(source->failure.text, source->name) : 0;
     SimTime failed_at = script_failed_at(source->script);
     int running = script_line_at(source->script, model->state.seq, model->time);
-    uint32_t count = 1;
-    for (const char *at = source->text; *at; at++) count += *at == '\n';
-    SimTime *times = mem_alloc(NULL, (count + 1) * sizeof(*times));
-    if (next_time(writer) < script_main_ended_at(source->script))
-        find_interruptions(source, times, count);
     const char *at = source->text;
-    for (uint32_t number = 1; *at; number++) {
-        uint32_t size = (uint32_t)strcspn(at, "\n");
+    for (uint32_t number = 1, size; *at && number <= last;
+         number++, at += size + (at[size] != '\0')) {
+        size = (uint32_t)strcspn(at, "\n");
+        if (number < first) continue;
         LineDate date = script_line_date(source->script, number);
-        add_timed_actions(writer, times[number]);
         ScriptLine *line =
             add_line(writer->panel, (Slice){at, size}, number == failed ? failed_at : date.time);
         line->has_failed = number == failed || date.has_failed_expectation;
         line->number = writer->panel->can_edit ? number : 0;
         if (has_failed && model->time >= failed_at ? number == failed : (int)number == running)
             writer->panel->running = writer->panel->lines.count;
-        at += size + (at[size] != '\0');
     }
-    mem_free(NULL, times, (count + 1) * sizeof(*times));
 }
 
-/* The seed and the settings belong to the command line. Free play writes its settings into the text. */
-static void add_options(Writer *writer, bool has_settings)
+static void add_free_play(Writer *writer, SimTime ended)
 {
-    const SourceOptions *options = &writer->source->options;
-    if (options->seed == 1 && (!has_settings || options->setting_count == 0)) return;
-    text_append(&writer->line, "-- Run this with --seed %" PRIu64, options->seed);
-    for (uint32_t i = 0; has_settings && i < options->setting_count; i++)
-        quote_shell_setting(&writer->line, options->settings[i].name, options->settings[i].value);
-    for (uint32_t i = 0; i < writer->line.size; i++) {
-        if ((unsigned char)writer->line.chars[i] < ' ') writer->line.chars[i] = ' ';
-    }
-    flush(writer, SIM_TIME_NEVER);
+    add_block(writer, !writer->app->run.screen.setup[0], false);
+    bool has_setup = free_play_append_script(writer->app, &writer->line);
+    if (has_setup) flush(writer, SIM_TIME_NEVER);
+    else add_script(writer, 1, UINT32_MAX);
+    /* The setup leaves out the last lines of its scenario, which only wait. */
+    writer->now = has_setup ? 0 : ended;
+    writer->is_odd = has_setup || ended % RUN_ACTION_GRAIN != 0;
+    add_later_actions(writer);
 }
 
-void listing_write(App *app)
+static void write_listing(App *app, bool is_export)
 {
     ScriptPanel *panel = &app->run.screen.script;
     const Source *source = &app->source;
@@ -246,19 +277,34 @@ void listing_write(App *app)
     panel->running = 0;
     if (!source->script) return;
     SimTime ended = script_main_ended_at(source->script);
-    bool has_actions = panel->can_save && (source->by_hand.count > 0 || app->run.screen.is_endless);
-    panel->has_actions = has_actions;
-    bool has_setup = has_actions && source->status == SCRIPT_FINISHED &&
-                     next_time(&writer) >= ended && free_play_append_script(app, &writer.line);
-    if (has_setup) flush(&writer, SIM_TIME_NEVER);
-    else add_script(&writer);
-    /* The setup leaves out the last lines of its scenario, which only wait. */
-    writer.now = has_setup ? 0 : ended;
-    writer.is_odd = has_setup || ended % RUN_ACTION_GRAIN != 0;
-    if (has_actions && ended != SIM_TIME_NEVER) add_later_actions(&writer);
-    else add_timed_actions(&writer, SIM_TIME_NEVER);
-    if (has_actions) add_options(&writer, !has_setup);
+    panel->has_actions =
+        panel->can_save && (source->by_hand.count > 0 || app->run.screen.is_endless);
+    if (panel->has_actions && free_play_is_source(source) && source->status == SCRIPT_FINISHED &&
+        next_time(&writer) >= ended) {
+        add_free_play(&writer, ended);
+    } else {
+        uint32_t above = source->text[0] == '#'; /* a line with #! must stay the first */
+        add_script(&writer, 1, above);
+        if (panel->has_actions || is_export) add_block(&writer, true, panel->has_actions);
+        add_script(&writer, above + 1, UINT32_MAX);
+    }
     text_deinit(&writer.line);
+}
+
+void listing_write(App *app)
+{
+    write_listing(app, false);
+}
+
+bool listing_export(App *app, Error *err)
+{
+    const Text *text = &app->run.screen.script.text;
+    write_listing(app, true);
+    Script *script = script_create("The scenario would not run", text_chars(text), text->size,
+                                   &(ScriptOptions){0}, err);
+    bool compiles = script != NULL;
+    script_destroy(script);
+    return compiles;
 }
 
 /* Lists a version that does not compile, so that the line of its error can be seen. */

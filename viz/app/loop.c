@@ -105,12 +105,13 @@ static int rest_of_frame(const Loop *loop)
 static void obey_requests(Loop *loop)
 {
     Shell *shell = loop->shell;
-    if (shell->copied.size > 0) window_copy(text_chars(&shell->copied));
+    if (shell->copied.size > 0) shell->has_copy_failed = !window_copy(text_chars(&shell->copied));
     if (shell->title.size > 0) window_set_title(loop->window, text_chars(&shell->title));
     if (shell->opened.size > 0) window_open_file(text_chars(&shell->opened));
     if (shell->wants_full_screen)
         window_set_fullscreen(loop->window, !window_is_fullscreen(loop->window));
     if (shell->problem.text[0]) loop_refuse(shell->problem.text);
+    shell->is_dirty |= shell->copied.size > 0;
     text_clear(&shell->copied);
     text_clear(&shell->title);
     text_clear(&shell->opened);

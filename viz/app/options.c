@@ -280,6 +280,7 @@ bool options_parse(int argc, char *const *argv, CommandLine *line, Options *o, E
     const OptionValue *v = line->values;
     *o = (Options){.line = line,
                    .app = {.source = {.seed = v[OPTION_SEED].number,
+                                      .is_default_seed = !v[OPTION_SEED].given,
                                       .has_level = v[OPTION_LEVEL].given,
                                       .level = (uint8_t)v[OPTION_LEVEL].number,
                                       .setting_count = line->settings.count},

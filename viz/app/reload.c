@@ -3,6 +3,7 @@
 
 #include "lua/host/lab.h"
 #include "viz/app/learner_state.h"
+#include "viz/os/scenarios.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -44,8 +45,9 @@ void reload_begin(Reload *reload, App *app)
     const Source *source = &app->source;
     *reload = (Reload){.options = source->options, .seen = version_of(source->name)};
     reload->options.reads_lazily = true;
-    app->file.is_watched = source->script && reload->seen.size > 0 &&
-                           strcmp(source->name, "-") != 0 && !free_play_is_file(source->name);
+    app->file.is_watched =
+        source->script && reload->seen.size > 0 && strcmp(source->name, "-") != 0 &&
+        !(free_play_is_source(source) && scenario_origin(source->name) == SCENARIO_SHIPPED);
 }
 
 void reload_deinit(Reload *reload)
@@ -104,15 +106,22 @@ static void replace_run(Reload *reload, App *app)
     reload->missed = time;
     reload->is_returning = time > 0;
     uint32_t beat = lesson_is_available(app) ? lesson_position(app) : 0;
+    bool can_undo = had_actions && app->run.screen.script.can_save && run_keep_for_undo(app);
+    ReplacedRuns replaced = app->run.replaced;
+    app->run.replaced = (ReplacedRuns){0};
     app_replace(app, &reload->next);
     reload->next = (Source){0};
     reload_deinit(reload);
     app->file = (ScriptFile){.is_watched = true, .is_edited = true, .before = before};
     app_present(app, beat);
+    app->run.replaced = replaced;
+    if (is_opened) run_forget_replaced(app);
     if (app_shows(app, &run_screen_kind)) return_to_moment(app, &ui, time, is_paused);
     else learner_notify(app->learner, "The file is reloaded. Answers to it are not saved.");
     if (is_opened) script_input_introduce(app, "");
-    if (had_actions) app_message(app, "The file is reloaded, without your actions on the cluster.");
+    if (had_actions)
+        app_message(app, "The file is reloaded, without your actions.%s",
+                    can_undo && run_can_undo(app) ? " Undo restores them." : "");
     reload->changed_at = now_ms(app);
 }
 
@@ -197,10 +206,11 @@ static void write_label(const Reload *reload, App *app, uint64_t now)
     memcpy(label, text, sizeof(text));
 }
 
-/* Replaces the run with the scenario that was saved from it. That of free play has its setup in its text. */
+/* Replaces the run with the scenario that was saved from it. That file has the seed and the settings. */
 static void open_saved(Reload *reload, App *app)
 {
-    if (app->run.screen.setup[0]) reload->options.setting_count = 0;
+    reload->options.setting_count = 0;
+    reload->options.is_default_seed = true;
     read_file(reload, app, text_chars(&app->run.screen.script.saved));
     if (reload->next.script) replace_run(reload, app);
     app->file.opens_saved = false;

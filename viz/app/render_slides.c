@@ -236,7 +236,8 @@ static bool add_entry(Slides *slides, const CourseFile *course, uint32_t index)
 {
     const Options *options = slides->options;
     const char *path = text_chars(&course->scenarios.items[index].path);
-    if (free_play_is_file(path)) return true;
+    const CourseScenario *scenario = &course->scenarios.items[index];
+    if (scenario->is_shipped && free_play_is_named(text_chars(&scenario->name))) return true;
     App *app = slides->app = app_create(path, &options->app, &slides->err);
     bool ok = app && course_entry_select(app, course, index, &slides->err);
     if (ok) {

@@ -403,7 +403,8 @@ static void bind_screen(App *app)
     const Source *source = &app->source;
     bool has_terminal = run_screen_has_terminal(screen);
     screen->hidden_after = screen->is_endless ? 0 : first_unanswered(app);
-    screen->can_undo = source->by_hand.count > 0 && !app->ui.is_served && !app->lab;
+    screen->can_undo = run_can_undo(app);
+    screen->has_acted = source->by_hand.count > 0;
     screen->problem = source_limit_label(source);
     script_errors_show(app);
     listing_update(app);

@@ -24,18 +24,23 @@ typedef struct SeekTarget {
     Moment moment;
 } SeekTarget;
 
+#define UNDO_TO_BACKUP                                                                             \
+    1 /* the argument of RUN_UNDO that returns to the previous run of free play */
+
 typedef struct RunCommand {
     ViewAction action; /* 0 if there is no command */
     HostId host;       /* the selected host */
     int64_t argument;
 } RunCommand;
 
-/* What an action in the past has replaced, so that Undo can restore it. */
+/* What an action in the past, or a new version of the file, has replaced, so that Undo can restore it. */
 typedef struct ReplacedRun {
     Source source; /* a copy that has not begun, with all of the user's actions */
     SimTime at, end;
     uint32_t kept; /* the number of the user's actions before the one that replaced it */
+    bool is_reloaded;
 } ReplacedRun;
+typedef ARRAY_OF(ReplacedRun) ReplacedRuns;
 
 typedef enum Gesture { GESTURE_NONE, GESTURE_SCRUB, GESTURE_CUT, GESTURE_SLOTS } Gesture;
 
@@ -76,7 +81,8 @@ typedef struct RunPlayer {
     Text lines, shell_lines;
     Command message_fault;
     uint64_t faulted_message; /* the MSG_SENT record of its message, which stays selected */
-    ARRAY_OF(ReplacedRun) replaced;
+    ReplacedRuns replaced;
+    bool undoes_reload;     /* the pending Undo returns to an earlier version of the file */
     uint32_t replayed;      /* the number of earlier user actions that have been replayed */
     uint32_t warning_count; /* the number of the script's warnings that have been reported */
     SimTime run_until; /* simulate at least up to here, so that the effects of a change are seen */
@@ -151,6 +157,8 @@ void run_command(App *app, RunCommand command);
 SimTime run_action_time(const App *app, SimTime time);
 void run_carry_out(App *app); /* call when the replay has reached the pending command */
 void run_forget_replaced(App *app);
+bool run_keep_for_undo(App *app); /* call before a new version of the file replaces the run */
+bool run_can_undo(const App *app);
 
 /* The actions on the cluster, in run_actions.c. */
 /* Keeps what the command needs of the present state, such as a repair. False, with a message, if it is impossible. */
@@ -177,8 +185,7 @@ bool run_screen_back(void *app);
 bool script_input_act(App *app, Hit hit);
 /* Says where a new scenario lies, and shows its script. `problem` is a further sentence, or "". */
 void script_input_introduce(App *app, const char *problem);
-/* Warns once that leaving the screen would discard the user's actions. Returns false if no warning is due. */
-bool script_input_warn_of_unsaved(App *app);
+bool script_input_may_leave(void *app); /* the ScreenKind.may_leave of the run screen */
 bool script_input_type(App *app, const Input *input);
 
 #endif

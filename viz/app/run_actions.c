@@ -319,6 +319,16 @@ static void control_steps_of_operation(App *app, ViewAction action, Text *line)
     run_line(app, line);
 }
 
+static void add_note(App *app, Text *line)
+{
+    Text escaped = {0};
+    markup_escape(app->remark.chars, &escaped);
+    text_append(line, "say ");
+    quote_lua(line, slice_of(text_chars(&escaped)));
+    run_line(app, line);
+    text_deinit(&escaped);
+}
+
 static bool inject_fault(App *app, RunCommand command)
 {
     const Cut *cut = &app->run.screen.cut;
@@ -360,11 +370,7 @@ static void administer(App *app, RunCommand command)
     case RUN_STOP_STEPS:
     case RUN_KILL_STEPS: control_steps_of_operation(app, command.action, &line); break;
     case RUN_ADD_UNJOINED: hand_do(app, "node {}"); break;
-    case RUN_ADD_NOTE:
-        text_append(&line, "say ");
-        quote_lua(&line, slice_of(app->remark.chars));
-        run_line(app, &line);
-        break;
+    case RUN_ADD_NOTE: add_note(app, &line); break;
     case RUN_REPAIR:
         for (uint32_t at = 0; at < lines->size && hand_do(app, lines->chars + at);)
             at += (uint32_t)strlen(lines->chars + at) + 1;

@@ -51,6 +51,8 @@ void run_carry_out(App *app)
     app->ui.paused = command.action == RUN_UNDO;
     if (command.action == LESSON_PLAY) run_continue(app);
     else if (command.action == RUN_TERMINAL) enter_lines(app, was_paused);
+    else if (command.action == RUN_UNDO && run->undoes_reload)
+        run_notify(app, "This is the version before the reload, with your actions.");
     else if (command.action == RUN_UNDO)
         run_notify(app, "Your last action is undone. Press Play to continue.");
     else if (!run_act(app, command)) run->pending = command;
@@ -89,6 +91,44 @@ static bool copy_run(App *app, Source *copy, uint32_t kept)
     return false;
 }
 
+static bool keep_replaced(App *app, ReplacedRun replaced)
+{
+    ReplacedRuns *runs = &app->run.replaced;
+    if (!copy_run(app, &replaced.source, app->source.by_hand.count)) return false;
+    array_push(NULL, runs, replaced);
+    if (runs->count > REPLACED_MAX) {
+        source_close(&runs->items[0].source);
+        array_remove(runs, 0);
+    }
+    return true;
+}
+
+bool run_keep_for_undo(App *app)
+{
+    SimTime last = app->source.by_hand.items[app->source.by_hand.count - 1].time;
+    return keep_replaced(app, (ReplacedRun){.at = app->time,
+                                            .end = app->time > last ? app->time : last,
+                                            .is_reloaded = true});
+}
+
+static const ReplacedRun *last_replaced(const App *app)
+{
+    const ReplacedRuns *runs = &app->run.replaced;
+    return runs->count > 0 ? &runs->items[runs->count - 1] : NULL;
+}
+
+static bool follows_reload(const App *app)
+{
+    const ReplacedRun *last = last_replaced(app);
+    return last && last->is_reloaded && app->source.by_hand.count == 0 && !lesson_is_available(app);
+}
+
+bool run_can_undo(const App *app)
+{
+    return !app->ui.is_served && !app->lab &&
+           (app->source.by_hand.count > 0 || follows_reload(app) || learner_has_backup(app));
+}
+
 static bool rewind_run(App *app, SimTime time)
 {
     RunPlayer *run = &app->run;
@@ -103,12 +143,7 @@ static bool rewind_run(App *app, SimTime time)
     /* A scripted run simulates its future again by itself, so only the replaced actions must be replayed. */
     if (!run->screen.is_endless && replaced.kept < count)
         replaced.end = source->by_hand.items[count - 1].time;
-    if ((run->screen.is_endless || replaced.kept < count) && copy_run(app, &replaced.source, count))
-        array_push(NULL, &run->replaced, replaced);
-    if (run->replaced.count > REPLACED_MAX) {
-        source_close(&run->replaced.items[0].source);
-        array_remove(&run->replaced, 0);
-    }
+    if (run->screen.is_endless || replaced.kept < count) keep_replaced(app, replaced);
     take_copy(app, &copy, time);
     return true;
 }
@@ -129,17 +164,22 @@ static bool undo(App *app, RunCommand *command, SimTime *until)
 {
     RunPlayer *run = &app->run;
     Source copy;
-    if (!run->screen.can_undo || app->source.by_hand.count == 0) {
+    if (!run_can_undo(app)) {
         app_message(app, app->ui.is_served ? "Undo is not available while real clients are served."
                          : app->lab        ? "A lab has no undo."
                                            : "There is nothing to undo.");
         return false;
     }
-    uint32_t kept = last_action(&app->source);
-    SimTime time = *until = app->source.by_hand.items[kept].time;
-    const ReplacedRun *last =
-        run->replaced.count > 0 ? &run->replaced.items[run->replaced.count - 1] : NULL;
-    if (last && last->kept == kept && last->at == time) {
+    const ReplacedRun *last = last_replaced(app);
+    run->undoes_reload = last && follows_reload(app);
+    if (!run->undoes_reload &&
+        (app->source.by_hand.count == 0 || command->argument == UNDO_TO_BACKUP)) {
+        if (learner_has_backup(app)) learner_restore_backup(app);
+        return false;
+    }
+    uint32_t kept = run->undoes_reload ? 0 : last_action(&app->source);
+    SimTime time = *until = run->undoes_reload ? last->at : app->source.by_hand.items[kept].time;
+    if (last && last->is_reloaded == run->undoes_reload && last->kept == kept && last->at == time) {
         copy = last->source;
         *until = last->end;
         run->replaced.count--;

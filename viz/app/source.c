@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "lua/host/lab.h"
+#include "lua/host/replay_block.h"
 #include "lua/host/script_slice.h"
 #include "lua/host/warnings.h"
 #include "sim/world/query/bus_log.h"
@@ -95,6 +96,7 @@ static bool take_script(Source *source, const char *name, char *text, size_t siz
     memcpy(source->settings, options->settings, sizeof(options->settings));
     snprintf(source->name, sizeof(source->name), "%s", name);
     mend_text(source);
+    if (options->is_default_seed) replay_block_seed(slice_of(source->text), &source->options.seed);
     return start_script(source, err);
 }
 
@@ -336,7 +338,7 @@ static bool keep_text(HandCommand *hand, const char *lua, Error *err)
 static bool give_hand(Source *source, const HandCommand *hand, Error *err)
 {
     if (hand->is_branch) return script_diverge(source->script, hand->text, err);
-    if (hand->is_line) return script_do(source->script, hand->text, err);
+    if (hand->is_line) return replay_block_act(source->script, hand->text, err);
     Sim *sim = script_sim(source->script);
     if (hand->command.kind == CMD_KILL && source->options.real_port == 0 &&
         !script_has_beats(source->script))

@@ -10,6 +10,7 @@
 
 typedef struct SourceOptions {
     uint64_t seed;
+    bool is_default_seed; /* the user has not chosen it, so a saved scenario has its own */
     bool has_level;
     uint8_t level;
     ScriptSetting settings[SCRIPT_SETTINGS_MAX];

@@ -103,7 +103,9 @@ static void read_record(const char *path, WorkRecords *records, Text *damaged)
     file_read_head(path, HAND_IN_SIZE_MAX, &text);
     if (!work_parse(&record, text_chars(&text), &err))
         text_append(damaged, "%s%s", damaged->size > 0 ? ", " : "", text_file_name(path));
-    else if (free_play_is_named(text_chars(&record.scenario))) work_deinit(&record);
+    else if (free_play_is_named(text_chars(&record.scenario)) &&
+             !strstr(text_file_name(path), LEARNER_OWN_MARK))
+        work_deinit(&record);
     else array_push(NULL, records, record);
     text_deinit(&text);
 }

@@ -1,6 +1,7 @@
 /* common.c -- what all commands share: refusing, the terminal, the program's own place. */
 #include "viz/cli/cli.h"
 
+#include "lua/host/replay_block.h"
 #include "lua/run/replay.h"
 #include "lua/run/unused_settings.h"
 #include "sim/gateway/import.h"
@@ -38,6 +39,14 @@ ScriptOptions cli_run_options(const CommandLine *line)
                            .level = (uint8_t)line->values[OPTION_LEVEL].number,
                            .settings = line->settings.items,
                            .setting_count = line->settings.count};
+}
+
+uint64_t cli_seed(const CommandLine *line, const ByteWriter *source)
+{
+    uint64_t seed = 1;
+    if (line->values[OPTION_SEED].given) return line->values[OPTION_SEED].number;
+    replay_block_seed((Slice){(const char *)source->bytes, (uint32_t)source->size}, &seed);
+    return seed;
 }
 
 Script *cli_open_run(const char *path, const ByteWriter *source, RunUse use, ScriptOptions options,

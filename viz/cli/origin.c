@@ -50,9 +50,8 @@ bool origin_read(Origin *origin, const CommandLine *line)
 bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size_max)
 {
     Error err = {{0}};
-    const OptionValue *seed = &line->values[OPTION_SEED], *until = &line->values[OPTION_UNTIL];
-    *origin = (Origin){.seed = seed->given ? seed->number : 1,
-                       .goal = {.until = until->given ? until->number : SIM_TIME_MAX,
+    const OptionValue *until = &line->values[OPTION_UNTIL];
+    *origin = (Origin){.goal = {.until = until->given ? until->number : SIM_TIME_MAX,
                                 .limit = until->given ? RUN_LIMIT_NONE : RUN_LIMIT_ANALYSIS,
                                 .remedy = RUN_REMEDY_UNTIL}};
     for (uint32_t i = 0; i < line->settings.count; i++)
@@ -65,7 +64,7 @@ bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size
     }
     if (origin->is_retold && !cli_seed_is_change(line))
         unused_options_warn(line, UNUSED_BRANCHED_TRACE, text_chars(&origin->path));
-    origin_set_seed(origin, origin->seed);
+    origin_set_seed(origin, origin->is_retold ? origin->seed : cli_seed(line, &origin->source));
     return true;
 }
 

@@ -108,6 +108,8 @@ static bool start(Run *run, const CommandLine *line, Error *err)
 {
     ByteWriter source = {0};
     ScriptOptions options = cli_run_options(line);
+    bool is_read = file_read_scenario(run->path, &source, err);
+    options.seed = cli_seed(line, &source);
     run_command_line(&run->reproduce, "run", run->path, options.seed, options.settings,
                      options.setting_count);
     for (uint32_t i = 0; i < line->files.count; i++) {
@@ -116,8 +118,7 @@ static bool start(Run *run, const CommandLine *line, Error *err)
     }
     options.reproduce = text_chars(&run->reproduce);
     RunUse use = run->trace.stream ? RUN_RECORDED : RUN_STREAMED;
-    if (file_read_scenario(run->path, &source, err))
-        run->script = cli_open_run(run->path, &source, use, options, err);
+    if (is_read) run->script = cli_open_run(run->path, &source, use, options, err);
     bytes_deinit(&source);
     if (run->script) warnings_check_source(run->script);
     return run->script != NULL;

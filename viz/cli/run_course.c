@@ -54,7 +54,6 @@ static bool print_entry(const CourseFile *course, uint32_t index, uint64_t seed,
 int cli_run_course(const CommandLine *line, const char *path)
 {
     Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
-    const OptionValue *seed = &line->values[OPTION_SEED];
     CourseFile course;
     Error err = {{0}};
     for (const Option *option = line->command->options; option->name; option++) {
@@ -72,7 +71,8 @@ int cli_run_course(const CommandLine *line, const char *path)
             text_append(&printer.out, "\n");
             printer_rule(&printer, chapter->title);
         }
-        ok = print_entry(&course, i, seed->given ? seed->number : 1, &printer, &err);
+        ok = print_entry(&course, i, cli_seed(line, &course.scenarios.items[i].source), &printer,
+                         &err);
         fputs(text_chars(&printer.out), stdout);
         text_clear(&printer.out);
     }

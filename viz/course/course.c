@@ -74,6 +74,20 @@ uint32_t course_number(const char *path)
     return 0;
 }
 
+bool course_is_free_play(const char *path, const char *text)
+{
+    static const struct {
+        const char *file, *text;
+    } shipped[] = {
+#include "free_play.inc"
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(shipped); i++) {
+        if (strcmp(shipped[i].file, text_file_name(path)) == 0)
+            return strcmp(shipped[i].text, text) == 0;
+    }
+    return false;
+}
+
 uint32_t course_position(uint32_t number)
 {
     const Course *course = course_get();

@@ -37,6 +37,8 @@ const Course *course_get(void);
 uint32_t course_chapter_minutes(uint32_t index); /* the duration of a chapter's lessons */
 /* Returns the number of the built-in lesson with this file name or path; 0 for others, such as a user's 01-x.lua. */
 uint32_t course_number(const char *path);
+/* Does this scenario have both the name and the text of one that opens as free play? */
+bool course_is_free_play(const char *path, const char *text);
 /* Makes course_number return 0 from now on. The web page of a teacher's course calls this, because that course has its
  * own order. */
 void course_hide_numbers(void);

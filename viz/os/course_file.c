@@ -60,19 +60,6 @@ static bool find_shipped(const char *entry, Text *path, Error *err)
                      entry);
 }
 
-static bool equals_shipped(const CourseScenario *scenario)
-{
-    Text path = {0};
-    ByteWriter shipped = {0};
-    bool is_equal = find_shipped(text_file_name(text_chars(&scenario->path)), &path, NULL) &&
-                    file_load(text_chars(&path), SCRIPT_SIZE_MAX, &shipped, NULL) &&
-                    shipped.size == scenario->source.size &&
-                    memcmp(shipped.bytes, scenario->source.bytes, shipped.size) == 0;
-    bytes_deinit(&shipped);
-    text_deinit(&path);
-    return is_equal;
-}
-
 static bool load(CourseScenario *scenario, const char *course, const char *written, Error *err)
 {
     Text entry = {0};
@@ -84,7 +71,7 @@ static bool load(CourseScenario *scenario, const char *course, const char *writt
     const char *path = text_chars(&scenario->path), *file = text_file_name(path);
     if (!found || !file_read_scenario(path, &scenario->source, err)) return false;
     text_append_bytes(&scenario->name, file, (uint32_t)stem_size(file));
-    scenario->is_shipped = !is_beside || equals_shipped(scenario);
+    scenario->is_shipped = !is_beside || scenario_origin(path) != SCENARIO_OWN;
     return true;
 }
 

@@ -361,6 +361,25 @@ bool scenario_find_shipped(const char *name, Text *path, Error *err)
             error_set(err, "there is no lesson \"%s\"; `slotscope list` shows the lessons", name));
 }
 
+ScenarioOrigin scenario_origin(const char *path)
+{
+    Text shipped = {0};
+    ByteWriter a = {0}, b = {0};
+    struct stat first, second;
+    bool is_equal = scenario_find_shipped(text_file_name(path), &shipped, NULL) &&
+                    strcmp(text_file_name(shipped.chars), text_file_name(path)) == 0 &&
+                    stat(path, &first) == 0 && stat(shipped.chars, &second) == 0 &&
+                    first.st_size == second.st_size && file_load(path, SCRIPT_SIZE_MAX, &a, NULL) &&
+                    file_load(shipped.chars, SCRIPT_SIZE_MAX, &b, NULL) && a.size == b.size &&
+                    memcmp(a.bytes, b.bytes, a.size) == 0;
+    bytes_deinit(&a);
+    bytes_deinit(&b);
+    text_deinit(&shipped);
+    if (!is_equal) return SCENARIO_OWN;
+    return first.st_dev == second.st_dev && first.st_ino == second.st_ino ? SCENARIO_SHIPPED
+                                                                          : SCENARIO_UNCHANGED_COPY;
+}
+
 /* --- all of them --- */
 
 static bool leads_to(const char *name, const Scenario *scenario)

@@ -39,4 +39,12 @@ bool scenario_find(const char *name, Text *path, Error *err);
  * folder is never searched. An unknown name is an error. */
 bool scenario_find_shipped(const char *name, Text *path, Error *err);
 
+typedef enum ScenarioOrigin {
+    SCENARIO_OWN,
+    SCENARIO_UNCHANGED_COPY,
+    SCENARIO_SHIPPED
+} ScenarioOrigin;
+/* Compares a file with the scenario of the same name that comes with the program. */
+ScenarioOrigin scenario_origin(const char *path);
+
 #endif

@@ -167,6 +167,7 @@ static bool on_key(EventState *state, const SDL_KeyboardEvent *event, Input *inp
         key = KEY_PASTE;
     state->key = key;
     state->held = held;
+    state->is_repeat = event->repeat != 0;
     bool is_keypad = key < KEY_FIRST && (event->keysym.sym & SDLK_SCANCODE_MASK) != 0;
     state->is_positional = is_keypad || is_foreign;
     bool is_character = key >= ' ' && key < KEY_FIRST;
@@ -185,6 +186,7 @@ static bool on_text(const EventState *state, const SDL_TextInputEvent *event, In
     input->kind = INPUT_TEXT;
     input->key = state->key;
     input->is_positional = state->is_positional;
+    input->is_repeat = state->is_repeat;
     SDL_strlcpy(input->text, event->text, sizeof(input->text));
     return input->text[0] != '\0';
 }

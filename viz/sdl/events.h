@@ -8,14 +8,14 @@
 #include <SDL.h>
 
 typedef struct EventState {
-    float scale;        /* SDL's coordinates per logical px */
-    uint32_t buttons;   /* the BUTTON_* that are held down */
-    Point at;           /* logical px */
-    Point from;         /* the mouse position when the first of the held buttons was pressed */
-    bool is_drag;       /* the mouse has moved far enough with a button held to be a drag */
-    uint32_t key;       /* the last key pressed, to which the next text event belongs */
-    uint32_t held;      /* the modifier keys, such as Shift, that were held at the last key event */
-    bool is_positional; /* see Input */
+    float scale;      /* SDL's coordinates per logical px */
+    uint32_t buttons; /* the BUTTON_* that are held down */
+    Point at;         /* logical px */
+    Point from;       /* the mouse position when the first of the held buttons was pressed */
+    bool is_drag;     /* the mouse has moved far enough with a button held to be a drag */
+    uint32_t key;     /* the last key pressed, to which the next text event belongs */
+    uint32_t held;    /* the modifier keys, such as Shift, that were held at the last key event */
+    bool is_positional, is_repeat; /* see Input */
 } EventState;
 
 /* Fills in *input. Returns false for events that the view ignores. */

@@ -62,6 +62,7 @@ typedef struct Input {
     uint32_t button;    /* BUTTON_* that went down or up */
     uint32_t buttons;   /* the BUTTON_* that are held after the event */
     uint32_t clicks;    /* 1 for a single click, 2 for a double click */
+    bool is_signal;     /* INPUT_QUIT comes from a signal, so the user cannot be asked */
     bool is_repeat;     /* the key is held down */
     /* For INPUT_TEXT: the shortcut is `key`, not the text. This holds on the numeric keypad, and for the letter keys of
      * a keyboard without Latin letters. */

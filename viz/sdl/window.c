@@ -171,9 +171,9 @@ Window *window_create(const char *title, int width, int height, float scale, Err
     return window;
 }
 
-void window_copy(const char *text)
+bool window_copy(const char *text)
 {
-    SDL_SetClipboardText(text);
+    return SDL_SetClipboardText(text) == 0;
 }
 
 void window_open_file(const char *path)
@@ -290,7 +290,7 @@ bool window_wait(Window *window, int timeout_ms, Input *input)
     for (;;) {
         if (interrupt_signal != 0 && !window->has_quit) {
             window->has_quit = true;
-            *input = (Input){.kind = INPUT_QUIT, .at = window->events.at};
+            *input = (Input){.kind = INPUT_QUIT, .is_signal = true, .at = window->events.at};
             return true;
         }
         uint64_t now = SDL_GetTicks64();

@@ -16,7 +16,7 @@ typedef struct Window Window;
  * user asked for (1, 1.5, 2); a hi-DPI screen multiplies it. Returns NULL and sets *err if there is no display. */
 Window *window_create(const char *title, int width, int height, float scale, Error *err);
 /* Copies the text to the clipboard. */
-void window_copy(const char *text);
+bool window_copy(const char *text);
 void window_open_file(const char *path); /* asks the desktop to open a file; the path is absolute */
 /* Appends the text of the clipboard. */
 void window_paste(Text *out);

@@ -97,6 +97,7 @@ void web_restart_clock(void)
 EXPORT void page_set_options(uint32_t seed_low, uint32_t seed_high, const char *settings)
 {
     options = (AppOptions){.source.seed = (uint64_t)seed_high << 32 | seed_low};
+    options.source.is_default_seed = options.source.seed == 1;
     text_clear(&setting_texts);
     text_append(&setting_texts, "%s", settings);
     char *at = setting_texts.size > 0 ? (char *)(uintptr_t)text_chars(&setting_texts) : NULL;
@@ -174,7 +175,7 @@ EXPORT const char *page_script(void)
                                         : cJSON_CreateNumber((double)time / 1e9));
     }
     if (panel->has_actions) cJSON_AddStringToObject(json, "text", text_chars(&panel->text));
-    cJSON_AddBoolToObject(json, "isFreePlay", free_play_is_file(source->name));
+    cJSON_AddBoolToObject(json, "isFreePlay", free_play_is_source(source));
     cJSON_AddNumberToObject(json, "line", has_failed && app.time >= failed_at ? 0 : panel->running);
     cJSON_AddNumberToObject(json, "changes", source->by_hand.count);
     cJSON_AddStringToObject(json, "failure", has_failed ? source->failure.text : "");

@@ -55,7 +55,7 @@ $(WEB)/obj/viz/%.o: WEB_FLAGS += -Dpow=elementary_pow
 $(WEB)/obj/viz/%.o $(WEB)/obj/sim/analysis/%.o $(WEB)/obj/sim/twin/%.o $(WEB)/obj/lua/%.o: WEB_FLAGS += -Oz
 $(WEB)/obj/lua/host/api.o: $(WEB)/gen/api.inc
 $(WEB)/obj/lua/classroom/exam/exam.o: $(EXAM_SCRIPTS:%=build/gen/%.inc)
-$(WEB)/obj/viz/course/course.o: build/gen/course.inc
+$(WEB)/obj/viz/course/course.o: build/gen/course.inc build/gen/free_play.inc
 
 $(eval $(call source_rules,$(WEB_LIBRARIES),$(WEB),WEB_COMPILE_LIBRARY,WEB_AR))
 

@@ -17,6 +17,7 @@ function processes.control(what, host)
   local found = core.status(host)
   local err = core.process(what, host)
   if err and (found == registry.expected_status[host] or err:find("it is starting", 1, true)) then fail("%s", err) end
+  if core.is_acting() then return end
   registry.expected_status[host] = processes.status_after[what] or registry.expected_status[host]
 end
 

@@ -324,7 +324,11 @@ static int l_setting(lua_State *L)
             return 1;
         }
     }
-    return 0;
+    SavedSetting *saved = host_saved_setting(script, name);
+    if (!saved) return 0;
+    saved->is_used = true;
+    lua_pushstring(L, saved->value);
+    return 1;
 }
 
 /* core.reseed(number): from now on the run draws other random numbers, and so does the script */

@@ -16,10 +16,11 @@ const char *host_after(const Script *script, After after)
     for (uint32_t i = 0; i < script->options.setting_count; i++) {
         const ScriptSetting *setting = &script->options.settings[i];
         if (strcmp(setting->name, after_words[after]) != 0) continue;
-        if (bitset_has(&script->settings_used, i)) return NULL;
+        if (bitset_has(&script->settings_used, i) || script->replay.is_pending) return NULL;
         return !setting->value && script->is_warming_up ? "" : setting->value;
     }
-    return NULL;
+    const SavedSetting *saved = host_saved_setting(script, after_words[after]);
+    return saved && !saved->is_used ? saved->value : NULL;
 }
 
 static Service *services_of(Script *script)

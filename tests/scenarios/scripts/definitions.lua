@@ -105,7 +105,7 @@ local options = {
   ConnectOptions = { with(c.n1.connect, c.n1) }, TerminalOptions = { with(terminal, "help") },
   CreateOptions = { with(c.create, c) }, CredentialOptions = { with(c.n1.migrate, c.n1, c.n2, "key") },
   DesiredOptions = { with(c.reconcile, c), skip = 1 }, ExerciseOptions = { with(exercise) }, FailoverOptions = { with(c.n1.failover, c.n1) },
-  DelayMessageOptions = { with(delay_message) }, DropMessageOptions = { with(drop_message) },
+  DelayMessageOptions = { with(delay_message) }, DropMessageOptions = { with(drop_message) }, ReplayOptions = { with(replay) },
   DropReplyOptions = { with(drop_reply) }, ExplainOptions = { with(c.explain, c) },
   FirewallOptions = { with(firewall, c.n1) }, FixOptions = { with(c.fix, c) }, HotOptions = { with(c.client, c), skip = 2 },
   KeyPictureOptions = { with(picture.key) }, KillOptions = { with(c.n1.kill, c.n1) },

@@ -106,6 +106,17 @@ bool shell_leads_back(const Shell *shell)
     return leads_back(shell, shell->stack.count);
 }
 
+bool shell_may_leave(Shell *shell)
+{
+    for (uint32_t i = 0; i < shell->stack.count; i++) {
+        Screen screen = shell->stack.items[i];
+        if (!screen.kind->may_leave || screen.kind->may_leave(screen.self)) continue;
+        shell->shows_keys = shell->is_blank = false;
+        return false;
+    }
+    return true;
+}
+
 /* --- actions --- */
 
 static void go_back(Shell *shell, Screen screen)
@@ -149,7 +160,7 @@ void shell_act(Shell *shell, Hit hit)
     case SHELL_THEME: shell->theme = (ThemeName)((shell->theme + 1) % THEME_COUNT); break;
     case SHELL_FULL_SCREEN: shell->wants_full_screen = true; break;
     case SHELL_BLANK: shell->is_blank = true; break;
-    case SHELL_QUIT: shell->wants_quit = true; break;
+    case SHELL_QUIT: shell->wants_quit = shell_may_leave(shell); break;
     default: screen.kind->act(screen.self, shell, hit); break;
     }
 }
@@ -177,12 +188,19 @@ static void uncover(Shell *shell, const Input *input)
 {
     uint32_t key = binding_key(input);
     const Hit *row = clicked(&shell->hits, input);
-    if (key == KEY_NONE && input->kind != INPUT_MOUSE_UP) return;
+    if (input->is_repeat || (key == KEY_NONE && input->kind != INPUT_MOUSE_UP)) return;
     if (key != KEY_F11 && key != KEY_F5) shell->shows_keys = shell->is_blank = false;
     shell->is_dirty = true;
     if (row) shell_act(shell, *row);
     else if (key == KEY_F11 || key == KEY_F5 || key & KEY_CTRL)
         press(shell, (const Binding *[]){shell_keys, NULL}, key);
+}
+
+/* A held key may type and move. But letters and digits give commands and answers, which need a press each. */
+static bool may_repeat(uint32_t key)
+{
+    key &= ~(KEY_CTRL | KEY_SHIFT);
+    return !(key >= '0' && key <= '9') && !(key >= 'a' && key <= 'z');
 }
 
 static void dispatch(Shell *shell, const Input *input)
@@ -197,6 +215,7 @@ static void dispatch(Shell *shell, const Input *input)
     }
     if (input->kind != INPUT_MOUSE_MOVE && (key & ~KEY_SHIFT) != KEY_F6) shell->focus = (Hit){0};
     if (screen.kind->input && screen.kind->input(screen.self, shell, input)) return;
+    if (input->is_repeat && !may_repeat(key)) return;
     hit = clicked(shell->drawn.hits, input);
     if (hit) shell_act(shell, *hit);
     else if (!press(shell, screen.kind->keys, key))
@@ -206,12 +225,15 @@ static void dispatch(Shell *shell, const Input *input)
 void shell_input(Shell *shell, const Input *input)
 {
     Input event = *input;
-    if (input->kind == INPUT_QUIT) shell->wants_quit = true;
+    if (input->kind == INPUT_QUIT) shell->wants_quit = input->is_signal || shell_may_leave(shell);
     if (input->kind == INPUT_NOTHING || shell->stack.count == 0) return;
     shell->is_dirty |= input->kind != INPUT_MOUSE_MOVE;
     /* A dropped file is for the bottom screen, if that takes files. */
-    if (input->kind == INPUT_DROP && shell->stack.items[0].kind->takes_files)
+    if (input->kind == INPUT_DROP && shell->stack.items[0].kind->takes_files) {
+        if (!shell_may_leave(shell)) return;
         shell_return_to(shell, shell->stack.items[0].self);
+    }
+    if (input->is_repeat && (input->key == KEY_RETURN || input->key == KEY_ESCAPE)) return;
     if (input->kind == INPUT_WHEEL) {
         /* The small margin lets ten steps of 0.1 add up to a notch in spite of rounding. */
         event.notches = (int)((shell->wheel + input->by.y) * 1.001F);

@@ -46,6 +46,8 @@ typedef struct ScreenKind {
     void (*act)(void *self, Shell *shell, Hit hit);
     /* Handles Esc. Returns true if it has closed a part of the screen, and false if the screen must be popped. */
     bool (*back)(void *self);
+    /* Returns false, and warns the user, if closing the screen would lose unsaved work. */
+    bool (*may_leave)(void *self);
     /* Works between frames, also while other screens lie above. Returns the ms until it is due again: FRAME_MS
      * for the next frame. */
     int (*work)(void *self, Shell *shell);
@@ -95,6 +97,7 @@ struct Shell {
 
     /* Requests to the window, which resets them. */
     Text copied;
+    bool has_copy_failed; /* set by the window, and reset by the screen that reports it */
     Text title;
     Text opened;   /* the absolute path of a file for the desktop to open */
     Error problem; /* to report on standard error */
@@ -119,7 +122,8 @@ Screen shell_shown(const Shell *shell);
 Screen shell_top(const Shell *shell);
 /* Returns whether going back from the top screen would show another one. */
 bool shell_leads_back(const Shell *shell);
-void shell_deinit(Shell *shell); /* closes all screens */
+bool shell_may_leave(Shell *shell); /* asks each screen */
+void shell_deinit(Shell *shell);    /* closes all screens */
 
 void shell_input(Shell *shell, const Input *input);
 void shell_act(Shell *shell, Hit hit); /* acts like a click with this action */

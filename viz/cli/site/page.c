@@ -186,8 +186,10 @@ static bool add_text(Page *page, Error *err)
 /* Runs its first moment: a mistake is told now, and not by the page. */
 static bool add_script(Page *page, const CommandLine *line, Error *err)
 {
+    ScriptOptions options = cli_run_options(line);
+    options.seed = cli_seed(line, &page->file);
     Script *script = page->script =
-        cli_open_run(page->path, &page->file, RUN_STREAMED, cli_run_options(line), err);
+        cli_open_run(page->path, &page->file, RUN_STREAMED, options, err);
     if (!script) return false;
     bool fine = runner_advance_to(script, 0, err) != RUN_FAILED;
     if (fine) take_title(sim_trace(script_sim(script)), &page->title);
@@ -212,7 +214,7 @@ static bool add_beat(Page *page, const CommandLine *line, Error *err)
 static bool add_run(Page *page, const CommandLine *line, Error *err)
 {
     const OptionValue *values = line->values;
-    uint64_t seed = values[OPTION_SEED].number;
+    uint64_t seed = cli_seed(line, &page->file);
     const char *name = text_file_name(page->path);
     char number[24];
     if (!cli_beat(line, false, &page->beat, err)) return false;

@@ -122,7 +122,7 @@ static void read_note(RunScreen *screen)
         markup_escape(work->notice, note);
     if (note->size > 0 || !screen->is_endless || screen->is_loading) return;
     if (has_only_empty_nodes(model)) text_append(note, EMPTY_HINT);
-    else if (!screen->can_undo && !screen->ui->has_panel &&
+    else if (!screen->has_acted && !screen->ui->has_panel &&
              run_screen_episode(screen)->kind == EPISODE_START)
         text_append(note, run_screen_is_upright(screen) ? TOUCH_HINT : FIRST_HINT);
 }

@@ -41,7 +41,7 @@ typedef struct RunScreen {
     /* The run has no end, and is simulated only while the present is shown, as in free play. */
     bool is_endless;
     bool is_paused_lesson;
-    bool can_undo;
+    bool can_undo, has_acted;
     bool is_restored; /* the saved actions have been replayed, and the user has not acted since */
     char setup[96];   /* the label of free play's setup; "" in any other run */
     char file[96];    /* the state of the scenario's file, such as "reloaded"; or "" */

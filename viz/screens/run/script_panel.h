@@ -1,5 +1,5 @@
-/* script_panel.h -- A ScriptPanel is the side panel that shows the scenario of a run, with the user's actions among its
- * lines. viz/app/listing.h fills it. */
+/* script_panel.h -- A ScriptPanel is the side panel that shows the scenario of a run, with the user's actions.
+ * viz/app/listing.h fills it. */
 #ifndef RUN_SCRIPT_PANEL_H
 #define RUN_SCRIPT_PANEL_H
 
@@ -25,11 +25,10 @@ typedef struct ScriptPanel {
     bool is_naming;     /* the user is typing the name of a file to save to */
     bool may_overwrite; /* the user has been told that this file exists */
     EditLine name;
-    Text refused;            /* the latest version of the file, if that does not compile */
-    Text saved;              /* the file that has this run, with all its actions; else empty */
-    uint32_t saved_entries;  /* the number of entries of those actions */
-    uint32_t warned_entries; /* their number when the user was warned that they are not saved */
-    Text notice;             /* the result of the last button, as plain text */
+    Text refused;           /* the latest version of the file, if that does not compile */
+    Text saved;             /* the file that has this run, with all its actions; else empty */
+    uint32_t saved_entries; /* the number of entries of those actions */
+    Text notice;            /* the result of the last button, as plain text */
 } ScriptPanel;
 
 #endif

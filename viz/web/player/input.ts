@@ -58,7 +58,7 @@ export function sendKey(slotscope: Slotscope, event: KeyboardEvent): boolean {
     character = (latin ?? event.key).toLowerCase();
   if (hasControl && character === "v") return false; // the browser then sends a paste event
   const isText = special === undefined && !hasControl,
-    flags = (event.repeat && !isText ? Flag.Repeat : 0) | (latin && isText ? Flag.Positional : 0),
+    flags = (event.repeat ? Flag.Repeat : 0) | (latin && isText ? Flag.Positional : 0),
     key = special ?? character.codePointAt(0)!;
   const isTaken = send(slotscope, isText ? Kind.Text : Kind.Key, key, modifiersOf(event), flags, event.key);
   if (slotscope._page_wants_keys()) showKeys(slotscope);

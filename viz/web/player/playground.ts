@@ -89,13 +89,14 @@ export class Playground {
     this.status.setAttribute("role", "status");
     footer.append(this.status, this.storage);
     this.root.append(this.bar.root, tabs, this.editor.root, this.diagnosis.root, footer, this.dock, this.pane);
+    window.addEventListener("pagehide", () => this.keepActions());
     document.addEventListener("keydown", (event) => {
       if (!this.root.isConnected || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
       if (!(event.target as Element).closest("dialog, .terminal")) run();
     });
   }
 
-  /** What the editor shows: the draft, and while that is running, the user's actions among its lines. */
+  /** What the editor shows: the draft, and while that is running, the user's actions. */
   private get shown(): Draft {
     const { draft, session } = this;
     if (draft.text !== session.run.text) return draft;
@@ -174,7 +175,14 @@ export class Playground {
     this.refresh();
   }
 
+  /** Stores the running script with the user's actions, so that it is among the earlier edits. */
+  private keepActions(): void {
+    const { changes, isFreePlay } = readScriptFacts(this.session.slotscope);
+    if (this.root.isConnected && changes > 0 && !isFreePlay) this.drafts.keep(this.shown);
+  }
+
   private choose(draft: Draft): void {
+    this.keepActions();
     this.load(draft);
     this.keep(draft);
     this.run(1);

@@ -1,6 +1,7 @@
 /* menu_input.c -- the keys and clicks of a menu; see menu_input.h. */
 #include "viz/app/app.h"
 
+#include "viz/app/learner.h"
 #include "viz/screens/run/control/terminal.h"
 #include "viz/ui/rect.h"
 
@@ -29,6 +30,9 @@ static const LessonScreen *surface_of(const App *app)
 static void fill(App *app)
 {
     menu_fill(&app->menu, &app->model, &app->ui, app->run.screen.can_undo);
+    if (app->menu.kind == MENU_CLUSTER && learner_has_backup(app))
+        content_add_button(&app->menu.content, "Return to the previous run", RUN_UNDO,
+                           UNDO_TO_BACKUP);
     if (app->menu.kind == MENU_SETUP) free_play_add_setup(app, &app->menu.content);
 }
 

@@ -340,7 +340,8 @@ bool run_screen_back(void *self)
     else if (screen->is_zoomed || screen->followed.count > 0) toggle_zoom(app);
     else if (ui->has_panel && !has_own_panel) close_panel(app);
     else if (lab_is_shown(app)) return false;
-    else if (!screen->is_paused_lesson) return script_input_warn_of_unsaved(app);
+    else if (!screen->is_paused_lesson)
+        return shell_leads_back(app->shell) && !script_input_may_leave(app);
     else lesson_return(app);
     return true;
 }
@@ -372,4 +373,5 @@ const ScreenKind run_screen_kind = {
     .input = run_screen_input,
     .act = act,
     .back = run_screen_back,
+    .may_leave = script_input_may_leave,
     .work = app_work};

@@ -11,6 +11,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#define UNSAVED                                                                                    \
+    "Your actions are not saved. Press Ctrl+S to save them, or leave again to discard them."
+
 static void begin_naming(App *app)
 {
     ScriptPanel *panel = &app->run.screen.script;
@@ -31,12 +34,13 @@ static void append_absolute(const char *path, Text *out)
     place_deinit(&place);
 }
 
-static void append_saved(const char *path, Text *notice)
+static void append_saved(const SourceOptions *options, const char *path, Text *notice)
 {
     text_append(notice, "Saved as ");
     append_absolute(path, notice);
     text_append(notice, ". To play it: slotscope view ");
     quote_shell_path(notice, path);
+    if (options->has_level) text_append(notice, " --level %u", options->level);
 }
 
 static void save(App *app)
@@ -49,8 +53,8 @@ static void save(App *app)
     OutFile file;
     text_append(&path, "%s%s%s", is_in_home ? home : "", name + is_in_home,
                 strchr(text_file_name(name), '.') ? "" : ".lua");
-    listing_write(app);
-    bool ok = (text_file_name(name)[0] ||
+    bool ok = listing_export(app, &err) &&
+              (text_file_name(name)[0] ||
                error_set(&err, "Type the name of a file, such as my-run.lua.")) &&
               outfile_open_scenario(&file, path.chars, &err);
     if (ok && !panel->may_overwrite && access(path.chars, F_OK) == 0) {
@@ -61,25 +65,36 @@ static void save(App *app)
     }
     panel->is_naming = !(ok && outfile_write(&file, panel->text.chars, panel->text.size, &err));
     if (panel->is_naming) text_append(&panel->notice, "%s", err.text);
-    else append_saved(path.chars, &panel->notice);
+    else append_saved(&app->source.options, path.chars, &panel->notice);
     text_clear(&panel->saved);
     if (!panel->is_naming) text_append(&panel->saved, "%s", path.chars);
     panel->saved_entries = app->source.by_hand.count;
     text_deinit(&path);
 }
 
-bool script_input_warn_of_unsaved(App *app)
+/* The user confirms by leaving again while the warning is shown. */
+bool script_input_may_leave(void *self)
+{
+    App *app = self;
+    const ScriptPanel *panel = &app->run.screen.script;
+    uint32_t count = app->source.by_hand.count;
+    if (!panel->can_save || count == 0 ||
+        (panel->saved.size > 0 && count == panel->saved_entries) ||
+        learner_has_saved_actions(app) || strcmp(text_chars(&app->run.screen.event), UNSAVED) == 0)
+        return true;
+    while (shell_top(app->shell).kind->is_overlay) shell_pop(app->shell);
+    if (app->branches) branch_close(app);
+    app_message(app, UNSAVED);
+    return false;
+}
+
+static void copy(App *app)
 {
     ScriptPanel *panel = &app->run.screen.script;
-    uint32_t count = app->source.by_hand.count;
-    if (!panel->can_save || app->learner->records_actions || !shell_leads_back(app->shell) ||
-        count == 0 || count == panel->saved_entries || count == panel->warned_entries)
-        return false;
-    panel->warned_entries = count;
-    run_notify(
-        app,
-        "Your actions are not saved. Open Script to save them, or go back again to discard them.");
-    return true;
+    Error result = {"The scenario is on the clipboard."};
+    if (listing_export(app, &result))
+        text_append(&app->shell->copied, "%s", text_chars(&panel->text));
+    text_append(&panel->notice, "%s", result.text);
 }
 
 static void open_editor(App *app)
@@ -116,11 +131,7 @@ bool script_input_act(App *app, Hit hit)
         app_message(app, "The run is being replayed. Try again in a moment.");
     else if (lesson_screen_is_bare(&app->lesson.screen)) app->lesson.request = REQUEST_EDITOR;
     else if (hit.action == RUN_SAVE_SCRIPT) (panel->is_naming ? save : begin_naming)(app);
-    else {
-        listing_write(app);
-        text_append(&app->shell->copied, "%s", text_chars(&panel->text));
-        text_append(&panel->notice, "The scenario is on the clipboard.");
-    }
+    else copy(app);
     return true;
 }
 

@@ -159,12 +159,14 @@ static bool select_entry(Start *start, Error *err)
 /* Opens start->path. A lesson opens at `beat`, or at its first one if it no longer has that many beats. */
 static bool open_run(Start *start, uint32_t beat, bool is_entry)
 {
-    AppOptions options = {.source = {.seed = start->seed, .reads_lazily = true},
-                          .shell = start->shell};
+    AppOptions options = {
+        .source = {.seed = start->seed, .is_default_seed = start->seed == 1, .reads_lazily = true},
+        .shell = start->shell};
     Error err = {{0}};
     const char *path = text_chars(&start->path);
     if (!is_entry) course_file_deinit(&start->playing);
-    if (strcmp(text_file_name(path), FREE_PLAY_FILE) == 0) {
+    if (strcmp(text_file_name(path), FREE_PLAY_FILE) == 0 &&
+        scenario_origin(path) != SCENARIO_OWN) {
         memcpy(options.source.settings, start->setup, sizeof(start->setup));
         options.source.setting_count = start->setup_count;
     }
@@ -184,7 +186,8 @@ static bool open_run(Start *start, uint32_t beat, bool is_entry)
         return false;
     }
     app_present(app, beat);
-    if (is_entry && start->is_shipped_course && free_play_is_file(path)) free_play_introduce(app);
+    if (is_entry && start->is_shipped_course && free_play_is_source(&app->source))
+        free_play_introduce(app);
     if (app_shows(app, &lesson_screen_kind) && screen->beat == screen->beats.count && !is_entry)
         lesson_go_to(app, 0);
     return true;
@@ -202,14 +205,12 @@ bool start_choose_lesson(Start *start, uint32_t number, uint32_t beat)
 
 bool start_choose_free_play(Start *start, const char *file)
 {
-    for (uint32_t i = 0; i < start->scenarios.count; i++) {
-        const char *path = text_chars(&start->scenarios.items[i].path);
-        if (strcmp(text_file_name(path), file) != 0) continue;
-        choose(start, path);
-        return open_run(start, 0, false);
-    }
-    error_set(&start->screen.message, "%s was not found; reinstall Slotscope.", file);
-    return false;
+    Text path = {0};
+    bool is_found = scenario_find_shipped(file, &path, NULL);
+    if (is_found) choose(start, path.chars);
+    else error_set(&start->screen.message, "%s was not found; reinstall Slotscope.", file);
+    text_deinit(&path);
+    return is_found && open_run(start, 0, false);
 }
 
 bool start_choose_entry(Start *start, uint32_t index, uint32_t beat)

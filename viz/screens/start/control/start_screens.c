@@ -15,6 +15,11 @@ static const CoursePlace *place_of(const Start *start)
 void start_adopt_run(Start *start, App *app)
 {
     CoursePlace *place = &app->lesson.screen.course;
+    /* A user's file with the name of a lesson has no place in the course, and completes none of it. */
+    const Scenario *listed = start->lessons[place->number];
+    if (app->source.script && listed && strcmp(listed->path.chars, app->source.name) != 0 &&
+        scenario_origin(app->source.name) == SCENARIO_OWN)
+        place->number = 0;
     const char *next = start->screen.titles[course_next(place->number)];
     start->run = app;
     reload_begin(&start->reload, app);
@@ -111,7 +116,8 @@ void start_follow_run(Start *start)
     uint32_t next = course_next(place_of(start)->number);
     bool is_free_play = start->run->run.screen.is_endless && place_of(start)->number == 0;
     save_progress(start);
-    if (request == REQUEST_NOTHING) return;
+    start->run->lesson.request = REQUEST_NOTHING;
+    if (request == REQUEST_NOTHING || !shell_may_leave(start->shell)) return;
     shell_return_to(start->shell, start);
     if (request == REQUEST_PREVIOUS) start_choose_entry(start, start->entry - 1, UINT32_MAX);
     if (request != REQUEST_NEXT_LESSON) return;
