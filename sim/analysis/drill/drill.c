@@ -155,7 +155,7 @@ static void raise_impact(DrillImpact *highest, DrillImpact impact)
     if (impact.outage > highest->outage) highest->outage = impact.outage;
     if (impact.failed > highest->failed) highest->failed = impact.failed;
     if (impact.discarded > highest->discarded) highest->discarded = impact.discarded;
-    highest->is_known |= impact.is_known;
+    highest->is_partial |= impact.is_partial;
     highest->is_open |= impact.is_open;
 }
 
@@ -182,7 +182,7 @@ static void add_result(Drill *drill, const SweepLine *line, const cJSON *root, b
         &fault->impact,
         (DrillImpact){is_known ? number_in(measures, "outage_s") : longest,
                       number_in(measures, "operations_failed"), number_in(measures, "discarded"),
-                      is_known,
+                      !is_known,
                       cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(measures, "outage_open"))});
     fault->is_back = fault->is_back && strcmp(json_text(reports, "back"), "yes") == 0;
     fault->slots = larger(fault->slots, number_in(reports, "slots lost"));

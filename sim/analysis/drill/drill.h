@@ -100,8 +100,8 @@ void drill_note_inapplicable(DrillCluster *cluster, uint32_t kinds);
 /* The maximum client impact over several runs (sim/analysis/metrics/impact.h). */
 typedef struct DrillImpact {
     double outage, failed, discarded;
-    bool is_known; /* false for older results, whose `outage` is the longest unserved time */
-    bool is_open;  /* the outage of a client had not ended when the run did */
+    bool is_partial; /* an older run lacks the counts; its `outage` is the longest unserved time */
+    bool is_open;    /* the outage of a client had not ended when the run did */
 } DrillImpact;
 
 typedef struct DrillFault { /* one failure of a drill, with the results of its runs */

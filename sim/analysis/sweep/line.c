@@ -2,6 +2,7 @@
 #include "sim/analysis/sweep/line.h"
 
 #include "sim/analysis/metrics/impact.h"
+#include "sim/base/version.h"
 #include "sim/trace/record.h"
 
 #include <math.h>
@@ -24,6 +25,8 @@ static cJSON *begin(const SweepGroup *group, uint64_t seed, const char *end, con
 
 static void finish(cJSON *root, Text *out)
 {
+    if (!cJSON_HasObjectItem(root, "release"))
+        cJSON_AddStringToObject(root, "release", SLOTSCOPE_VERSION);
     json_print(root, JSON_ONE_LINE, out);
     cJSON_Delete(root);
 }

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/sweep/line.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -45,6 +46,8 @@ bool results_add(SweepResults *results, const char *line, const SweepGroup *grou
     bool fits = cJSON_IsString(seed) && group < count;
     if (fits) {
         SweepLine entry = {.group = group, .seed = strtoull(seed->valuestring, NULL, 10)};
+        const char *release = json_text(root, "release");
+        snprintf(entry.release, sizeof(entry.release), "%s", *release ? release : "1.2 or earlier");
         entry.chars = sweep_copy_text(line, strlen(line));
         array_push(NULL, &results->lines, entry);
     }
@@ -99,6 +102,22 @@ bool results_have(const SweepResults *sorted, uint32_t group, uint64_t seed)
     SweepLine wanted = {.group = group, .seed = seed};
     if (sorted->lines.count == 0) return false;
     return bsearch(&wanted, sorted->lines.items, sorted->lines.count, sizeof(wanted), compare);
+}
+
+const char *results_next_release(const SweepResults *results, const char *previous)
+{
+    const char *next = NULL;
+    for (uint32_t i = 0; i < results->lines.count; i++) {
+        const char *release = results->lines.items[i].release;
+        if (strcmp(release, previous) > 0 && (!next || strcmp(release, next) < 0)) next = release;
+    }
+    return next;
+}
+
+bool results_are_mixed(const SweepResults *results)
+{
+    const char *first = results_next_release(results, "");
+    return first && results_next_release(results, first);
 }
 
 void results_deinit(SweepResults *results)

@@ -1,7 +1,7 @@
 /* results.h -- This module stores the results of a sweep, one line of JSON for each run, and formats them as tables.
  *
  *     {"set":{"T":"1s"},"seed":"17","end":"held","why":"","at":12.3,
- *      "reports":{"took":1.6},"units":{"took":"s"},"measures":{"failovers":1,...}}
+ *      "reports":{"took":1.6},"units":{"took":"s"},"measures":{"failovers":1,...},"release":"1.3"}
  *
  * `end` is held, failed (an expectation failed), mistake (an error of the script), crashed or endless. `at` is the
  * moment of the run that is most worth viewing. The lines arrive in any order. Once sorted by settings and seed, they
@@ -20,7 +20,8 @@ typedef struct SweepGroup { /* one combination of settings, which is run with ev
 typedef struct SweepLine {
     uint32_t group;
     uint64_t seed;
-    char *chars; /* one line of JSON, without the line feed */
+    char release[16]; /* the version of Slotscope that played the run, or "1.2 or earlier" */
+    char *chars;      /* one line of JSON, without the line feed */
 } SweepLine;
 
 typedef struct SweepResults {
@@ -41,6 +42,9 @@ void results_read(SweepResults *results, char *text, const SweepGroup *groups, u
 void results_sort(SweepResults *results);
 void results_remove(SweepResults *results, bool (*is_unwanted)(const SweepLine *line));
 bool results_have(const SweepResults *sorted, uint32_t group, uint64_t seed);
+/* Returns the release that follows `previous` in alphabetical order among those of the runs, or NULL. Begin with "". */
+const char *results_next_release(const SweepResults *results, const char *previous);
+bool results_are_mixed(const SweepResults *results); /* the runs are from several releases */
 void results_deinit(SweepResults *results);
 
 /* Appends the results as CSV. */

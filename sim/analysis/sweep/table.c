@@ -57,7 +57,7 @@ void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out
             quote_csv(out, slice_of(column->string));
         }
     }
-    text_append(out, "\n");
+    text_append(out, ",slotscope_release\n");
     for (uint32_t i = 0; i < sorted->lines.count; i++) {
         const SweepLine *line = &sorted->lines.items[i];
         cJSON *root = json_parse(line->chars);
@@ -77,6 +77,8 @@ void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out
                 put_value(out, cJSON_GetObjectItemCaseSensitive(values, column->string));
             }
         }
+        text_append(out, ",");
+        quote_csv(out, slice_of(line->release));
         text_append(out, "\n");
         cJSON_Delete(root);
     }
@@ -87,7 +89,8 @@ void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out
 
 typedef struct Table {
     const SweepGroup *groups;
-    uint32_t count;           /* of groups */
+    uint32_t count; /* of groups */
+    uint32_t runs;
     uint32_t width;           /* of the first column */
     uint32_t widths[COLUMNS]; /* of the others, with the space before them */
 } Table;
@@ -207,30 +210,30 @@ static const Series *series_called(const SeriesList *list, const char *name)
     return list->items.count > 0 ? &list->items.items[0] : NULL;
 }
 
-/* The same number in every run. */
-static bool is_constant(const Series *series)
+/* Returns whether every run has measured this value, with the same result. */
+static bool is_constant(const Table *table, const Series *series)
 {
     for (uint32_t i = 1; i < series->values.count; i++) {
         if (series->values.items[i] != series->values.items[0]) return false;
     }
-    return series->values.count > 0;
+    return series->values.count == table->runs;
 }
 
 /* The three numbers have a row even if they are constant. */
-static bool has_rows(const Series *series)
+static bool has_rows(const Table *table, const Series *series)
 {
-    return !is_constant(series) ||
+    return !is_constant(table, series) ||
            numbers_rank(series->name, series->is_report) < NUMBERS_RANK_OTHER;
 }
 
-static void put_constants(const SeriesList *list, Text *out)
+static void put_constants(const Table *table, const SeriesList *list, Text *out)
 {
     static const char start[] = "equal in all runs:";
     uint32_t column = 0;
     Text item = {0};
     for (uint32_t i = 0; i < list->items.count; i++) {
         const Series *series = &list->items.items[i];
-        if (has_rows(series)) continue;
+        if (has_rows(table, series)) continue;
         double value = series->values.items[0];
         text_clear(&item);
         quote_terminal(&item, slice_of(series->name), TERMINAL_LINE);
@@ -260,7 +263,7 @@ static void choose_widths(Table *table, const SeriesList *list)
         table->widths[column] = (uint32_t)strlen(heads[column]);
     for (uint32_t i = 0; i < list->items.count; i++) {
         const Series *series = &list->items.items[i];
-        for (uint32_t group = 0; group < table->count && has_rows(series); group++) {
+        for (uint32_t group = 0; group < table->count && has_rows(table, series); group++) {
             text_clear(&cell);
             row_name(table, series, group, &cell);
             uint32_t length = utf8_length(slice_of(text_chars(&cell)));
@@ -285,7 +288,7 @@ bool results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_
 {
     SeriesList list = {0};
     series_read(&list, sorted, count);
-    Table table = {.groups = groups, .count = count};
+    Table table = {.groups = groups, .count = count, .runs = sorted->lines.count};
     choose_widths(&table, &list);
     text_append(out, "%*s", (int)table.width, "");
     for (uint32_t i = 0; i < COLUMNS; i++) text_append(out, "%*s", (int)table.widths[i], heads[i]);
@@ -293,11 +296,11 @@ bool results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_
     for (uint32_t rank = 0; rank <= NUMBERS_RANK_OTHER; rank++) {
         for (uint32_t i = 0; i < list.items.count; i++) {
             const Series *series = &list.items.items[i];
-            if (numbers_rank(series->name, series->is_report) == rank && has_rows(series))
+            if (numbers_rank(series->name, series->is_report) == rank && has_rows(&table, series))
                 put_rows(&table, series, out);
         }
     }
-    put_constants(&list, out);
+    put_constants(&table, &list, out);
     const Series *drawn = series_called(&list, measure);
     if (drawn) put_histogram(&table, drawn, out);
     bool is_known = !measure || (drawn && strcmp(drawn->name, measure) == 0);

@@ -6,6 +6,7 @@
 #include "sim/analysis/branch/ending.h"
 #include "sim/analysis/branch/odds.h"
 #include "sim/analysis/export/json.h"
+#include "sim/base/version.h"
 #include "viz/cli/origin.h"
 #include "viz/os/child.h"
 #include "viz/os/pool.h"
@@ -214,6 +215,7 @@ static void write_curve(const Search *search, bool holds, Text *out)
     cJSON *root = cJSON_CreateObject();
     cJSON_AddStringToObject(root, "format", "slotscope-odds");
     cJSON_AddNumberToObject(root, "version", 1);
+    cJSON_AddStringToObject(root, "release", SLOTSCOPE_VERSION);
     cJSON_AddStringToObject(root, "scenario", text_file_name(text_chars(&search->origin.path)));
     snprintf(digits, sizeof(digits), "%" PRIu64, search->origin.seed);
     cJSON_AddStringToObject(root, "seed", digits); /* JSON's numbers end at 2^53 */

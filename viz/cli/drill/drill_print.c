@@ -75,7 +75,7 @@ static void tell_rows(const Drill *drill)
             snprintf(slowest, sizeof(slowest), "%s%.1f s", row->impact.is_open ? ">" : "",
                      row->impact.outage);
         is_open |= row->impact.is_open;
-        if (row->impact.is_known) {
+        if (row->survived > 0 && !row->impact.is_partial) {
             snprintf(failed, sizeof(failed), "%.0f", row->impact.failed);
             snprintf(discarded, sizeof(discarded), "%.0f", row->impact.discarded);
         }

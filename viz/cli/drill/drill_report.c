@@ -74,7 +74,7 @@ static void add_failure(const DrillReport *report, uint32_t index, cJSON *item)
     cJSON_AddNumberToObject(item, "runs", fault->is_inferred ? 0 : fault->runs);
     cJSON_AddNumberToObject(item, "failed_runs", fault->is_inferred ? 0 : fault->failed);
     cJSON_AddNumberToObject(item, "longest_outage_s", fault->longest);
-    if (fault->impact.is_known) {
+    if (fault->runs > 0 && !fault->impact.is_partial) {
         cJSON_AddNumberToObject(item, "outage_s", fault->impact.outage);
         cJSON_AddBoolToObject(item, "outage_open", fault->impact.is_open);
         cJSON_AddNumberToObject(item, "operations_failed", fault->impact.failed);
@@ -96,6 +96,9 @@ void drill_write_json(const DrillReport *report, Text *out)
     cJSON_AddStringToObject(root, "scenario", report->plan->scenario);
     text_append(&text, "%" PRIu64 "..%" PRIu64, report->plan->first, report->plan->last);
     give_text(root, "seeds", &text);
+    cJSON *releases = cJSON_AddArrayToObject(root, "releases");
+    for (const char *name = ""; (name = results_next_release(report->results, name)) != NULL;)
+        cJSON_AddItemToArray(releases, cJSON_CreateString(name));
     cJSON_AddStringToObject(root, "verdict", verdicts[drill->verdict]);
     drill_verdict_text(drill, &text);
     give_text(root, "summary", &text);

@@ -9,6 +9,7 @@ typedef struct DrillReport {
     const Drill *drill;
     const SweepPlan *plan;
     const DrillSubject *subject;
+    const SweepResults *results;
 } DrillReport;
 
 typedef void DrillWriter(const DrillReport *report, Text *out);

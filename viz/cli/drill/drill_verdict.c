@@ -49,7 +49,7 @@ int drill_conclude(DrillOutputs *outputs, const DrillSubject *subject, const Dri
 {
     Drill drill;
     Error err = {{0}};
-    DrillReport report = {&drill, &runs->plan, subject};
+    DrillReport report = {&drill, &runs->plan, subject, &runs->results};
     drill_read(&drill, cluster, &runs->plan, &runs->results);
     if (!outputs->is_quiet) drill_print(&drill, &runs->plan, subject);
     if (!outputs->is_quiet && runs->folder) print_folder(runs->folder);

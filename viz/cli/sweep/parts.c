@@ -40,6 +40,7 @@ bool parts_read(Runs *runs, const CommandLine *line, Error *err)
         ok = error_set(err, "%s/sweep.json has an invalid range of seeds", first);
     for (uint32_t i = 0; ok && i < line->operands.count; i++)
         ok = add_results(runs, line->operands.items[i], first, err);
+    if (ok) runs_warn_of_releases(runs); /* before the duplicates of runs are dropped */
     results_sort(&runs->results);
     read_division(runs, line);
     text_append(&path, "%s/scenario.lua", first);

@@ -195,8 +195,24 @@ bool runs_open(Runs *runs, bool resume, Error *err)
     return !runs->folder || open_folder(runs, resume, err);
 }
 
+void runs_warn_of_releases(const Runs *runs)
+{
+    if (!results_are_mixed(&runs->results)) return;
+    Text names = {0};
+    Error warning;
+    for (const char *name = ""; (name = results_next_release(&runs->results, name)) != NULL;)
+        text_append(&names, "%s\"%s\"", names.size > 0 ? " and " : "", name);
+    error_set(&warning,
+              "these results mix runs of the releases %s, which may simulate and measure "
+              "differently; for comparable results, repeat all runs in a new folder",
+              text_chars(&names));
+    report_warning(warning.text);
+    text_deinit(&names);
+}
+
 bool runs_close(Runs *runs, Error *err)
 {
+    runs_warn_of_releases(runs);
     if (runs->journal) fclose(runs->journal);
     runs->journal = NULL;
     return !runs->folder || folder_write_results(runs->folder, &runs->plan, &runs->results, err);

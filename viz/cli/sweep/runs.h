@@ -49,6 +49,8 @@ bool runs_open(Runs *runs, bool resume, Error *err);
 bool runs_play(Runs *runs, Error *err);
 bool runs_close(Runs *runs, Error *err);
 void runs_deinit(Runs *runs);
+/* Prints a warning if the results are from several releases of Slotscope. */
+void runs_warn_of_releases(const Runs *runs);
 
 /* Returns the part that plays this run, from 1, or 0 if there are no parts. In the order of the results, the runs are
  * dealt to the parts in turn. */

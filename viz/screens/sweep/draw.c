@@ -44,14 +44,15 @@ static void write_value(const SweepScreen *cloud, double value, bool has_unit, c
 static void draw_header(const SweepScreen *cloud, const Ui *ui)
 {
     char runs[64], seeds[64];
-
+    bool is_mixed = results_are_mixed(&cloud->results);
     snprintf(runs, sizeof(runs), "%u", cloud->runs.count);
     snprintf(seeds, sizeof(seeds), "%" PRIu64 "\xE2\x80\x93%" PRIu64, cloud->plan.first,
              cloud->plan.last);
-    const HeaderField fields[] = {{"Sweep of", cloud->plan.scenario, 0.36f},
-                                  {"Runs", runs, 0.16f},
-                                  {"Seeds", seeds, 0.2f},
-                                  {"Metric", measure_of(cloud)->name, 0.28f}};
+    const HeaderField fields[] = {
+        {is_mixed ? "Mixed releases in the sweep of" : "Sweep of", cloud->plan.scenario, 0.36f},
+        {"Runs", runs, 0.16f},
+        {"Seeds", seeds, 0.2f},
+        {"Metric", measure_of(cloud)->name, 0.28f}};
     label_header(ui, (Rect){24, 0, cloud->width - 48, 56}, fields, ARRAY_LENGTH(fields));
 }
 
