@@ -1,10 +1,13 @@
 /* part.c -- finds the beats of a part in the trace of a lesson; see part.h. */
 #include "viz/course/part.h"
 
+#include "sim/base/text/text.h"
+#include "sim/base/text/utf8.h"
 #include "sim/trace/record.h"
 
 #include <ctype.h>
 #include <string.h>
+#include <utf8proc.h>
 
 bool part_is_whole(const Part *part)
 {
@@ -29,6 +32,53 @@ static bool begins_with(TraceText text, const char *words)
     return true;
 }
 
+/* Spaces, quotation marks, and all that people type as an apostrophe. */
+static bool is_variable(int32_t code)
+{
+    utf8proc_category_t category = utf8proc_category(code);
+    return category == UTF8PROC_CATEGORY_CC || category == UTF8PROC_CATEGORY_ZS ||
+           category == UTF8PROC_CATEGORY_PI || category == UTF8PROC_CATEGORY_PF || code == '"' ||
+           code == '\'' || code == 0xB4 || code == 0x2BC || code == 0x201A || code == 0x201E ||
+           code == 0x2032;
+}
+
+/* Appends a form of the text that does not depend on its case, or on how its accents, dashes and quotes are encoded. */
+static void fold(TraceText text, Text *out)
+{
+    const utf8proc_option_t form = UTF8PROC_NULLTERM | UTF8PROC_COMPOSE | UTF8PROC_COMPAT |
+                                   UTF8PROC_CASEFOLD | UTF8PROC_IGNORE | UTF8PROC_LUMP;
+    Text kept = {0};
+    for (uint32_t at = 0, size; at<text.size; at += size> 0 ? size : 1) {
+        uint32_t code;
+        size = utf8_decode((Slice){text.chars, text.size}, at, &code);
+        if (size > 0 && !is_variable((int32_t)code))
+            text_append_bytes(&kept, text.chars + at, size);
+    }
+    const uint8_t *bytes = (const uint8_t *)text_chars(&kept);
+    utf8proc_ssize_t count = utf8proc_decompose(bytes, 0, NULL, 0, form);
+    if (count > 0) {
+        size_t size = ((size_t)count + 1) * sizeof(int32_t);
+        int32_t *codes = mem_alloc(NULL, size);
+        utf8proc_decompose(bytes, 0, codes, count, form);
+        text_append_bytes(out, codes, (uint32_t)utf8proc_reencode(codes, count, form));
+        mem_free(NULL, codes, size);
+    }
+    text_deinit(&kept);
+}
+
+static bool begins_with_folded(TraceText text, const char *words)
+{
+    Text beat = {0}, wanted = {0};
+    fold(text, &beat);
+    fold(trace_text(words), &wanted);
+    bool begins = begins_with(trace_text(text_chars(&beat)), text_chars(&wanted));
+    text_deinit(&beat);
+    text_deinit(&wanted);
+    return begins;
+}
+
+typedef bool BeatMatcher(TraceText text, const char *words);
+
 static TraceText text_of(const TraceRecord *record)
 {
     if (record->type == TRACE_SAY) return record->u.SAY.text;
@@ -37,36 +87,49 @@ static TraceText text_of(const TraceRecord *record)
 }
 
 /* A verdict that follows the last beat belongs to the part, so that its question is not left open. */
-static void take_beat(Part *part, const TraceRecord *record)
+static void take_beat(Part *part, const TraceRecord *record, BeatMatcher *matches)
 {
     if (part->has_last && record->type != TRACE_OUTCOME) {
         part->end = record->seq;
         return;
     }
     part->last = part->scan.count - 1;
-    if (!part->has_begun && begins_with(text_of(record), part->from)) {
+    if (!part->has_begun && matches(text_of(record), part->from)) {
         part->has_begun = true;
         part->first = part->last;
         part->begin = record->seq;
     }
-    part->has_last |= part->has_begun && part->to[0] && begins_with(text_of(record), part->to);
+    part->has_last |= part->has_begun && part->to[0] && matches(text_of(record), part->to);
 }
 
-bool part_read(Part *part, const Trace *trace)
+static bool read_beats(Part *part, const Trace *trace, BeatMatcher *matches)
 {
     while (part->end == 0 && part->seq < trace_count(trace)) {
         TraceRecord record;
         trace_get(trace, ++part->seq, &record);
         if (beat_scan_take(&part->scan, trace, &record) && part->scan.open > 0)
-            take_beat(part, &record);
+            take_beat(part, &record, matches);
     }
     return part->end > 0;
 }
 
+bool part_read(Part *part, const Trace *trace)
+{
+    return read_beats(part, trace, begins_with);
+}
+
+static bool find_beats(Part *part, const Trace *trace, BeatMatcher *matches)
+{
+    if (!read_beats(part, trace, matches)) part->end = part->seq + 1;
+    return part_is_whole(part) || (part->has_begun && (part->has_last || !part->to[0]));
+}
+
+/* A beat that is spelt like the words takes precedence over an earlier one that only resembles them. */
 bool part_finish(Part *part, const Trace *trace, Error *err)
 {
-    if (!part_read(part, trace)) part->end = part->seq + 1;
-    if (part_is_whole(part) || (part->has_begun && (part->has_last || !part->to[0]))) return true;
+    if (find_beats(part, trace, begins_with)) return true;
+    *part = (Part){.from = part->from, .to = part->to};
+    if (find_beats(part, trace, begins_with_folded)) return true;
     return error_set(
         err, "no %sbeat of the lesson begins with \"%s\"; copy the first words of its sentence",
         part->has_begun && part->from[0] ? "later " : "",

@@ -1,9 +1,16 @@
 /* syllabus.c -- see syllabus.h. */
 #include "viz/course/syllabus.h"
 
+#include "sim/base/text/utf8.h"
+
 #include <string.h>
 
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+/* Word processors and input methods write all of these. */
+#define SPACES        " \t\u00a0\u2002\u2003\u2009\u200b\u202f\u3000\ufeff"
+#define SINGLE_QUOTES "'‘’‚"
+#define DOUBLE_QUOTES "\"“”„«»「」＂"
+#define QUOTES        SINGLE_QUOTES DOUBLE_QUOTES
 
 typedef struct Reader {
     Syllabus *syllabus;
@@ -11,26 +18,37 @@ typedef struct Reader {
     Error problem;
 } Reader;
 
-/* Returns the size in bytes of the space at `at`, or 0. No-break and zero-width spaces and byte order marks count. */
-static size_t space_size(const char *at)
+/* Returns the size in bytes of the character at `at` if the string `set` contains it, and otherwise 0. */
+static size_t size_among(const char *at, const char *set)
 {
-    static const char *const spaces[] = {" ", "\t", "\u00a0", "\u200b", "\u3000", "\ufeff"};
-    for (size_t i = 0; i < ARRAY_LENGTH(spaces); i++) {
-        if (strncmp(at, spaces[i], strlen(spaces[i])) == 0) return strlen(spaces[i]);
+    for (uint32_t size; *set != '\0'; set += size) {
+        size = utf8_size_at(slice_of(set), 0);
+        if (strncmp(at, set, size) == 0) return size;
     }
     return 0;
 }
 
+static char *skip_spaces(char *at)
+{
+    while (size_among(at, SPACES) > 0) at += size_among(at, SPACES);
+    return at;
+}
+
+/* Returns what follows the lower-case `keyword` and any spaces, or NULL if the text does not begin with it. */
+static char *skip_keyword(char *at, const char *keyword)
+{
+    for (; *keyword != '\0'; keyword++, at++) {
+        if ((*at | 32) != *keyword) return NULL;
+    }
+    return skip_spaces(at);
+}
+
 static char *trim(char *text)
 {
-    while (space_size(text) > 0) text += space_size(text);
-    char *end = text;
-    for (char *at = text; *at != '\0';) {
-        if (space_size(at) > 0) at += space_size(at);
-        else end = ++at;
-    }
+    char *start = skip_spaces(text), *end = start;
+    for (char *at = start; *at != '\0'; at = skip_spaces(at)) end = ++at;
     *end = '\0';
-    return text;
+    return start;
 }
 
 bool syllabus_check_language(const char *language, Error *err)
@@ -93,11 +111,8 @@ static bool read_heading(Reader *reader, char *line)
 /* Returns the value of a line such as "language: de"; NULL for any other line. */
 static const char *language_of(char *line)
 {
-    for (const char *key = "language"; *key != '\0'; key++, line++) {
-        if (*line != *key && *line != *key - 'a' + 'A') return NULL;
-    }
-    line = trim(line);
-    return *line == ':' || *line == '=' ? trim(line + 1) : NULL;
+    char *at = skip_keyword(line, "language");
+    return at && (*at == ':' || *at == '=') ? trim(at + 1) : NULL;
 }
 
 static bool read_language(Reader *reader, const char *language)
@@ -108,45 +123,52 @@ static bool read_language(Reader *reader, const char *language)
     return syllabus_check_language(language, &reader->problem);
 }
 
-/* Returns the size of the quotation mark at `at`, or 0. Word processors write curly ones. */
-static size_t quote_size(const char *at)
+/* If a clause such as `to "words"` begins at `at`, returns where its words begin; otherwise NULL. */
+static char *open_clause(char *at, const char *keyword)
 {
-    static const char *const quotes[] = {"\"", "\u201c", "\u201d", "\u201e"};
-    for (size_t i = 0; i < ARRAY_LENGTH(quotes); i++) {
-        if (strncmp(at, quotes[i], strlen(quotes[i])) == 0) return strlen(quotes[i]);
-    }
-    return 0;
+    char *quote = skip_keyword(at, keyword);
+    return quote && size_among(quote, QUOTES) > 0 ? quote + size_among(quote, QUOTES) : NULL;
 }
 
-/* Cuts a last clause such as ` to "words"` off the entry, and returns its words; "" if there is no such clause. */
-static const char *cut_clause(char *entry, const char *keyword)
+/* If a clause begins at *at, cuts it out of the line, moves *at past it, and sets *words. The words may contain quotes
+ * and bars, so they end only at a quote that precedes a clause `to`, the description, or the end of the line. */
+static void cut_clause(char **at, const char *keyword, const char **words)
 {
-    char *open = NULL, *close = NULL;
-    for (char *at = entry; *at != '\0'; at++) {
-        if (quote_size(at) == 0) continue;
-        open = close;
-        close = at;
+    char *start = open_clause(*at, keyword);
+    if (!start) return;
+    bool is_single = size_among(skip_keyword(*at, keyword), SINGLE_QUOTES) > 0;
+    uint32_t count = 0;
+    for (char *end = start; *end != '\0'; end++) {
+        size_t size = size_among(end, is_single ? SINGLE_QUOTES : DOUBLE_QUOTES);
+        if (size == 0) continue;
+        char *rest = skip_spaces(end + size);
+        bool closes_inner = !is_single && ++count % 2 == 0;
+        if (*rest != '\0' && (*rest != '|' || closes_inner) && !open_clause(rest, "to")) continue;
+        **at = *end = '\0';
+        *at = rest;
+        *words = start;
+        return;
     }
-    if (!open || close[quote_size(close)] != '\0') return "";
-    char *end = open;
-    size_t size = strlen(keyword);
-    while (end > entry && end[-1] == ' ') end--;
-    if ((size_t)(end - entry) <= size || strncmp(end - size, keyword, size) != 0) return "";
-    *close = *(end - size) = '\0';
-    trim(entry);
-    return open + quote_size(open);
 }
 
 static bool read_entry(Reader *reader, char *line)
 {
     Syllabus *syllabus = reader->syllabus;
-    if ((*line == '-' || *line == '*') && space_size(line + 1) > 0) line++; /* Markdown bullet */
-    char *bar = strchr(line, '|');
-    if (bar) *bar = '\0';
-    line = trim(line);
-    SyllabusEntry entry = {line, .about = bar ? trim(bar + 1) : "", .line = reader->line};
-    entry.to = cut_clause(line, " to");
-    entry.from = cut_clause(line, " from");
+    if ((*line == '-' || *line == '*') && size_among(line + 1, SPACES) > 0)
+        line = skip_spaces(line + 1); /* Markdown bullet */
+    SyllabusEntry entry = {line, .from = "", .to = "", .about = "", .line = reader->line};
+    char *at = line;
+    while (*at != '\0' && *at != '|') {
+        bool is_space = size_among(at, SPACES) > 0;
+        at = is_space ? skip_spaces(at) : at + 1;
+        if (is_space) cut_clause(&at, "from", &entry.from);
+        if (is_space) cut_clause(&at, "to", &entry.to);
+        if (is_space && (open_clause(at, "from") || open_clause(at, "to")))
+            return error_set(&reader->problem, "end the words of a beat with a quotation mark");
+    }
+    if (*at == '|') entry.about = trim(at + 1);
+    *at = '\0';
+    trim(line);
     const char *range = strchr(line, ' ');
     if ((line[strspn(line, "0123456789")] == ' ' &&
          (strstr(line, " from ") || strstr(line, " to "))) ||

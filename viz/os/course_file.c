@@ -24,10 +24,10 @@ static bool has_lua_suffix(const char *name)
     return name[stem_size(name)] != '\0';
 }
 
-static bool is_file(const Text *path)
+static bool is_file(const char *path)
 {
     struct stat about;
-    return stat(text_chars(path), &about) == 0 && S_ISREG(about.st_mode);
+    return stat(path, &about) == 0 && S_ISREG(about.st_mode);
 }
 
 static bool find_beside(const char *course, const char *entry, Text *path)
@@ -35,7 +35,7 @@ static bool find_beside(const char *course, const char *entry, Text *path)
     if (entry[strspn(entry, "0123456789")] == '\0') return false;
     int folder = entry[0] == '/' ? 0 : (int)(text_file_name(course) - course);
     text_append(path, "%.*s%s%s", folder, course, entry, has_lua_suffix(entry) ? "" : ".lua");
-    if (is_file(path)) return true;
+    if (is_file(text_chars(path))) return true;
     text_clear(path);
     return false;
 }
@@ -115,7 +115,7 @@ static bool read_text(const char *path, Text *text, Error *err)
         ok = error_set(err, "%s:%d: %s", path, problem.line > 0 ? problem.line : 1,
                        problem.what.text);
     bytes_deinit(&bytes);
-    return ok && check_no_nul(path, text, err);
+    return ok;
 }
 
 bool course_file_read(CourseFile *course, const char *path, Error *err)
@@ -123,7 +123,7 @@ bool course_file_read(CourseFile *course, const char *path, Error *err)
     Text text = {0};
     *course = (CourseFile){0};
     text_append(&course->path, "%s", path);
-    bool ok = read_text(path, &text, err) &&
+    bool ok = read_text(path, &text, err) && check_no_nul(path, &text, err) &&
               syllabus_read(&course->syllabus, path, text_chars(&text), err);
     text_deinit(&text);
     for (uint32_t i = 0; ok && i < course->syllabus.entries.count; i++) {
@@ -155,27 +155,32 @@ static bool is_valid_course(const char *path)
     return is_valid;
 }
 
-/* A scenario may be named *.txt too, and so may the node list of a real cluster. */
+static bool resembles_course(const char *path, const char *text)
+{
+    const char *dot = strrchr(path, '.'), *chapter = strstr(text, "\n## ");
+    bool is_txt = dot && strcasecmp(dot, ".txt") == 0, is_md = dot && strcasecmp(dot, ".md") == 0;
+    if (is_txt && chapter) return true;
+    return (chapter || ((is_txt || is_md) && has_course_line(text))) &&
+           wrong_file_check(path, NULL);
+}
+
+/* The contents decide, since a scenario or the node list of a real cluster may have any name too. A file that is no
+ * valid course counts as one if it looks like one, so that the user gets the error of a course and not that of Lua. */
 static bool holds_course(const char *path)
 {
-    Text head = {0};
-    const char *dot = strrchr(path, '.');
-    bool is_course = dot && strcasecmp(dot, ".txt") == 0 &&
-                     file_read_head(path, SCRIPT_SIZE_MAX, &head) &&
-                     has_course_line(text_chars(&head)) && !file_holds_trace(path) &&
-                     !scenario_compiles((Slice){text_chars(&head), head.size}) &&
-                     (strstr(text_chars(&head), "\n## ") || is_valid_course(path) ||
-                      wrong_file_check(path, &(Error){{0}}));
-    text_deinit(&head);
+    Text text = {0};
+    bool is_course = is_file(path) && !file_holds_trace(path) && read_text(path, &text, NULL) &&
+                     !scenario_compiles((Slice){text_chars(&text), text.size}) &&
+                     (is_valid_course(path) || resembles_course(path, text_chars(&text)));
+    text_deinit(&text);
     return is_course;
 }
 
 bool course_file_find(const char *name, Text *path)
 {
-    struct stat about;
     if (holds_course(name)) text_append(path, "%s", name);
     if (path->size > 0 || (strcmp(name, "tour") != 0 && strcmp(name, "lecture") != 0) ||
-        (stat(name, &about) == 0 && S_ISREG(about.st_mode)))
+        is_file(name))
         return path->size > 0;
     return course_file_find_shipped(name, path, NULL);
 }
