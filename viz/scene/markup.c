@@ -47,25 +47,22 @@ void markup_narration(const Model *model, TraceText text, Text *out)
         cli_markup(text, out);
         return;
     }
-    bool marked = false; /* within *bold* or `mono` markup that the script's author wrote */
-    for (uint32_t i = 0; i < text.size;) {
-        uint32_t end = i;
-        while (end < text.size && is_word(text.chars[end])) end++;
-        if (end == i) {
-            char c = text.chars[i++];
-            bool is_second_star = c == '*' && i > 1 && text.chars[i - 2] == '*'; /* in **term** */
-            bool is_literal = !marked && emphasis_is_literal(text.chars, text.chars + i - 1,
-                                                             text.chars + text.size);
-            if ((c == '*' && !is_second_star && !is_literal) || c == '`') marked = !marked;
-            text_append_bytes(out, &c, 1);
-            continue;
-        }
-        bool is_operand = (i > 0 && strchr("*)", text.chars[i - 1])) ||
-                          (end < text.size && text.chars[end] == '*');
-        bool bold = !marked && !is_operand && is_host(model, text.chars + i, end - i);
-        text_append(out, bold ? "*%.*s*" : "%.*s", (int)(end - i), text.chars + i);
-        i = end;
+    Text copy = {0};
+    text_append_bytes(&copy, text.chars, text.size);
+    EmphasisReader marks = {.start = text_chars(&copy)};
+    for (const char *at = marks.start; *at != '\0';) {
+        uint32_t size = 0;
+        while (is_word(at[size])) size++;
+        EmphasisReader ahead = marks;
+        bool bold = !marks.close && is_host(model, at, size) &&
+                    (at == marks.start || !strchr("*)", at[-1])) && /* not an operand */
+                    (at[size] != '*' || emphasis_read_mark(&ahead, at + size) == 2);
+        if (size == 0) size = emphasis_read_mark(&marks, at);
+        if (size == 0) size = *at == '\\' && at[1] != '\0' ? 2 : 1;
+        text_append(out, bold ? "*%.*s*" : "%.*s", (int)size, at);
+        at += size;
     }
+    text_deinit(&copy);
 }
 
 static void append_run(void *out, RichFace face, const char *chars)

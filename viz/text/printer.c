@@ -123,55 +123,23 @@ void printer_wrap(Printer *printer, const char *first, Style first_style, const 
     text_deinit(&ready);
 }
 
-/* The partner of the star or backtick at `open` in the same paragraph; NULL when it has none. */
-static const char *partner(const char *open)
-{
-    if (open[1] == '\0' || open[1] == ' ' || open[1] == '\n' || open[1] == *open) return NULL;
-    for (const char *at = open + 1; *at != '\0'; at++) {
-        if (at[0] == '\n' && at[1] == '\n') return NULL;
-        if (*at == '\\' && at[1] != '\0') at++;
-        else if (*at == *open && (*at == '`' || (at[-1] != ' ' && at[-1] != '\n'))) return at;
-    }
-    return NULL;
-}
-
-/* The first star of the pair that closes the "**" at `open`; NULL when there is none. */
-static const char *term_end(const char *open)
-{
-    const char *close = open[0] == '*' && open[1] == '*' ? partner(open + 1) : NULL;
-    return close && close[1] == '*' ? close : NULL;
-}
-
 void printer_prose(Printer *printer, const char *first, Style first_style, const char *text,
                    Style style)
 {
     static const char bold[] = {MARK_BOLD}, end[] = {MARK_END};
     static const char code[] = {MARK_CODE, '`'}, code_end[] = {'`', MARK_CODE_END};
     Text ready = {0}, plain = {0}; /* plain: the text since the last mark */
-    const char *close = NULL;
-    bool is_term = false;
+    EmphasisReader marks = {.start = text};
     for (const char *at = text; *at != '\0'; at++) {
-        bool is_mark = (*at == '*' || *at == '`') && !emphasis_is_literal(text, at, NULL);
-        uint32_t size = *at == '`' && !printer->colour && !printer->is_lesson ? 2 : 1;
-        const char *mark = NULL;
-        if (*at == '\\' && at[1] != '\0') {
-            at++;
-        } else if (close && at == close) {
-            mark = *at == '*' ? end : code_end + 2 - size;
-            close = NULL;
-            at += is_term;
-            is_term = false;
-        } else if (printer->is_lesson && is_mark && !close && (close = term_end(at))) {
-            mark = bold;
-            is_term = true;
-            at++;
-        } else if (is_mark && !close && (close = partner(at))) {
-            mark = *at == '*' ? bold : code;
-        }
-        if (!mark) {
+        if (emphasis_read_mark(&marks, at) == 0) {
+            at += *at == '\\' && at[1] != '\0';
             text_append_bytes(&plain, at, 1);
             continue;
         }
+        uint32_t size = *at == '`' && !printer->colour && !printer->is_lesson ? 2 : 1;
+        const char *mark = marks.close ? bold : end;
+        if (*at == '`') mark = marks.close ? code : code_end + 2 - size;
+        at += marks.size - 1;
         append_quoted(&ready, text_chars(&plain));
         text_clear(&plain);
         text_append_bytes(&ready, mark, size);

@@ -39,8 +39,9 @@ typedef struct Rich {
     float line_height;
     Rect rect;
     bool is_drawn;
-    const char *text, *next; /* rest of the markup */
-    RichFace face;           /* in force there */
+    EmphasisReader marks;
+    const char *next; /* rest of the markup */
+    RichFace face;    /* in force there */
     uint32_t line_count;
     bool is_cut;        /* lines_max reached with words left */
     bool is_leftward;   /* the paragraph runs from right to left */
@@ -52,63 +53,22 @@ typedef struct Rich {
 
 /* ---- reader ---- */
 
-static RichFace mark_face(char c)
-{
-    return c == '*' ? RICH_BOLD : c == '`' ? RICH_MONO : RICH_PLAIN;
-}
-
-/* Is there a partner for the mark before the paragraph ends? It must not follow a space. */
-static bool has_partner(const char *rest, char mark)
-{
-    for (const char *at = rest; *at != '\0'; at++) {
-        if (at[0] == '\n' && at[1] == '\n') return false;
-        if (at[0] == '\\' && at[1] != '\0') {
-            at++;
-            continue;
-        }
-        if (*at == mark && at > rest && at[-1] != ' ' && at[-1] != '\n') return true;
-    }
-    return false;
-}
-
-static bool skip_term_mark(Rich *rich)
-{
-    const char *at = rich->next;
-    if (strncmp(at, "**", 2) != 0) return false;
-    bool opens = rich->face == RICH_PLAIN && !strchr(" \n*", at[2]) && strstr(at + 2, "**");
-    if (!opens && rich->face != RICH_TERM) return false;
-    rich->face = opens ? RICH_TERM : RICH_PLAIN;
-    rich->next += 2;
-    return true;
-}
-
 /* Skips marks at the reading point and changes the face; stops before a character that counts. */
 static void skip_marks(Rich *rich)
 {
-    for (;;) {
-        char c = *rich->next;
-        RichFace face = mark_face(c);
-        if (face == RICH_PLAIN) return;
-        if (rich->face == RICH_PLAIN && emphasis_is_literal(rich->text, rich->next, NULL)) return;
-        if (skip_term_mark(rich)) continue;
-        if (rich->face == face) {
-            if (rich->next[-1] == ' ' || rich->next[-1] == '\n') return; /* stands for itself */
-            rich->face = RICH_PLAIN;
-        } else {
-            char after = rich->next[1];
-            bool opens = rich->face == RICH_PLAIN && after != ' ' && after != '\n' &&
-                         after != '\0' && has_partner(rich->next + 1, c);
-            if (!opens) return;
-            rich->face = face;
-        }
-        rich->next++;
+    for (uint32_t size; (size = emphasis_read_mark(&rich->marks, rich->next)) > 0;) {
+        rich->face = !rich->marks.close   ? RICH_PLAIN
+                     : *rich->next == '`' ? RICH_MONO
+                     : size == 2          ? RICH_TERM
+                                          : RICH_BOLD;
+        rich->next += size;
     }
 }
 
 void rich_read(const char *chars, void (*take)(void *state, RichFace face, const char *chars),
                void *state)
 {
-    Rich rich = {.text = chars, .next = chars};
+    Rich rich = {.marks.start = chars, .next = chars};
     RichFace face = RICH_PLAIN;
     Text run = {0};
     for (;; rich.next++) {
@@ -563,7 +523,8 @@ static void rich_init(Rich *rich, const Ui *ui, Rect rect, const RichStyle *styl
     rich->line_height = style->line > 0 ? style->line : rich->type.line;
     rich->rect = rect;
     rich->is_drawn = false;
-    rich->text = rich->next = chars;
+    rich->marks = (EmphasisReader){.start = chars};
+    rich->next = chars;
     rich->face = RICH_PLAIN;
     rich->line_count = 0;
     rich->is_cut = false;

@@ -6,13 +6,20 @@
 #include "sim/base/slice.h"
 #include "sim/base/text/text.h"
 
-#include <stdbool.h>
+#include <stdint.h>
 
 /* Appends plain text with its asterisks, backticks and backslashes escaped, so that they are not read as markup. */
 void emphasis_escape(Slice plain, Text *out);
 
-/* Returns true for an asterisk at `at` that cannot begin an emphasis: one directly after an operand, as in N*(N-1) or
- * 2**14, or the wildcard of a pattern, as in user:*:cart or *.lua. `end` may be NULL if the text ends with a NUL. */
-bool emphasis_is_literal(const char *text, const char *at, const char *end);
+/* The state of a reader of markup. Set `start` to the text, which must end with a NUL, and leave the rest zero. */
+typedef struct EmphasisReader {
+    const char *start; /* where the current stretch of plain text begins */
+    const char *close; /* the closing mark of the open *name*, **term** or `code`; NULL if none */
+    uint32_t size;     /* of that mark */
+} EmphasisReader;
+
+/* Returns the size of the opening or closing mark at `at`, which the caller must skip, or 0 if that is text. Call it
+ * for the characters in order, except for those that a backslash escapes. */
+uint32_t emphasis_read_mark(EmphasisReader *reader, const char *at);
 
 #endif

@@ -91,7 +91,7 @@ static void the_log_of_a_lesson_has_events_and_checks(void)
 static void a_scenario_without_beats_keeps_its_form(void)
 {
     expect_part("say '`a` **b**' " QUESTION, true, 1,
-                "`a` *b*\n\nPredict: Who?\n    a) n1\n    b) n2\n\nAnswer: Who?\n    b) n2\n       "
+                "`a` b\n\nPredict: Who?\n    a) n1\n    b) n2\n\nAnswer: Who?\n    b) n2\n       "
                 "It is alive.\n");
 }
 
