@@ -64,7 +64,7 @@ END
     "$out/slotscope-view" --exam "$folder/exam.txt" --render -o "$folder/exam.png"
     "$slotscope" render crash --at 11 --select n2 -o "$folder/failover.png"
     "$slotscope" render add-shards --beat 32.7s --size 1280x720 -o "$folder/reshard.png"
-    "$slotscope" render upgrade --at 30.6 --size 1280x720 --scale 1 -o "$folder/upgrade.png"
+    "$slotscope" render upgrade --at 30.6 --size 1280x720 -o "$folder/upgrade.png"
     "$slotscope" fork 9 --at 15s --until 28s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
 

@@ -197,7 +197,7 @@ end
 
 -- With the setting `repair`, open slots, stopped nodes and single-zone shards are repaired before the fault.
 function drill.repair()
-  core.setting "repair"
+  if not require("settings").setting("repair", false) then return end
   local cluster, zones = registry.first_cluster, {}
   if not cluster then fail("--set repair: the scenario does not create a cluster") end
   narration.step "The cluster is repaired"

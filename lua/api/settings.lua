@@ -5,6 +5,7 @@ local narration = require "narration"
 local fail, shown = errors.fail, errors.shown
 
 local settings = {}
+local BOOLEANS = { ["true"] = true, yes = true, y = true, on = true, ["1"] = true, ["false"] = false, no = false, n = false, off = false, ["0"] = false }
 
 ---@generic T
 ---@param name string
@@ -20,9 +21,14 @@ function settings.setting(name, default)
     if not number then fail("--set %s=%s: expected a number, as in %s", name, value, default) end
     return math.tointeger(number) or number
   end
+  local truth = BOOLEANS[value:lower()]
   if type(default) == "boolean" then
-    if value ~= "true" and value ~= "false" then fail("--set %s=%s: expected true or false", name, value) end
-    return value == "true"
+    if truth == nil then fail("--set %s=%s: expected true or false", name, value) end
+    return truth
+  end
+  if default == nil and truth == false and #value > 1 then -- 0 and n are more likely a number and a letter
+    core.warn(core.caller(), ("--set %s=%s gives a string, which Lua treats as true"):format(name, value),
+      ("for a boolean, give a default, as in setting(%s, false)"):format(shown(name)))
   end
   if duration.is(default) then return duration.from_ns(duration.to_ns(value, "--set " .. name)) end
   return value

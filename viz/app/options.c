@@ -215,7 +215,7 @@ static bool is_folder(const char *path)
     return path && stat(path, &about) == 0 && S_ISDIR(about.st_mode);
 }
 
-/* The ending of -o chooses the format of a run or a folder. Any other name is a PNG image, provided
+/* The ending of -o chooses the format of every export. Any other name is a PNG image, provided
  * that it is clear what to draw. */
 static bool read_format(const CommandLine *line, Options *o, Error *err)
 {
@@ -223,22 +223,21 @@ static bool read_format(const CommandLine *line, Options *o, Error *err)
         [RENDER_PNG] = ".png", [RENDER_SVG] = ".svg",   [RENDER_PDF] = ".pdf",
         [RENDER_MP4] = ".mp4", [RENDER_WEBM] = ".webm", [RENDER_GIF] = ".gif"};
     RenderOptions *pictures = &o->pictures;
-    if (!o->render || o->plot || o->exam || o->has_fork || !pictures->output) return true;
+    if ((!o->render && !o->plot) || !pictures->output) return true;
+    bool is_single = o->plot || o->exam || o->has_fork || is_folder(o->file);
     const char *output = pictures->output, *dot = strrchr(text_file_name(output), '.');
     size_t found = 0;
     while (found < ARRAY_LENGTH(endings) && !(dot && strcasecmp(dot, endings[found]) == 0)) found++;
     if (found < ARRAY_LENGTH(endings)) pictures->format = (RenderFormat)found;
-    else if (pictures->times || o->has_beat || is_folder(o->file))
-        pictures->is_misnamed = dot != NULL;
+    else if (pictures->times || o->has_beat || is_single) pictures->is_misnamed = dot != NULL;
     else
         return error_set(err, "-o %s: the ending chooses the format; expected " RENDER_ENDINGS,
                          output);
 
     bool has_span = line->values[OPTION_FROM].given || line->values[OPTION_UNTIL].given;
-    if (pictures->format >= RENDER_MP4 && is_folder(o->file))
-        return error_set(err,
-                         "-o %s: the folder %s is a single picture; expected .png, .svg or .pdf",
-                         output, o->file);
+    if (pictures->format >= RENDER_MP4 && is_single)
+        return error_set(err, "-o %s: this export is a single picture; expected .png, .svg or .pdf",
+                         output);
     if (pictures->format >= RENDER_MP4 && pictures->times)
         return error_set(err, "--at draws still images; for the film %s, use --from and --until",
                          output);

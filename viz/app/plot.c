@@ -150,8 +150,8 @@ static bool paint(const Options *options, const Opened *opened, Plot *plot, Erro
     set_words(options, opened, plot);
     mark_limit(opened, plot);
     plot_draw(plot, &metrics, &list);
-    painter_paint(painter, &list, theme_get(plot->theme)->stage);
-    bool ok = painter_save_png(painter, options->pictures.output, err);
+    bool ok = render_save(painter, &list, theme_get(plot->theme)->stage, options,
+                          options->pictures.output, err);
     painter_destroy(painter);
     draw_deinit(&list);
     return ok;

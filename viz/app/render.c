@@ -131,8 +131,8 @@ int render_exam(const Options *options)
         TextMetrics metrics = painter_metrics(painter);
         exam_screen_resize(&desk, (float)options->width / scale, (float)options->height / scale);
         exam_screen_frame(&desk, &metrics);
-        painter_paint(painter, &desk.list, theme_get(desk.theme)->stage);
-        painter_save_png(painter, options->pictures.output, &err);
+        render_save(painter, &desk.list, theme_get(desk.theme)->stage, options,
+                    options->pictures.output, &err);
         painter_destroy(painter);
     }
     exam_screen_close(&desk);
@@ -157,8 +157,8 @@ int render_futures(App *app, const Options *options)
         TextMetrics metrics = painter_metrics(painter);
         branch_screen_seek(&app->branches->picture, is_best ? branch_telling_moment(app) : time);
         app_frame(app, &metrics);
-        painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
-        ok = painter_save_png(painter, options->pictures.output, &err);
+        ok = render_save(painter, &app->list, theme_get(app->ui.theme)->stage, options,
+                         options->pictures.output, &err);
     }
     if (ok) report_print(stdout, "%s\n", options->pictures.output);
     painter_destroy(painter);

@@ -5,6 +5,7 @@
 #include "viz/app/overview.h"
 #include "viz/os/report.h"
 #include "viz/os/unused_options.h"
+#include "viz/scene/panel.h"
 
 #include <string.h>
 
@@ -19,6 +20,7 @@ static void warn_of_run_options(const Options *options)
 {
     const AppOptions *app = &options->app;
     warn_if(options->render, options, UNUSED_IMAGE);
+    unused_options_warn(options->line, UNUSED_FITTED, NULL);
     if (options->render && options->has_fork) {
         unused_options_warn(options->line, UNUSED_BRANCH_IMAGE, NULL);
         return;
@@ -29,6 +31,9 @@ static void warn_of_run_options(const Options *options)
             UNUSED_OTHER_NODE);
     warn_if(app->as && app->lens != LENS_NODE, options, UNUSED_OTHER_LENS);
     warn_if(!app->as && !app->select && app->lens == LENS_NODE, options, UNUSED_NO_NODE);
+    warn_if(options->pictures.format == RENDER_SVG && !app->has_tab && !app->as &&
+                app->lens == LENS_TRUTH,
+            options, UNUSED_FIGURE);
 }
 
 void warnings_print_options(const Options *options)
@@ -104,6 +109,9 @@ void warnings_print_app(const Options *options, const App *app)
 {
     const Source *sources[] = {&app->source, NULL};
     if (!app->branches || !options->has_fork) {
+        warn_if(options->render && app->ui.lens == LENS_CLIENT &&
+                    panel_client(&app->model, &app->ui) == HOST_NONE,
+                options, UNUSED_NO_CLIENT);
         warnings_print_runs(sources, 1);
         return;
     }

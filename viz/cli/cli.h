@@ -17,6 +17,8 @@ enum { EXIT_FINE = 0, EXIT_NOT_HELD = 1, EXIT_BAD_INPUT = 2, EXIT_INTERRUPTED = 
 #include "viz/os/commands.def"
 #undef COMMAND
 
+/* Warns of each output whose name has the ending of another format. */
+void cli_warn_of_output_names(const CommandLine *line);
 /* Returns whether slotscope-view is beside this program; the static program lacks it. */
 bool cli_has_view(void);
 /* Replaces this process with slotscope-view, for the same command line. Returns only on failure. */

@@ -74,6 +74,7 @@ static int run_command(int argc, char **argv)
     if (!ok) status = cli_refuse("%s: %s", command->name, err.text);
     else if (line.wants_help) cli_print_help(command);
     else status = handlers[command - cli_commands](&line);
+    if (status != EXIT_BAD_INPUT && !line.wants_help) cli_warn_of_output_names(&line);
     command_line_deinit(&line);
     return status;
 }

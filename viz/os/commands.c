@@ -36,7 +36,7 @@
 #define AT_BEAT OPTION(BEAT, TEXT, "--beat", "N", "start at this beat of a lesson or walkthrough")
 #define BEATS   OPTION(BEAT, TEXT, "--beat", "N", "a beat; A..B; all; end; in a walkthrough also a time: 8s")
 #define TIMES   OPTION(AT, TEXT, "--at", "T[,T...]", "the virtual times to draw, such as 12.5,800ms,end")
-#define IMAGE(MORE)    OPTION(OUTPUT, TEXT, "-o", "FILE", "the PNG image to write", MORE)
+#define IMAGE(MORE)    OPTION(OUTPUT, TEXT, "-o", "FILE", "the .png, .svg or .pdf to write", MORE)
 #define SEEDS(DEFAULT) OPTION(SEEDS, TEXT, "--seeds", "A..B", "the range of seeds", .fallback = (DEFAULT))
 #define TIMEOUT(DEFAULT) \
     OPTION(TIMEOUT, NUMBER, "--timeout", "SECONDS", "limit on the real time of one run", \
@@ -52,7 +52,7 @@
                       "requests, slots, timeline")
 #define APPEARANCE \
     OPTION(SIZE, TEXT, "--size", "WxH", "the size in pixels", .fallback = "1920x1080"), \
-    OPTION(SCALE, TEXT, "--scale", "F", "text scale from 0.5 to 4 (default: depends on the size)"), \
+    OPTION(SCALE, TEXT, "--scale", "F", "text scale of plots, results and the exam, from 0.5 to 4"), \
     OPTION(THEME, CHOICE, "--theme", "NAME", "colours", .choices = "dark, light, contrast")
 #define SUBJECT \
     OPTION(CLIENT, TEXT, "--client", "NAME", "plot only this client"), \

@@ -41,6 +41,8 @@ FILES = {
     "late-error.lua": PLAIN + 'wait "19h" error "deliberate error"',
     "lesson.lua": PLAIN + 'beat "One." wait "1s" beat "Two."',
     "endless-lesson.lua": IDLE + 'beat "One." while true do wait "1min" end',
+    "no-replica.lua": 'local c = cluster { replicas = 1, formed = true, node_timeout = "1s" } c.n4:kill() wait "3s"',
+    "untyped.lua": 'setting "careful"',
     "class.csv": "name,nodes\nAda,3\n",
     "exam.txt": "seed 7\n",
 }
@@ -88,7 +90,11 @@ UNUSED_OPTIONS = [
     ("render results " + IMAGE, ["--seed 2", "--set a=1", "--at 1", "--tab why", "--select n1"]),
     ("render results " + IMAGE, ["--beat 1"]),
     ("render plain.lua --at 1 --as n1 " + IMAGE, ["--select n2", "--lens client"]),
-    ("render plain.lua --at 1 " + IMAGE, ["--lens node"]),
+    ("render plain.lua --at 1 " + IMAGE, ["--lens node", "--scale 2"]),
+    ("render lesson.lua --beat 1 " + IMAGE, ["--scale 2"]),
+    ("render plain.lua --at 1 -o out.svg", ["--select n1"]),
+    ("render no-replica.lua --at 1 " + IMAGE, ["--lens client"]),
+    ("drill no-replica.lua --faults nodes --seeds 1 --set repair=on", ["--repair"]),
     ("fork plain.lua --at 1 --reseed 2", ["--show 1", "--theme light", "--size 640x360", "--scale 2"]),
     ("fork new.trace --at 1 --reseed 2 " + IMAGE, ["--view", "--seed 2", "--set a=1"]),
     ("odds new.trace --when 'failovers > 9' --runs 10", ["--seed 2"]),
@@ -212,6 +218,23 @@ class RunEndings(unittest.TestCase):
                 for option in options:
                     self.assertEqual(result.stderr.count(f"so {option.split()[0]} has no effect"), 1, result.stderr)
         self.check("fork new.trace --at 1 --seed 2 " + IMAGE, 0)  # this means --reseed
+
+    def test_a_false_setting_is_false(self) -> None:
+        drill = "drill no-replica.lua --faults nodes --seeds 1 --set repair="
+        for value, status in {"false": 1, "No": 1, "off": 1, "0": 1, "true": 0, "YES": 0, "1": 0}.items():
+            self.check(drill + value, status)
+        self.check(drill + "never", 2, "expected true or false")
+        self.check("run untyped.lua --set careful=false", 0, "Lua treats as true")
+
+    def test_an_export_has_the_format_of_its_name(self) -> None:
+        for line in ["plot plain.lua", "fork plain.lua --at 1 --reseed 2", "--exam --render"]:
+            for name, start in {"named.svg": b"<?xml", "named.PDF": b"%PDF-"}.items():
+                self.check(f"{line} -o {name}", 0)
+                self.assertEqual(Path(name).read_bytes()[:5], start, line)
+            self.check(line + " -o named.jpg --size 640x360", 0, "the format is PNG")
+            self.check(line + " -o named.gif", 2, "a single picture")
+        for line in ["page --player ./ -o a.pdf", "run --measures a.csv", "run --trace a.json", "sweep --seeds 1 -o b.csv"]:
+            self.check(line + " plain.lua", 0, "whatever the name says")
 
     def test_a_moment_after_the_end_is_reported(self) -> None:
         self.check("page lesson.lua --player ./ --beat 3", 0)

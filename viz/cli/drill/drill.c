@@ -12,6 +12,7 @@
 #include "viz/cli/sweep/runs.h"
 #include "viz/cli/sweep/sweep_folder.h"
 #include "viz/os/child.h"
+#include "viz/os/unused_options.h"
 
 #include <string.h>
 
@@ -140,13 +141,16 @@ static bool take_settings(Drilling *drilling, const CommandLine *line, Error *er
 {
     if (line->settings.count > RUN_SETTINGS_MAX - 2)
         return error_set(err, "too many settings; the limit is %u", RUN_SETTINGS_MAX - 2);
+    bool sets_repair = false;
     for (uint32_t i = 0; i < line->settings.count; i++) {
         drilling->settings[i] = line->settings.items[i];
+        sets_repair |= strcmp(drilling->settings[i].name, "repair") == 0;
         if (strcmp(drilling->settings[i].name, "fault") == 0)
             return error_set(err, "--set fault: the drill sets this itself; use --faults");
     }
     uint32_t count = line->settings.count;
-    if (line->values[OPTION_REPAIR].given) {
+    if (sets_repair) unused_options_warn(line, UNUSED_SET_REPAIR, NULL);
+    else if (line->values[OPTION_REPAIR].given) {
         drilling->settings[count++] = (ScriptSetting){"repair", "yes"};
         plan_set(&drilling->runs.plan.fixed, "repair", "yes", 3);
     }
