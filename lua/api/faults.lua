@@ -99,8 +99,8 @@ end
 ---@return Fault
 local function add_partition(what, ...)
   local from, to = ...
-  if is_side(select(3, ...)) then fail("%s takes two sides; write several nodes as a list, as in %s(c.n1, { c.n2, c.n3 })", what, what) end
-  check.no_duration(what, "local partition = " .. what .. "(c.n1, c.n2) wait \"5s\" partition:heal()", select(3, ...))
+  if is_side(select(3, ...)) then fail("%s takes two sides; write several nodes as a list, as in %s(c.NODE, { c.OTHER, c.THIRD })", what, what) end
+  check.no_duration(what, "local partition = " .. what .. "(c.NODE, c.OTHER) wait \"5s\" partition:heal()", select(3, ...))
   local fault = add_fault(what, from, to, what == "one_way", true, 0, 0, 0, 0)
   if to == nil and select("#", ...) == 2 then require("mistakes").nil_side(what) end
   return fault
@@ -117,8 +117,8 @@ function faults.one_way(...) return add_partition("one_way", ...) end
 ---@param nodes Side
 ---@return Fault
 function faults.isolate(nodes, ...)
-  if is_side(...) then fail "isolate takes one group of hosts; write isolate { c.n1, c.n2 }, or cut(c.n1, c.n2) to separate the two" end
-  check.no_duration("isolate", "local partition = isolate(c.n1) wait \"5s\" partition:heal()", ...)
+  if is_side(...) then fail "isolate takes one group of hosts; write isolate { c.NODE, c.OTHER }, or cut(c.NODE, c.OTHER) to separate the two" end
+  check.no_duration("isolate", "local partition = isolate(c.NODE) wait \"5s\" partition:heal()", ...)
   return add_fault("isolate", nodes, nil, false, true, 0, 0, 0, 0)
 end
 
@@ -147,8 +147,8 @@ end
 ---@param options FirewallOptions
 ---@return Fault
 function faults.firewall(nodes, options, ...)
-  check.no_duration("firewall", "local rule = firewall(c.n1, { port = \"bus\" }) wait \"5s\" rule:heal()", ...)
-  if options == nil then fail("firewall expects the port to block, as in firewall(c.n1, { port = \"bus\" }) or { port = \"client\" }") end
+  check.no_duration("firewall", "local rule = firewall(c.NODE, { port = \"bus\" }) wait \"5s\" rule:heal()", ...)
+  if options == nil then fail("firewall expects the port to block, as in firewall(c.NODE, { port = \"bus\" }) or { port = \"client\" }") end
   check.options(options, { port = "any", from = "any", new_only = "boolean" }, "firewall")
   local to = servers_of(nodes, "firewall: the first side")
   local from = options.from ~= nil and group_of(options.from, "firewall: from") or nil
@@ -184,7 +184,7 @@ end
 ---@return Fault
 function faults.link(from, to, quality)
   if type(quality) ~= "table" or core.meta(quality) then
-    fail("link expects network properties as its third argument, as in link(c.n1, c.n2, { latency = \"80ms\" }), not %s", shown(quality))
+    fail("link expects network properties as its third argument, as in link(c.NODE, c.OTHER, { latency = \"80ms\" }), not %s", shown(quality))
   end
   local rest = {}
   for key, value in pairs(quality) do

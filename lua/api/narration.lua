@@ -94,7 +94,7 @@ function narration.print(...)
   local parts = {}
   for i = 1, select("#", ...) do
     local value = escaped((select(i, ...)))
-    parts[i] = type(value) == "function" and "function (a call requires parentheses, as in c.n1:role())" or tostring(value)
+    parts[i] = type(value) == "function" and "function (a call requires parentheses, as in c.NODE:role())" or tostring(value)
   end
   local text = table.concat(parts, " ")
   repeat

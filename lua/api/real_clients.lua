@@ -28,7 +28,7 @@ end
 
 ---@param options DropReplyOptions
 function real_clients.drop_reply(options)
-  check.table(options, "drop_reply", "drop_reply { from = c.n1 }")
+  check.table(options, "drop_reply", "drop_reply { from = c.NODE }")
   check.options(options, { from = "any", to = "any", count = "number", writes_only = "boolean" }, "drop_reply")
   local host = registry.host_of(options.from, "drop_reply: from")
   local program = options.to == nil and "" or registry.real_programs[registry.client_hosts[options.to]]

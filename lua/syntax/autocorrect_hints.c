@@ -101,7 +101,7 @@ static bool hint_sign(const Place *place)
         const char *sign, *says;
     } rows[] = {
         {"=>", "=> is not Lua; a function is function(x) ... end, a field is name = value"},
-        {"->", "-> is not Lua; call a method with a colon, as in c.n1:kill()"},
+        {"->", "-> is not Lua; call a method with a colon, as in c.NODE:kill()"},
         {"?", "Lua has no ? : operator; write a and b or c"},
         {"$", "$ is not Lua; variable names have no prefix"},
         {"@", "@ is not Lua; variable names have no prefix"},

@@ -163,7 +163,7 @@ static bool compares_node(const Tokens *tokens, uint32_t index, Mistake *mistake
         follows(tokens, path_start(tokens, index), ".."))
         return false;
     error_set(&mistake->summary, "a node never equals a string");
-    mistake->remedy = "compare it with a node, as in c:owner(0) == c.n1";
+    mistake->remedy = "compare it with a node, as in c:owner(0) == c.NODE";
     return true;
 }
 
@@ -179,7 +179,7 @@ static bool expects_value(const Tokens *tokens, uint32_t index, Mistake *mistake
     error_set(&mistake->summary, "expect passes for every value of %.*s except nil",
               (int)name->size, name->chars);
     mistake->remedy = "its second argument is only a description; compare, as in "
-                      "expect(c.n1:role() == \"replica\")";
+                      "expect(c.NODE:role() == \"replica\")";
     return true;
 }
 
@@ -266,7 +266,7 @@ static bool awaits_other_owner(const Tokens *tokens, uint32_t index, Mistake *mi
         return false;
     error_set(&mistake->summary, "this %s as soon as the owner is down, as owner is then nil",
               is_wait ? "wait ends" : "expectation passes");
-    mistake->remedy = "to test for a failover, write c:owner(0) and c:owner(0) ~= c.n1";
+    mistake->remedy = "to test for a failover, write c:owner(0) and c:owner(0) ~= c.NODE";
     return true;
 }
 

@@ -121,16 +121,52 @@ static void append_remedy(Slice source, int line, const char *message, const cha
     else text_append(out, "the value has the wrong type; print it to see what it is");
 }
 
+/* Returns the name of the node that the line mentions, as in kill(c.n2) or kill "n2". It is empty if there are several,
+ * or if the line derives a value from the node, which may be another node. */
+static Slice only_node_on(Slice source, int line)
+{
+    Tokens tokens = {0};
+    Slice node = {0};
+    uint32_t nodes = 0, calls = 0;
+    tokens_cut(source, &tokens);
+    for (uint32_t i = 0; i < tokens.count; i++) {
+        const Token *token = &tokens.items[i];
+        if (token->line != line) continue;
+        calls += token_is(&tokens, i, "(") || token_is(&tokens, i, "[");
+        Slice word = {token->chars, token->size};
+        if (word.size > 2 && strchr("\"'", word.chars[0]))
+            word = (Slice){word.chars + 1, word.size - 2};
+        uint32_t end = 1;
+        while (end < word.size && word.chars[end] >= '0' && word.chars[end] <= '9') end++;
+        if (word.size < 2 || word.chars[0] != 'n' || end < word.size) continue;
+        node = word;
+        nodes++;
+    }
+    array_deinit(NULL, &tokens);
+    return nodes == 1 && calls <= 1 ? node : (Slice){0};
+}
+
+static void append_with_node(Slice source, int line, const char *message, Text *out)
+{
+    static const char placeholder[] = "c.NODE";
+    Slice node = strstr(message, placeholder) ? only_node_on(source, line) : (Slice){0};
+    for (const char *at; node.size > 0 && (at = strstr(message, placeholder)) != NULL;) {
+        text_append(out, "%.*sc.%.*s", (int)(at - message), message, (int)node.size, node.chars);
+        message = at + strlen(placeholder);
+    }
+    text_append(out, "%s", message);
+}
+
 void runtime_error_explain(Slice source, int line, const char *message, Text *out)
 {
     static const char start[] = "attempt to ";
     char name[NAME_SIZE];
     read_name(message, name);
     if (strncmp(message, start, strlen(start)) != 0) {
-        text_append(out, "%s", message);
+        append_with_node(source, line, message, out);
     } else if (strstr(message, "call a nil value (method ") && is_node_action(name)) {
         text_append(out,
-                    "%s works on one node, such as c.n1; for a list, such as c:zone(1), write "
+                    "%s works on one node; for a list, such as c:zone(1), write "
                     "for _, n in ipairs(list) do n:%s() end",
                     name, strcmp(name, "crash") == 0 ? "kill" : name);
     } else {

@@ -7,7 +7,7 @@
 #include "sim/base/text/text.h"
 
 /* Appends the error `message`, which this line of the source has raised. If it is one of Lua's type errors, it gets a
- * remedy. */
+ * remedy. In an example, the placeholder c.NODE becomes the node of that line, if there is no doubt which it is. */
 void runtime_error_explain(Slice source, int line, const char *message, Text *out);
 
 #endif

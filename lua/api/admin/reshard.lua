@@ -231,7 +231,7 @@ end
 ---@return string? output
 function cluster_methods.reshard(self, options)
   local nodes = registry.nodes_of(self, "reshard")
-  check.table(options, "reshard", "c:reshard { slots = 1000, to = c.n4 }")
+  check.table(options, "reshard", "c:reshard { slots = 1000, to = c.TARGET }")
   local how = read_move_options(options, { slots = "any", to = "any", from = "any" }, "reshard")
   local slots, first, last = read_slots(options)
   registry.host_of(options.to, "reshard: to")

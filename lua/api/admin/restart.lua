@@ -234,7 +234,7 @@ end
 ---@return string? output
 function cluster_methods.resize(self, node, options)
   executor.check_member(registry.nodes_of(self, "resize"), node, "resize")
-  if type(options) ~= "table" then fail("resize expects machine options, as in c:resize(c.n1, { memory = \"16GB\" }), not %s", shown(options)) end
+  if type(options) ~= "table" then fail("resize expects machine options, as in c:resize(c.NODE, { memory = \"16GB\" }), not %s", shown(options)) end
   local allowed, machine = { pace = "any" }, {}
   for name, kind in pairs(machines.options) do allowed[name], machine[name] = kind, options[name] end
   operation.check_options(options, allowed, "resize")

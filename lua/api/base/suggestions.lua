@@ -1,44 +1,45 @@
 -- This module maps wrong names that users commonly try to an example of the correct call, for error messages.
+-- An example must not name a node that the user did not mean. It has c.NODE instead, which is replaced if the node is known (lua/syntax/runtime_errors.h).
 local core = require "core"
 local errors, tables = require "base.errors", require "base.tables"
 
 local suggestions = {}
-local dies, connected = "c.n1:kill()", "c:client { rate = 200 }"
+local dies, connected = "c.NODE:kill()", "c:client { rate = 200 }"
 local waits = "wait_until(function() return c:converged() end, \"30s\")"
-local checks, closes = "expect(c:converged(), \"the cluster has converged\")", "firewall(c.n1, { port = \"bus\" })"
-local cuts = "cut({ c.n1, c.n4 }, { c.n2, c.n3 }) or isolate(c.n1)"
-local moves = "c:reshard { slots = 1000, from = c.n1, to = c.n2 }"
+local checks, closes = "expect(c:converged(), \"the cluster has converged\")", "firewall(c.NODE, { port = \"bus\" })"
+local cuts = "cut(SIDE, OTHER_SIDE) with two lists of nodes, or isolate(c.NODE)"
+local moves = "c:reshard { slots = 1000, from = c.SOURCE, to = c.TARGET }"
 
 local instead = {
   cluster = {
-    add = "c:add_node()", join = "c:add_node()", meet = "c:add_node()", crash = dies, freeze = "c.n1:freeze()",
-    remove = "c:del_node(c.n6)", delete = "c:del_node(c.n6)", forget = "c:del_node(c.n6)", remove_node = "c:del_node(c.n6)",
-    delete_node = "c:del_node(c.n6)", write = "c:set(\"foo\", 1)", put = "c:set(\"foo\", 1)", read = "c:get \"foo\"", del = "c:call(\"DEL\", \"foo\")",
+    add = "c:add_node()", join = "c:add_node()", meet = "c:add_node()", crash = dies, freeze = "c.NODE:freeze()",
+    remove = "c:del_node(c.NODE)", delete = "c:del_node(c.NODE)", forget = "c:del_node(c.NODE)", remove_node = "c:del_node(c.NODE)",
+    delete_node = "c:del_node(c.NODE)", write = "c:set(\"foo\", 1)", put = "c:set(\"foo\", 1)", read = "c:get \"foo\"", del = "c:call(\"DEL\", \"foo\")",
     command = "c:call(\"GET\", \"foo\")", exec = "c:call(\"GET\", \"foo\")", execute = "c:call(\"GET\", \"foo\")", send = "c:call(\"GET\", \"foo\")",
-    cli = "c.n1:cli \"CLUSTER NODES\"", move_slots = moves, migrate = moves, move = moves, migrate_slots = moves,
+    cli = "c.NODE:cli \"CLUSTER NODES\"", move_slots = moves, migrate = moves, move = moves, migrate_slots = moves,
     masters = "c:primaries()", leaders = "c:primaries()", master = "c:owner(0)", primary = "c:owner(0)", leader = "c:owner(0)",
     slaves = "c:replicas()", followers = "c:replicas()", secondaries = "c:replicas()", size = "#c", count = "#c", length = "#c",
     start = "c:create()", form = "c:create()", init = "c:create()", wait = waits, ready = waits, wait_ready = waits, wait_converged = waits,
-    wait_until_ready = waits, is_converged = "c:converged()", stable = "c:converged()", state = "c:states() or c.n1:state()",
-    status = "c:states() or c.n1:state()", health = "c:check()", kill = dies, stop = dies, shutdown = dies, failover = "c.n4:failover()",
-    partition = cuts, split = cuts, cut = cuts, isolate = "isolate(c.n1)", heal = "heal()", workload = connected, load = connected,
-    writer = connected, add_client = connected, slot = "slot_of(\"foo\")", restart = "c.n1:restart()", masters_count = "#c:primaries()",
+    wait_until_ready = waits, is_converged = "c:converged()", stable = "c:converged()", state = "c:states() or c.NODE:state()",
+    status = "c:states() or c.NODE:state()", health = "c:check()", kill = dies, stop = dies, shutdown = dies, failover = "c.NODE:failover()",
+    partition = cuts, split = cuts, cut = cuts, isolate = "isolate(c.NODE)", heal = "heal()", workload = connected, load = connected,
+    writer = connected, add_client = connected, slot = "slot_of(\"foo\")", restart = "c.NODE:restart()", masters_count = "#c:primaries()",
   },
   node = {
     stop = dies, shutdown = dies, crash = dies, die = dies, down = dies, destroy = dies, fail = dies, off = dies,
-    start = "c.n1:restart()", up = "c.n1:restart()", boot = "c.n1:restart()", revive = "c.n1:restart()", recover = "c.n1:restart()",
-    reboot = "c.n1:restart()", pause = "c.n1:freeze()", suspend = "c.n1:freeze()", hang = "c.n1:freeze()", sleep = "c.n1:freeze()",
-    resume = "c.n1:thaw()", continue = "c.n1:thaw()", unpause = "c.n1:thaw()", unfreeze = "c.n1:thaw()", set = "c:set(\"foo\", 1)",
-    get = "c:get \"foo\"", command = "c.n1:call(\"GET\", \"foo\")", exec = "c.n1:call(\"GET\", \"foo\")", execute = "c.n1:call(\"GET\", \"foo\")",
-    send = "c.n1:call(\"GET\", \"foo\")", run = "c.n1:call(\"GET\", \"foo\")", promote = "c.n4:failover()", takeover = "c.n4:failover { takeover = true }",
-    follow = "c.n4:replicate(c.n1)", replicaof = "c.n4:replicate(c.n1)", replica_of = "c.n4:replicate(c.n1)", slaveof = "c.n4:replicate(c.n1)",
-    master = "c.n4:primary()", leader = "c.n4:primary()", is_master = "c.n1:role() == \"primary\"", is_primary = "c.n1:role() == \"primary\"",
-    is_replica = "c.n1:role() == \"replica\"", is_alive = "c.n1:status() == \"running\"", alive = "c.n1:status() == \"running\"",
-    is_running = "c.n1:status() == \"running\"", running = "c.n1:status() == \"running\"", isolate = "isolate(c.n1)", disconnect = "isolate(c.n1)",
-    partition = "isolate(c.n1)", cut = "isolate(c.n1)", reconnect = "heal()", heal = "heal()", delay = "link(c.n1, c.n2, { latency = \"80ms\" })",
-    wait = "c.n1:wait_ready()", ready = "c.n1:wait_ready()", wait_until_ready = "c.n1:wait_ready()", config = "c.n1:call \"CONFIG GET *\"",
-    replica = "c:replicas_of(c.n1)[1]", replicas = "c:replicas_of(c.n1)", slaves = "c:replicas_of(c.n1)",
-    log = "c.n1:cli \"CLUSTER INFO\"", reset = "c.n1:call \"CLUSTER RESET\"",
+    start = "c.NODE:restart()", up = "c.NODE:restart()", boot = "c.NODE:restart()", revive = "c.NODE:restart()", recover = "c.NODE:restart()",
+    reboot = "c.NODE:restart()", pause = "c.NODE:freeze()", suspend = "c.NODE:freeze()", hang = "c.NODE:freeze()", sleep = "c.NODE:freeze()",
+    resume = "c.NODE:thaw()", continue = "c.NODE:thaw()", unpause = "c.NODE:thaw()", unfreeze = "c.NODE:thaw()", set = "c:set(\"foo\", 1)",
+    get = "c:get \"foo\"", command = "c.NODE:call(\"GET\", \"foo\")", exec = "c.NODE:call(\"GET\", \"foo\")", execute = "c.NODE:call(\"GET\", \"foo\")",
+    send = "c.NODE:call(\"GET\", \"foo\")", run = "c.NODE:call(\"GET\", \"foo\")", promote = "c.NODE:failover()", takeover = "c.NODE:failover { takeover = true }",
+    follow = "c.NODE:replicate(c.PRIMARY)", replicaof = "c.NODE:replicate(c.PRIMARY)", replica_of = "c.NODE:replicate(c.PRIMARY)", slaveof = "c.NODE:replicate(c.PRIMARY)",
+    master = "c.NODE:primary()", leader = "c.NODE:primary()", is_master = "c.NODE:role() == \"primary\"", is_primary = "c.NODE:role() == \"primary\"",
+    is_replica = "c.NODE:role() == \"replica\"", is_alive = "c.NODE:status() == \"running\"", alive = "c.NODE:status() == \"running\"",
+    is_running = "c.NODE:status() == \"running\"", running = "c.NODE:status() == \"running\"", isolate = "isolate(c.NODE)", disconnect = "isolate(c.NODE)",
+    partition = "isolate(c.NODE)", cut = "isolate(c.NODE)", reconnect = "heal()", heal = "heal()", delay = "link(c.NODE, c.OTHER, { latency = \"80ms\" })",
+    wait = "c.NODE:wait_ready()", ready = "c.NODE:wait_ready()", wait_until_ready = "c.NODE:wait_ready()", config = "c.NODE:call \"CONFIG GET *\"",
+    replica = "c:replicas_of(c.NODE)[1]", replicas = "c:replicas_of(c.NODE)", slaves = "c:replicas_of(c.NODE)",
+    log = "c.NODE:cli \"CLUSTER INFO\"", reset = "c.NODE:call \"CLUSTER RESET\"",
   },
   client = {
     start = "shop:go()", resume = "shop:go()", continue = "shop:go()", pause = "shop:stop()", write = "shop:set(\"foo\", 1)", read = "shop:get \"foo\"",
@@ -54,10 +55,10 @@ local instead = {
   },
   ["client: mix"] = { write = "set = 1", writes = "set = 1", read = "get = 4", reads = "get = 4", put = "set = 1" },
   operation = {
-    count = "slots = 1000", number = "slots = 1000", amount = "slots = 1000", target = "to = c.n2", dest = "to = c.n2", destination = "to = c.n2",
-    source = "from = c.n1", src = "from = c.n1", node = "to = c.n2", speed = "pace = \"10ms\"", delay = "pace = \"10ms\"",
+    count = "slots = 1000", number = "slots = 1000", amount = "slots = 1000", target = "to = c.TARGET", dest = "to = c.TARGET", destination = "to = c.TARGET",
+    source = "from = c.SOURCE", src = "from = c.SOURCE", node = "to = c.TARGET", speed = "pace = \"10ms\"", delay = "pace = \"10ms\"",
     masters = "primaries = 6", shards = "primaries = 6", nodes = "primaries = 6", slaves = "replicas = 1", cluster_replicas = "replicas = 1",
-    master = "replica_of = c.n1", primary = "replica_of = c.n1", slave = "replica_of = true", replica = "replica_of = true", slaveof = "replica_of = c.n1",
+    master = "replica_of = c.PRIMARY", primary = "replica_of = c.PRIMARY", slave = "replica_of = true", replica = "replica_of = true", slaveof = "replica_of = c.PRIMARY",
     auth = "password = \"secret\"", pass = "password = \"secret\"", a = "password = \"secret\"", requirepass = "password = \"secret\"",
     username = "user = \"admin\"", version = "profile = \"valkey-9.1\"", use_empty_masters = "use_empty = true", async = "background = true",
   },
@@ -84,15 +85,15 @@ local instead = {
   },
   global = {
     partition = cuts, split = cuts, disconnect = cuts, network_split = cuts, netsplit = cuts, block = closes, split_brain = cuts, sever = cuts,
-    reconnect = "heal()", unpartition = "heal()", rejoin = "heal()", connect = "heal(), or c.n1:connect()", repair = "heal()", restore = "heal()",
-    pause = "wait \"5s\"", delay = "wait \"5s\", or link(c.n1, c.n2, { latency = \"80ms\" })", advance = "wait \"5s\"",
+    reconnect = "heal()", unpartition = "heal()", rejoin = "heal()", connect = "heal(), or c.NODE:connect()", repair = "heal()", restore = "heal()",
+    pause = "wait \"5s\"", delay = "wait \"5s\", or link(c.NODE, c.OTHER, { latency = \"80ms\" })", advance = "wait \"5s\"",
     sleep_ms = "wait \"5s\"", run = "wait \"5s\"", tick = "wait \"5s\"", wait_for = waits, waituntil = waits, eventually = waits, poll = waits,
     log = "say \"hello\"", echo = "say \"hello\"", printf = "say(\"%d nodes\", 3)", puts = "say \"hello\"", info = "say \"hello\"", write = "say \"hello\"",
     comment = "say \"hello\"", check = checks, test = checks,
     verify = checks, require_that = checks, masters = "c:primaries()", slaves = "c:replicas()",
     primaries = "c:primaries()", replicas = "c:replicas()", nodes = "c.nodes", kill = dies, stop = dies, shutdown = dies, crash = dies,
-    restart = "c.n1:restart()", failover = "c.n4:failover()", time = "now()", clock = "now()", timer = "every(\"1s\", function() ... end)",
-    after = "at(\"10s\", function() ... end)", schedule = "at(\"10s\", function() ... end)", random = "math.random(6)", latency = "link(c.n1, c.n2, { latency = \"80ms\" })",
+    restart = "c.NODE:restart()", failover = "c.NODE:failover()", time = "now()", clock = "now()", timer = "every(\"1s\", function() ... end)",
+    after = "at(\"10s\", function() ... end)", schedule = "at(\"10s\", function() ... end)", random = "math.random(6)", latency = "link(c.NODE, c.OTHER, { latency = \"80ms\" })",
     slot = "slot_of(\"foo\")", keyslot = "slot_of(\"foo\")", hash_slot = "slot_of(\"foo\")", crc16 = "hash_of(\"foo\")", create_cluster = "cluster { primaries = 3, replicas = 1 }",
     new_cluster = "cluster { primaries = 3, replicas = 1 }", workload = connected, set = "c:set(\"foo\", 1)", get = "c:get \"foo\"",
     reshard = moves, rebalance = "c:rebalance()", add_node = "c:add_node()", thread = "spawn(function() ... end)", go = "spawn(function() ... end)",

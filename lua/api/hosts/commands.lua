@@ -15,7 +15,7 @@ end
 local function slots_of(method, ...)
   local words = {}
   for i = 1, select("#", ...) do words[i] = check.integer(select(i, ...), 0, 16383, method .. ": the slot") end
-  if #words == 0 then fail("%s expects slots, as in c.n1:%s(0, 1, 2)", method, method) end
+  if #words == 0 then fail("%s expects slots, as in c.NODE:%s(0, 1, 2)", method, method) end
   return table.concat(words, " ")
 end
 local function range_of(method, first, last)
@@ -170,7 +170,7 @@ end
 ---@return string? error
 function node_methods.migrate(self, to, ...)
   registry.self_host(self, "migrate")
-  if math.type(to or false) then fail("migrate moves keys, as in c.n1:migrate(c.n2, \"user:1\"); to move a slot, use c:move_slot(%s, c.n2)", to) end
+  if math.type(to or false) then fail("migrate moves keys, as in c.NODE:migrate(c.TARGET, \"user:1\"); to move a slot, use c:move_slot(%s, c.TARGET)", to) end
   registry.host_of(to, "migrate: the target")
   local keys, login = { ... }, nil ---@type any[], Credentials?
   if #keys > 1 and type(keys[#keys]) == "table" then
@@ -181,7 +181,7 @@ function node_methods.migrate(self, to, ...)
     if type(key) ~= "string" then fail("migrate: key %d must be a string, not %s", i, shown(key)) end
     keys[i] = resp.quoted(key)
   end
-  if #keys == 0 then fail("migrate expects keys, as in c.n1:migrate(c.n2, \"user:1\")") end
+  if #keys == 0 then fail("migrate expects keys, as in c.NODE:migrate(c.TARGET, \"user:1\")") end
   return send_or_warn(self, "migrate", credentials.migrate_line(to, keys, login), not login and credentials.migrate_advice(to) or nil)
 end
 

@@ -81,7 +81,7 @@ function node_methods.delete_data(self) processes.control("delete_data", registr
 
 ---@param self Node
 function node_methods.freeze(self, ...)
-  check.no_duration("freeze", "c.n1:freeze() wait \"5s\" c.n1:thaw()", ...)
+  check.no_duration("freeze", "c.NODE:freeze() wait \"5s\" c.NODE:thaw()", ...)
   processes.control("freeze", registry.self_host(self, "freeze"))
 end
 
@@ -93,7 +93,7 @@ function node_methods.thaw(self) processes.control("thaw", registry.self_host(se
 function node_methods.slow(self, factor)
   local host = registry.self_host(self, "slow")
   if type(factor) ~= "number" or not (factor >= 0.001 and factor <= 1000) then
-    fail("slow expects a factor from 0.001 to 1000, as in c.n1:slow(50), not %s", shown(factor))
+    fail("slow expects a factor from 0.001 to 1000, as in c.NODE:slow(50), not %s", shown(factor))
   end
   core.slow(host, math.floor(factor * 1000 + 0.5))
 end
@@ -103,7 +103,7 @@ end
 function node_methods.set_clock(self, options)
   local host = registry.self_host(self, "set_clock")
   if type(options) == "string" or type(options) == "number" or duration.is(options) then
-    return fail("set_clock expects a table, as in c.n1:set_clock { ahead = \"10s\" } or { behind = \"10s\" }")
+    return fail("set_clock expects a table, as in c.NODE:set_clock { ahead = \"10s\" } or { behind = \"10s\" }")
   end
   options = options or {}
   check.options(options, { ahead = "any", behind = "any" }, "set_clock")
@@ -114,7 +114,7 @@ end
 
 ---@param self Node
 function node_methods.fill_disk(self, ...)
-  check.no_duration("fill_disk", "c.n1:fill_disk() wait \"5s\" c.n1:free_disk()", ...)
+  check.no_duration("fill_disk", "c.NODE:fill_disk() wait \"5s\" c.NODE:free_disk()", ...)
   core.fill_disk(registry.self_host(self, "fill_disk"), true)
 end
 
@@ -127,9 +127,9 @@ function node_methods.slow_disk(self, factor, ...)
   local host = registry.self_host(self, "slow_disk")
   local whole = type(factor) == "number" and math.tointeger(factor)
   if not whole or whole < 1 or whole > 10000 then
-    fail("slow_disk expects a whole factor from 1 to 10000, as in c.n1:slow_disk(100), not %s", shown(factor))
+    fail("slow_disk expects a whole factor from 1 to 10000, as in c.NODE:slow_disk(100), not %s", shown(factor))
   end
-  check.no_duration("slow_disk", "c.n1:slow_disk(100) wait \"5s\" c.n1:slow_disk(1)", ...)
+  check.no_duration("slow_disk", "c.NODE:slow_disk(100) wait \"5s\" c.NODE:slow_disk(1)", ...)
   core.slow_disk(host, whole)
 end
 

@@ -29,10 +29,20 @@ registry.Cluster = object.class("cluster")
 registry.Node = object.class("node")
 local node_methods = registry.Node.methods
 registry.Node.__tostring = function(self) return registry.fields[self].name end
+
+---Replaces the placeholder c.NODE in the example of an error message with an expression for this node.
+---@param example string
+---@param node Node
+---@return string
+local function for_node(example, node)
+  local name, first = registry.fields[node].name, registry.members[registry.first_cluster]
+  return (example:gsub("c%.NODE", format(first and first.names[name] == node and "c.%s" or "find(\"%s\")", name)))
+end
+
 local function fail_unknown_field(self, key)
   local names = tables.names_of(node_methods)
   for _, name in ipairs(tables.names_of(registry.fields[self])) do names[#names + 1] = name end
-  fail("a node has no %s%s", shown(key), suggestions.hint("node", key, names))
+  fail("a node has no %s%s", shown(key), for_node(suggestions.hint("node", key, names), self))
 end
 -- Looks up a method or field of a node. It must not assign to a table or an upvalue, because wait_until skips needless calls only of
 -- conditions without side effects (lua/host/poll.h).
@@ -57,8 +67,8 @@ end
 function registry.host_of(value, what)
   local host = registry.node_hosts[value]
   if not host then
-    local hint = registry.host_named(value) and format("; write find(%s) for that node", shown(value)) or ""
-    fail("%s must be a node such as c.n1, not %s%s", what, shown(value), hint)
+    if registry.host_named(value) then fail("%s must be a node, not %s; write find(%s) for that node", what, shown(value), shown(value)) end
+    fail("%s must be a node such as c.n1, not %s", what, shown(value))
   end
   return host
 end
@@ -69,7 +79,7 @@ end
 ---@return integer host
 function registry.self_host(self, method)
   local host = registry.node_hosts[self]
-  if not host then fail("call %s with a colon, as in c.n1:%s()", method, method) end
+  if not host then fail("call %s with a colon, as in c.NODE:%s()", method, method) end
   return host
 end
 

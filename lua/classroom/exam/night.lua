@@ -231,7 +231,7 @@ Node.__index = function(_, key)
 end
 
 local function node_of(value, method)
-  if not real[value] then error("call " .. method .. " with a colon and with nodes, as in c.n1:" .. method .. "(...)", 3) end
+  if not real[value] then error("call " .. method .. " with a colon and with nodes, as in c.NODE:" .. method .. "(...)", 3) end
   return real[value]
 end
 
@@ -276,14 +276,14 @@ end)
 action("plug_in", function(node) mend(node, "cable") end)
 action("firewall", function(node, options)
   if type(options) ~= "table" or (options.bus ~= "open" and options.client ~= "open") then
-    error "firewall opens a port, as in c.n1:firewall { bus = \"open\" } or { client = \"open\" }"
+    error "firewall opens a port, as in c.NODE:firewall { bus = \"open\" } or { client = \"open\" }"
   end
   if options.bus then mend(node, "bus") end
   if options.client then mend(node, "client") end
 end)
 action("failover", function(node, options) return node:failover(options) end)
 local function other_of(value, method)
-  return real[value] or error(method .. " requires the other node, as in c.n1:" .. method .. "(c.n2)")
+  return real[value] or error(method .. " requires the other node, as in c.NODE:" .. method .. "(c.OTHER)")
 end
 action("replicate", function(node, other) return node:call("CLUSTER", "REPLICATE", other_of(other, "replicate"):id()) end)
 action("forget", function(node, other) return node:call("CLUSTER", "FORGET", other_of(other, "forget"):id()) end)

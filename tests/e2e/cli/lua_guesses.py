@@ -38,12 +38,17 @@ ERRORS = {
     "c:crash(c.n1)": "c.n1:kill()",
     "expect(c:owner(0) = c.n1)": "with ==",
     **{f"local replica = c.n4 say({typo})": 'did you mean "replica"' for typo in ("replca", "replcia", "repilca")},
-    "c.n2:crsh()": "c.n1:kill()",
+    **dict.fromkeys(["c.n2:crsh()", "c:primaries()[2]:crash()", 'kill "n2"', "c:stop(c.n2)", "c.n2.kill()"], "c.n2:kill()"),
+    "c.n2->kill()": "c.NODE:kill()",
+    'c.n3:freeze "5s"': 'c.n3:freeze() wait "5s" c.n3:thaw()',
+    "c.n5:follow(c.n2)": "c.n5:replicate(c.PRIMARY)",
+    'node { name = "spare" }:crash()': 'find("spare"):kill()',
+    "kill(c:replicas_of(c.n1)[1])": "c.NODE:kill()",
     "c:client { reads = 0.5 }": "mix = {",
 }
 WARNINGS = {
     'local c = cluster { primaries = 3, replicas = 1 } wait "1s"': "add formed = true",
-    START + "c.n1:kill() wait_until(function() return c:owner(0) ~= c.n1 end)": "c:owner(0) and c:owner(0) ~= c.n1",
+    START + "c.n1:kill() wait_until(function() return c:owner(0) ~= c.n1 end)": "c:owner(0) and c:owner(0) ~= c.NODE",
     START + 'c.n1:kill() c.n2:kill() wait "9s" expect(c:owner(0) ~= c.n1)': "passes as soon as the owner is down",
     START + 'expect(c.n1:role() == "master")': ': c.n1:role() is "primary"\n',
     START + 'expect(c.n1.role == "primary")': "call it, as in c.n1:role()",
@@ -139,6 +144,9 @@ class Guesses(unittest.TestCase):
                 for text in ASTERISKS:
                     self.assertIn(text, output, f"{function} {style}")
         self.assertIn("(n1), n2/n3: a term.", run(START + 'beat "(*n1*), *n2*/*n3*: a **term**."').stdout)
+        for function in ("say", "beat"):
+            for text in ("把*n1***提升**为", "**提升***n1*了", "用Redis**集群**和n1*节点*", "返回*-MOVED*。", "n4を**昇格**"):
+                self.assertIn(text.replace("*", ""), run(START + f'{function} "{text}"').stdout)
 
 
 if __name__ == "__main__":

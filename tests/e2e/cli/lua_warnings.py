@@ -107,7 +107,7 @@ class Warnings(unittest.TestCase):
 
     def test_errors_name_the_mistake(self) -> None:
         for line, words in {
-            "isolate(c.n1, c.n2)": "write isolate { c.n1, c.n2 }",
+            "isolate(c.n1, c.n2)": "write isolate { c.NODE, c.OTHER }",
             'figure { "cluster", c, show = "probes" }': "five actors and a key",
             'figure { "queue", c, show = "arrivals" }': "compares two nodes",
             'report("a", 1) figure { "chart", show = "a", over = "x" }': "list rising numbers",

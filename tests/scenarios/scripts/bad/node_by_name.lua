@@ -1,3 +1,3 @@
--- expect: must be a node such as c.n1, not "n2"; write find("n2") for that node
+-- expect: must be a node, not "n2"; write find("n2") for that node
 local c = cluster { primaries = 3, formed = true }
 c:move_slot(5, "n2")
