@@ -128,6 +128,13 @@ static Redirect state_forbids(const Node *self, uint32_t flags)
     return flags & CF_WRITE ? REDIRECT_DOWN_READS : REDIRECT_LOCAL;
 }
 
+static bool uses_channels(const CommandRow *row)
+{
+    return command_is(row, COMMAND_PUBLISH) || command_is(row, COMMAND_SPUBLISH) ||
+           command_is(row, COMMAND_SUBSCRIBE) || command_is(row, COMMAND_SSUBSCRIBE) ||
+           command_is(row, COMMAND_PSUBSCRIBE);
+}
+
 static bool is_migrate(const RedirectQuery *query)
 {
     return !query->exec && command_is(query->commands[0].row, COMMAND_MIGRATE);
@@ -167,7 +174,7 @@ RedirectAnswer redirect_decide(const Node *self, const Keyspace *keys, uint64_t 
 {
     Keys found = {.owner = NODE_NONE, .migrating_to = NODE_NONE, .importing_from = NODE_NONE};
     uint32_t flags = query->has_pubsub ? CF_SHARDED : 0;
-    bool writes = false, crosses = false;
+    bool writes = false, crosses = false, ignores_keys = query->has_pubsub && query->checks_at_exec;
     const Keyspace *current = keys;
     int64_t selected = query->has_databases ? keyspace_number(keys) : 0;
     for (uint32_t i = 0; i < query->count; i++) {
@@ -175,7 +182,9 @@ RedirectAnswer redirect_decide(const Node *self, const Keyspace *keys, uint64_t 
         writes |= ((command->row->flags | command->also) & CF_WRITE) != 0;
         /* EXEC's own flags say nothing; channels in it count as keys (getNodeByQuery). */
         if (!query->exec) flags = command->row->flags | command->also;
-        bool sharded = flags & CF_SHARDED;
+        /* Redis still looks for the keys before the first command that publishes or subscribes (§13.2). */
+        ignores_keys |= query->has_pubsub && uses_channels(command->row);
+        bool sharded = ignores_keys || flags & command->row->flags & CF_SHARDED;
         if (query->has_databases) {
             current = keys_after(current, command, keys, &selected);
             crosses |= crosses_databases(command, selected);
@@ -185,7 +194,7 @@ RedirectAnswer redirect_decide(const Node *self, const Keyspace *keys, uint64_t 
     }
     if (found.any && found.owner == NODE_NONE)
         return answer(REDIRECT_NOT_SERVED, &found, NODE_NONE);
-    if (query->is_queued) found.missing = 0;
+    if (query->is_queued && query->checks_at_exec) found.missing = 0;
     if (!found.any) return answer(REDIRECT_LOCAL, &found, self->self); /* row 4 */
     if (crosses && (found.migrating_to != NODE_NONE || found.importing_from != NODE_NONE))
         return answer(REDIRECT_TRYAGAIN, &found, self->self);

@@ -30,11 +30,11 @@ typedef struct RedirectCommand {
 typedef struct RedirectQuery {
     const RedirectCommand *commands;
     uint32_t count;
-    bool exec;     /* the commands are those of a transaction being executed */
-    bool asking;   /* the client sent ASKING before */
-    bool readonly; /* the client sent READONLY */
-    /* MULTI is queuing the command, in a version that checks for missing keys only at EXEC (rule exec-finds-keys). */
-    bool is_queued;
+    bool exec;            /* the commands are those of a transaction being executed */
+    bool asking;          /* the client sent ASKING before */
+    bool readonly;        /* the client sent READONLY */
+    bool is_queued;       /* MULTI is queuing the command */
+    bool checks_at_exec;  /* only EXEC checks for missing keys (rule exec-finds-keys) */
     bool has_pubsub;      /* EXEC with Pub/Sub is routed like SPUBLISH (rule pubsub-routes-exec) */
     bool crossslot_first; /* CROSSSLOT precedes an unassigned slot (rule crossslot-first) */
     bool knows_open;      /* replicas know which slots are moving (rule setslot-replicated) */

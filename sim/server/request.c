@@ -175,9 +175,9 @@ static RedirectAnswer ask_redirect(const Request *request, const RedirectCommand
                            .exec = command_is(request->row, COMMAND_EXEC),
                            .asking = request->client->asking,
                            .readonly = request->client->readonly,
-                           .is_queued = request->client->in_multi &&
-                                        !command_is(request->row, COMMAND_EXEC) &&
-                                        rule_on(request->env->rules, RULE_EXEC_FINDS_KEYS),
+                           .is_queued =
+                               request->client->in_multi && !command_is(request->row, COMMAND_EXEC),
+                           .checks_at_exec = rule_on(request->env->rules, RULE_EXEC_FINDS_KEYS),
                            .has_pubsub = command_is(request->row, COMMAND_EXEC) &&
                                          multi_has(request->client, CF_PUBSUB) &&
                                          rule_on(request->env->rules, RULE_PUBSUB_ROUTES_EXEC),
