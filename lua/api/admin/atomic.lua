@@ -7,6 +7,7 @@ local format, put, try = string.format, operation.put, admin.try
 
 local atomic = {}
 local POLL_INTERVAL = 20000000 -- 20 ms
+local CLI_POLL_INTERVAL = 100000000 -- 100 ms, as in valkey-cli
 local RETRIES_MAX = 10 -- before a migration is cancelled; a Redis target retries once per second
 
 -- Groups the planned slot moves of one source node by target node. A group has the indices of its moves in the plan, and its slot ranges.
@@ -42,12 +43,13 @@ local function with_name(list, name) return tables.find(list, function(each) ret
 -- The final states of an atomic migration in Valkey. wait_for polls both source and target for them, because a source that has lost its last slot becomes a replica of
 -- the target and clears its list of migrations.
 local over = { success = true, failed = true, cancelled = true }
-local function wait_for(state, from, to, name)
+local function wait_for(state, from, to, name, progress)
   while true do
     local found = with_name(migrations(state, from), name) or with_name(migrations(state, to), name)
     if not found then return "failed", "neither node reports the migration" end
     if over[found.state] then return found.state, found.message end
-    core.sleep(POLL_INTERVAL)
+    if progress then put(state, progress) end
+    core.sleep(state.console and CLI_POLL_INTERVAL or POLL_INTERVAL)
   end
 end
 
@@ -141,6 +143,45 @@ function atomic.move(state, moves, after)
     i, all = following, all + keys
   end
   return all
+end
+
+-- Migrates one group of slots. Returns the error, if any.
+local function migrate_as_cli(state, from, to, group, is_quiet)
+  if not is_quiet then
+    put(state, "Moving slot range %s from %s to %s via atomic slot migration", ranges_text(group.ranges, "%d-%d"), from.address, to.address)
+  end
+  local _, err = admin.ask(state, from, format("CLUSTER MIGRATESLOTS SLOTSRANGE %s NODE %s", ranges_text(group.ranges, "%d %d"), to.id))
+  if err then return err end
+  local newest = migrations(state, from)[1]
+  local result, message = wait_for(state, from, to, newest and newest.name, not is_quiet and ".")
+  return result == "cancelled" and "Slot migration was cancelled" or result == "failed" and message
+end
+
+---Migrates as valkey-cli does: one source and target at a time, and it continues after a failure.
+---@param state table
+---@param moves integer[]
+---@param is_quiet boolean?
+---@param after fun(index: integer, has_failed: boolean?)?
+---@return integer keys
+function atomic.move_as_cli(state, moves, is_quiet, after)
+  local first, keys, failure = 1, 0, nil
+  while moves[first] do
+    local from, groups, following = state.members[moves[first + 1]], groups_from(moves, first)
+    for _, group in ipairs(groups) do
+      local to = state.members[group.to]
+      keys = keys + count_keys(state, moves, group)
+      local err = migrate_as_cli(state, from, to, group, is_quiet)
+      if err then operation.problem(state, "Atomic slot migration failed: %s", err) end
+      failure = failure or err
+      for k, i in ipairs(group.places) do
+        if not err then operation.record_move(state, moves[i], from, to, group.keys[k]) end
+        if after then after(i, err and true) end
+      end
+    end
+    first = following
+  end
+  if failure then operation.stop("an atomic slot migration has failed: " .. failure) end
+  return keys
 end
 
 return atomic

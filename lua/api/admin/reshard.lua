@@ -85,13 +85,13 @@ end
 ---@param state table
 ---@param moves integer[] a flat list of triples: slot, index of the source, index of the target
 ---@param how table
----@param after fun(index: integer)? called after each move
+---@param after fun(index: integer, has_failed: boolean?)? called after each move
 ---@return table result
 function resharding.execute(state, moves, how, after)
   if how.plan then return forecast(state, moves, how) end
   local start, keys = core.now(), 0
   operation.record_plan(state, moves)
-  if how.atomic then keys = atomic.move(state, moves, after) end
+  if how.atomic then keys = state.console and atomic.move_as_cli(state, moves, how.quiet, after) or atomic.move(state, moves, after) end
   for i = 1, how.atomic and 0 or #moves, 3 do
     keys = keys + migration.move(state, state.members[moves[i + 1]], state.members[moves[i + 2]], moves[i], how)
     if after then after(i) end
@@ -275,7 +275,7 @@ end
 ---@param weights table<Node, number>
 ---@param options { threshold: number?, use_empty: boolean? }
 ---@return integer[] moves
----@return fun(index: integer) print_progress
+---@return fun(index: integer, has_failed: boolean?) print_progress
 function resharding.plan_rebalance(state, weights, options)
   local taking, shares, total, threshold = {}, {}, 0, options.threshold or 2
   for i, member in ipairs(state.members) do
@@ -296,8 +296,8 @@ function resharding.plan_rebalance(state, weights, options)
   end
   operation.section(state, "moves")
   announce(1)
-  return moves, function(i)
-    put(state, (groups[i + 3] or i + 3 > #moves) and "#\n" or "#")
+  return moves, function(i, has_failed)
+    if not has_failed then put(state, (groups[i + 3] or i + 3 > #moves) and "#\n" or "#") end
     announce(i + 3)
   end
 end

@@ -26,8 +26,9 @@ local OPTIONS = {
 }
 local VALKEY_ALIASES = { ["fix-with-unreachable-primaries"] = "fix-with-unreachable-masters", ["primary-id"] = "master-id",
   ["only-primaries"] = "only-masters", ["use-empty-primaries"] = "use-empty-masters", replica = "slave" }
+local VALKEY_OPTIONS = { ["use-atomic-slot-migration"] = { "atomic" } }
 local NOT_SIMULATED = { copy = true, ["from-askpass"] = true, ["from-pass"] = true, ["from-user"] = true,
-  ["search-multiple-owners"] = true, ["use-atomic-slot-migration"] = true }
+  ["search-multiple-owners"] = true }
 local REPEATED_WEIGHT = "WARNING: you cannot use --cluster-weight more than once.\n" ..
   "You can set more weights by adding them as a space-separated list, ie:\n--cluster-weight n1=w n2=w"
 
@@ -48,7 +49,7 @@ function tool_options.parse(words, is_valkey)
   local arguments, i = { operands = {} }, 2 ---@type table<string, any>, integer
   while words[i] do
     local name = words[i]:match "^%-%-cluster%-(.*)"
-    local option = OPTIONS[is_valkey and VALKEY_ALIASES[name] or name]
+    local option = OPTIONS[is_valkey and VALKEY_ALIASES[name] or name] or is_valkey and VALKEY_OPTIONS[name]
     if is_operand(words[i]) then
       local operands
       operands, i = take_while(words, i, is_operand)

@@ -62,8 +62,8 @@ function tool_slots.reshard(state, arguments)
   if #moves == 0 then return true end
   state.move_error, console.ignores_failure = MOVE_ERROR, state.is_valkey
   console.section "moves"
-  resharding.execute(state, moves, { pipeline = arguments.pipeline, replace = arguments.replace },
-    state.is_valkey and function() put(state, "#") end or nil)
+  resharding.execute(state, moves, { pipeline = arguments.pipeline, replace = arguments.replace, atomic = arguments.atomic },
+    state.is_valkey and function(_, has_failed) put(state, has_failed and "" or "#") end or nil)
   return true
 end
 
@@ -96,7 +96,7 @@ function tool_slots.rebalance(state, arguments)
   end
   state.move_error = state.is_valkey and MOVE_ERROR or "*** clusterManagerMoveSlot: %s"
   state.console.ignores_failure = state.is_valkey
-  resharding.execute(state, moves, { pipeline = arguments.pipeline, replace = arguments.replace, quiet = true }, print_progress)
+  resharding.execute(state, moves, { pipeline = arguments.pipeline, replace = arguments.replace, atomic = arguments.atomic, quiet = true }, print_progress)
   return true
 end
 
