@@ -63,6 +63,10 @@ function shell.is_request(line)
 end
 
 local function advice_for(name, line)
+  if line:find "%s['\"]?[%w/.]+%-cli%f[%W]" then -- WATCH and TIME are also Redis commands
+    if name == "watch" then return "This terminal has no watch; enter the command without it, and repeat it after sleep 2." end
+    if name == "time" then return "This terminal has no time command; enter the line without it." end
+  end
   if name == "exit" or name == "quit" then return "This is already the shell, and it stays open; help lists its commands." end
   if name == "sudo" then return "This terminal needs no sudo; enter the line without it." end
   if name == "cd" or name == "mkdir" then
