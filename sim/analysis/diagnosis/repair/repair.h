@@ -239,9 +239,6 @@ void plans_keep(Plans *plans, Plan *plan);
 /* Adds the best plans to the diagnosis as repairs, and frees all plans. */
 void plans_offer(Diagnosis *diagnosis, Plans *plans, const Survey *survey, bool is_tested);
 
-/* Writes the steps of a plan and its shell script into *repair. The script prints repair->warning. */
-void plan_write_steps(const Plan *plan, const Survey *survey, Repair *repair);
-
 /* The state of the search for repairs, which carries out each plan on a branch and judges the result. */
 typedef struct Search {
     Trial trial;

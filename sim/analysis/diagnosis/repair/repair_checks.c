@@ -138,22 +138,19 @@ static bool has_peer(const Action *action)
            action_sends(action, "CLUSTER MEET");
 }
 
-/* Checks that each copy which others will take has at least half of the expected keys. A running node is checked before
- * the steps. A primary that returns is checked after them, against the key count of its replica. */
-static void check_kept_copies(RepairScript *script, bool is_result)
+/* Checks that each running node whose copy others will take still has at least half of its keys. */
+static void check_kept_copies(RepairScript *script)
 {
     const Survey *survey = script->survey;
     Overwrites overwrites = overwrites_of_plan(script->plan, survey);
     NodeId last = NODE_NONE;
     for (EACH_ITEM(Overwrite, overwrite, &overwrites)) {
-        NodeId kept = overwrite->copies.kept, counted = is_result ? overwrite->copies.erased : kept;
+        NodeId kept = overwrite->copies.kept;
         uint64_t keys;
-        if (kept == last || survey->nodes[kept].runs == is_result ||
-            !script_reaches(script, kept) || !shard_copy_keys(survey, counted, &keys) || keys == 0)
+        if (kept == last || !survey->nodes[kept].runs || !shard_copy_keys(survey, kept, &keys) ||
+            keys == 0)
             continue;
-        Text *out = shell_line(&script->shell);
-        if (is_result) text_append(out, "node_lists %s myself,slave || ", AT(script, kept));
-        text_append(out, "%s %s %" PRIu64, shell_use(&script->shell, SHELL_CHECK_HAS_KEYS),
+        text_append(shell_call(&script->shell, SHELL_CHECK_HAS_KEYS), "%s %" PRIu64,
                     AT(script, kept), keys);
         last = kept;
     }
@@ -174,7 +171,7 @@ void checks_write_nodes(RepairScript *script)
         }
     }
     memset(script->started, 0, sizeof(script->started));
-    if (is_reachable) check_kept_copies(script, false);
+    if (is_reachable) check_kept_copies(script);
 }
 
 bool checks_write_proofs(RepairScript *script, const Remedy *remedy)
@@ -336,6 +333,26 @@ static void check_effect(RepairScript *script, const Action *action)
     }
 }
 
+/* Checks that each primary that the plan has brought back has at least half of the keys that its replica had. */
+static void check_returned_primaries(RepairScript *script)
+{
+    const Survey *survey = script->survey;
+    Overwrites overwrites = overwrites_of_plan(script->plan, survey);
+    NodeId last = NODE_NONE;
+    for (EACH_ITEM(Overwrite, overwrite, &overwrites)) {
+        NodeId primary = overwrite->copies.kept;
+        uint64_t keys;
+        if (primary == last || survey->nodes[primary].runs || !script_reaches(script, primary) ||
+            !shard_copy_keys(survey, overwrite->copies.erased, &keys) || keys == 0)
+            continue;
+        Text *out = shell_call(&script->shell, SHELL_NODE_LISTS);
+        text_append(out, "%s myself,slave || %s %s %" PRIu64, AT(script, primary),
+                    shell_use(&script->shell, SHELL_CHECK_HAS_KEYS), AT(script, primary), keys);
+        last = primary;
+    }
+    array_deinit(NULL, &overwrites);
+}
+
 /* The final search finds the keys that the old primary of a promoted Redis replica had migrated, which no open slot
  * reveals. It is skipped if slots stay uncovered, as their keys would be found too. */
 void checks_write_result(RepairScript *script)
@@ -358,7 +375,7 @@ void checks_write_result(RepairScript *script)
         Text *out = shell_call(shell, SHELL_WAIT_FOR);
         text_append(out, "%s %s", shell_use(shell, SHELL_NODE_SERVES), AT(script, node));
     }
-    check_kept_copies(script, true);
+    check_returned_primaries(script);
     if (!script->has_changed_owners ||
         (script->survey->assigned < SLOT_COUNT && !script->has_assigned))
         return;

@@ -1,6 +1,6 @@
 /* repair_plans.c -- orders plans by their loss and risk, and turns the best ones into repairs. */
 #include "sim/analysis/diagnosis/repair/repair_overwrites.h"
-#include "sim/analysis/diagnosis/repair/repair_stakes.h"
+#include "sim/analysis/diagnosis/repair/repair_script.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -167,8 +167,8 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *sur
     Repair repair = {.is_tested = is_tested, .takes = plan->takes};
     plan_append_title(plan, &repair.title);
     if (plan_has_harm(plan, HARM_TAKEOVER)) text_append(&repair.warning, TAKEOVER_WARNING);
-    plan_write_steps(plan, survey, &repair);
     Stakes stakes = stakes_of_plan(plan, survey);
+    plan_write_steps(plan, survey, &stakes, &repair);
     if (!is_tested) stakes_append(&stakes, STAKES_SHOWN, &repair.loss);
     stakes_deinit(&stakes);
     if (is_tested) loss_describe(&plan->loss, survey, &repair);

@@ -1,7 +1,7 @@
 /* repair_proposal.c -- see repair_proposal.h. */
 #include "sim/analysis/diagnosis/repair/repair_proposal.h"
 
-#include "sim/analysis/diagnosis/repair/repair_stakes.h"
+#include "sim/analysis/diagnosis/repair/repair_script.h"
 #include "sim/analysis/diagnosis/repair/shard_copies.h"
 
 #include <string.h>
@@ -129,7 +129,7 @@ Repair proposal_describe(Proposal *proposal, bool is_first_step, uint64_t *keys_
     plan_set_times(plan, 0, PROMOTION_GAP, HARM_FORCE);
     plan_append_title(plan, &repair.title);
     describe_warnings(proposal, &repair.warning);
-    plan_write_steps(plan, proposal->survey, &repair);
+    plan_write_steps(plan, proposal->survey, &stakes, &repair);
     append_loss(plan, &stakes, STAKES_SHOWN, &repair.loss);
     append_loss(plan, &stakes, 1, &repair.summary);
     stakes_deinit(&stakes);

@@ -66,25 +66,35 @@ static bool is_provable_at_start(const Plan *plan, const Remedy *remedy)
     return true;
 }
 
-/* The operator may take long to answer, so the nodes are checked again after a question. */
-static void write_start(RepairScript *script, const Repair *repair)
+/* Defines the shell function check_nodes. Returns false, and writes nothing, if the plan has no node to check. */
+static bool define_node_checks(RepairScript *script)
 {
     Shell *shell = &script->shell;
-    Stakes stakes = stakes_of_plan(script->plan, script->survey);
-    text_append(shell_line(shell), "check_nodes() { :");
+    uint32_t start = shell->body.size;
+    text_append(shell_line(shell), "check_nodes() {");
+    uint32_t empty = shell->body.size;
     shell->depth++;
     checks_write_nodes(script);
     shell->depth--;
-    text_append(shell_line(shell), "}");
+    bool has_checks = shell->body.size > empty;
+    if (has_checks) text_append(shell_line(shell), "}");
+    else text_cut(&shell->body, start);
+    return has_checks;
+}
+
+/* The operator may take long to answer, so the nodes are checked again after a question. */
+static void write_start(RepairScript *script, const Stakes *stakes, const Repair *repair)
+{
+    Shell *shell = &script->shell;
+    bool has_checks = define_node_checks(script);
     if (repair->warning.size > 0) write_message(script, repair->warning.chars);
-    text_append(shell_line(shell), "check_nodes");
-    for (EACH_ITEM(Stake, stake, &stakes))
+    if (has_checks) text_append(shell_line(shell), "check_nodes");
+    for (EACH_ITEM(Stake, stake, stakes))
         checks_append_sentence(shell_call(shell, SHELL_ADD_RISK), stake->sentence.chars);
     for (EACH_REMEDY(remedy, script->plan)) {
         if (is_provable_at_start(script->plan, remedy)) checks_write_proofs(script, remedy);
     }
-    text_append(shell_call(shell, SHELL_ASK_OPERATOR), "&& check_nodes");
-    stakes_deinit(&stakes);
+    text_append(shell_call(shell, SHELL_ASK_OPERATOR), "%s", has_checks ? "&& check_nodes" : "");
 }
 
 static void write_remedy(RepairScript *script, const Remedy *remedy, Repair *repair,
@@ -127,7 +137,7 @@ static void write_comments(Repair *repair)
     }
 }
 
-void plan_write_steps(const Plan *plan, const Survey *survey, Repair *repair)
+void plan_write_steps(const Plan *plan, const Survey *survey, const Stakes *stakes, Repair *repair)
 {
     RepairScript script = {.survey = survey, .plan = plan};
     SimSpan elapsed = 0;
@@ -136,7 +146,7 @@ void plan_write_steps(const Plan *plan, const Survey *survey, Repair *repair)
                           action_needs_tls(&(Action){.kind = ACTION_CALL,
                                                      .host = survey->nodes[survey->witness].host},
                                            survey->input);
-    write_start(&script, repair);
+    write_start(&script, stakes, repair);
     for (EACH_REMEDY(remedy, plan)) write_remedy(&script, remedy, repair, &elapsed);
     checks_write_result(&script);
     shell_finish(&script.shell, &repair->script);

@@ -43,6 +43,9 @@ static inline bool script_reaches(const RepairScript *script, NodeId node)
     return member->runs || (!member->is_replaced && bitset_has(script->started, member->host));
 }
 
+/* Writes the steps of a plan and its shell script into *repair. The script prints repair->warning. */
+void plan_write_steps(const Plan *plan, const Survey *survey, const Stakes *stakes, Repair *repair);
+
 /* --- repair_checks.c --- */
 
 /* Writes the checks that the nodes are still as diagnosed, including that those which did not answer still do not. */

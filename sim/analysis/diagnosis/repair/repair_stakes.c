@@ -252,7 +252,9 @@ void stakes_append(const Stakes *stakes, uint32_t shown, Text *out)
     if (stakes->count > 0) text_append(out, "This can lose keys.");
     for (uint32_t i = 0; i < stakes->count && i < shown; i++)
         text_append(out, " %s", stakes->items[i].sentence.chars);
-    if (stakes->count > shown) text_append(out, " The script lists all %u risks.", stakes->count);
+    if (stakes->count > shown)
+        text_append(out, " The script lists %u more risk%s.", stakes->count - shown,
+                    stakes->count - shown == 1 ? "" : "s");
 }
 
 void stakes_deinit(Stakes *stakes)
