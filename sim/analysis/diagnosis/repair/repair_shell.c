@@ -60,7 +60,7 @@ static const struct {
         "{ info=$(query_node \"$1\" INFO) || abort_repair; }"},
     [SHELL_INFO_FIELD] = {"info_field", NEEDS(READ_INFO),
         "{ printf '%s\\n' \"$info\" | tr -d '\\r' | sed -n \"s/^$1://p\"; }"},
-    [SHELL_CHECK_HAS_KEYS] = {"check_has_keys", NEEDS(INFO_FIELD) | NEEDS(NODE_LISTS),
+    [SHELL_CHECK_HAS_KEYS] = {"check_has_keys", NEEDS(INFO_FIELD),
         "{ read_info \"$1\"; count=$(info_field 'db[0-9]*' | awk -F= '{ n += $2 } END { printf \"%.0f\", n }'); "
             "[ $((2 * count)) -ge \"$2\" ] || abort_repair \"$1 has lost keys: it has $count instead of $2\"; }"},
     [SHELL_CHECK_EMPTY] = {"check_empty", NEEDS(INFO_FIELD) | NEEDS(ADD_RISK),
@@ -107,34 +107,46 @@ static const struct {
             "so even the search for keys can make it evict some\"; full=\"$full $1 \"; }\n"
         "}"},
     /* Finds keys in slots that their primary does not own, and sets $strays to lines of "SLOT NODE KEYS", plus "open"
-     * if the node imports the slot. Redis 8.6 hides keys in slots that it neither owns nor imports, except from INFO,
-     * so the EVAL imports such slots briefly; no client can write meanwhile. That would clear a MIGRATING mark, so
-     * such a slot is taken to have all remaining hidden keys. It builds no table of all slots, which
-     * would need half a megabyte. */
+     * if the node imports the slot. An EVAL blocks the node, so each returns a cursor after 4,000 commands.
+     *
+     * Redis 8.6 hides keys in slots that it neither owns nor imports, except from INFO. The first EVAL counts them, by
+     * subtracting the keys of all other slots; it cannot be divided, because clients write to those. Until all are
+     * found, the later ones import each slot briefly. That would clear a MIGRATING mark, so such a slot is taken to
+     * have all remaining hidden keys. There is no table of all slots, which would need half a megabyte. */
     [SHELL_FIND_STRAYS] = {"find_strays", NEEDS(CHECK_HEADROOM) | NEEDS(ASK_OPERATOR),
         "{\n"
         "  searched=$* known=$full; for node in \"$@\"; do check_headroom \"$node\"; done; "
             "[ \"$full\" = \"$known\" ] || ask_operator\n"
-        "  strays=$(for node in \"$@\"; do query_node \"$node\" EVAL "
-            "\"local function cluster(...) return redis.call('CLUSTER', ...) end\n"
-        "    local me, open, left, keys, out = cluster('NODES'):match('myself,master.-connected([^\\n]*)'), "
-            "{}, {}, {}, {}; if not me then return out end\n"
+        "  strays=$(for node in \"$@\"; do cursor='0 -1'; while [ -n \"$cursor\" ]; do "
+            "reply=$(query_node \"$node\" EVAL \"\n"
+        "    local from, hidden, calls, db, dbs, open, left, out = ARGV[1] + 0, ARGV[2] + 0, 0, nil, {}, {}, {}, {}\n"
+        "    local function call(...) calls = calls + 1; return redis.call(...) end\n"
+        "    local me, info = call('CLUSTER', 'NODES'):match('myself,master.-connected([^\\n]*)'), "
+            "call('INFO', 'keyspace'); if not me then return out end\n"
+        "    for s, mark in me:gmatch('%[(%d+)%-(.)') do if mark == '<' then open[s + 0] = ' open' "
+            "else left[s + 0] = true end end\n"
+        "    for d in info:gmatch('db(%d+):') do table.insert(dbs, d) end\n"
+        "    local function count(s) local n = 0; for _, d in ipairs(dbs) do if d ~= db then db = d; "
+            "call('SELECT', d) end; n = n + call('CLUSTER', 'COUNTKEYSINSLOT', ('%d'):format(s)) end; return n end\n"
         "    local function foreign(f) local n = 0; for a, b in (me .. ' 16384'):gmatch(' (%d+)%-?(%d*)') do "
-            "for s = n, a - 1 do f(s) end; n = (tonumber(b) or a) + 1 end end\n"
-        "    for s in me:gmatch('%[(%d+)%-<') do open[s + 0] = ' open' end; "
-            "for s in me:gmatch('%[(%d+)%->') do left[s + 0] = true end\n"
-        "    for db, hidden in redis.call('INFO', 'keyspace'):gmatch('db(%d+):keys=(%d+)') do "
-            "redis.call('SELECT', db)\n"
-        "      for s = 0, 16383 do hidden = hidden - cluster('COUNTKEYSINSLOT', s) end\n"
-        "      foreign(function(s) local n = cluster('COUNTKEYSINSLOT', s); "
-            "if n == 0 and hidden > 0 and not open[s] and not left[s] then\n"
-        "        cluster('SETSLOT', s, 'IMPORTING', cluster('MYID')); n = cluster('COUNTKEYSINSLOT', s); "
-            "cluster('SETSLOT', s, 'STABLE'); hidden = hidden - n end\n"
-        "        if n > 0 then keys[s] = (keys[s] or 0) + n end end)\n"
-        "      foreign(function(s) if left[s] and hidden > 0 then keys[s] = keys[s] or hidden end end) end\n"
-        "    foreign(function(s) if keys[s] or open[s] then "
-            "table.insert(out, s .. ' $node ' .. (keys[s] or 0) .. (open[s] or '')) end end)\n"
-        "    return out\" 0 || exit; done) || abort_repair\n"
+            "for s = n, a - 1 do if f(s) then return s end end; n = (tonumber(b) or a) + 1 end end\n"
+        "    local function add(s, n) table.insert(out, s .. ' $node ' .. n .. (open[s] or '')) end\n"
+        "    if hidden < 0 and call('INFO', 'server'):match('redis_version:(%d+)') + 0 >= 8 then "
+            "hidden = tonumber(info:match('keys=(%d+)') or 0)\n"
+        "      for a, b in me:gmatch(' (%d+)%-?(%d*)') do for s = a + 0, tonumber(b) or a + 0 do "
+            "hidden = hidden - count(s) end end\n"
+        "      foreign(function(s) if open[s] then hidden = hidden - count(s) end end) end\n"
+        "    local stop = foreign(function(s) if s < from then return elseif calls >= 4000 then return true end\n"
+        "      local n = count(s); if n == 0 and hidden > 0 and not open[s] and not left[s] then\n"
+        "        call('CLUSTER', 'SETSLOT', s, 'IMPORTING', call('CLUSTER', 'MYID')); n = count(s); "
+            "call('CLUSTER', 'SETSLOT', s, 'STABLE') end\n"
+        "      if n > 0 or open[s] then add(s, n) end; if not open[s] then hidden = hidden - n end end)\n"
+        "    if stop then table.insert(out, 'next ' .. stop .. ' ' .. math.max(hidden, 0))\n"
+        "    elseif hidden > 0 then foreign(function(s) if left[s] and not open[s] and count(s) == 0 then "
+            "add(s, hidden) end end) end\n"
+        "    return out\" 0 \"${cursor% *}\" \"${cursor#* }\") || exit\n"
+        "    cursor=$(echo \"$reply\" | sed -n 's/^next //p'); echo \"$reply\" | sed '/^next/d'; "
+            "done; done) || abort_repair\n"
         "}"},
     [SHELL_SELECT_STRAYS] = {"select_strays", 0,
         "{\n"
