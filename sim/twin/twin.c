@@ -55,6 +55,7 @@ void twin_deinit(Twin *twin)
     array_deinit(NULL, &twin->directives);
     array_deinit(NULL, &twin->settings);
     array_deinit(NULL, &twin->zones);
+    array_deinit(NULL, &twin->pods);
 }
 
 bool twin_node_is_at(const TwinNode *node, const char *address)

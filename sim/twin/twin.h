@@ -71,6 +71,13 @@ typedef struct TwinZone {
     char name[TWIN_NAME_SIZE], pattern[TWIN_NAME_SIZE]; /* pattern: a glob for its nodes, or "" */
 } TwinZone;
 
+/* A row of `kubectl get pods -o wide`. */
+typedef struct TwinPod {
+    char name[TWIN_NAME_SIZE], namespace_name[TWIN_NAME_SIZE]; /* only -A shows the namespace */
+    IpText ip;                                                 /* "" if the pod has none */
+    bool is_running;
+} TwinPod;
+
 typedef struct TwinView TwinView;           /* what one node reported (view.h) */
 typedef struct TwinNote TwinNote;           /* a remark on the input (account.h) */
 typedef struct TwinProblem TwinProblem;     /* an error in the input (problems.h) */
@@ -92,6 +99,7 @@ typedef struct Twin {
     uint64_t given[BITSET_WORDS(SETTINGS_MAX)]; /* bit set of the directives that the input sets */
     ARRAY_OF(TwinSetting) settings;
     ARRAY_OF(TwinZone) zones;
+    ARRAY_OF(TwinPod) pods;
     ARRAY_OF(Text) files;
     ARRAY_OF(TwinProblem) problems;
     ARRAY_OF(TwinLogSpan) log_spans;

@@ -81,14 +81,13 @@ static bool read_other_text(Reading *reading)
 static void read_line(Reading *reading)
 {
     /* In this order: JSON can resemble a node line, and a node line can stand in a comment. */
-    static bool (*const readers[])(Reading *) = {read_punctuation,     reading_log,
-                                                 reading_topology,     reading_check,
-                                                 reading_node_line,    reading_prompt,
-                                                 reading_info,         reading_heading,
-                                                 read_comment,         reading_error,
-                                                 reading_config,       reading_dbsize,
-                                                 reading_damaged_line, reading_unknown_directive,
-                                                 reading_syslog,       read_other_text};
+    static bool (*const readers[])(Reading *) = {
+        read_punctuation, reading_log,          reading_topology,
+        reading_check,    reading_node_line,    reading_pod,
+        reading_prompt,   reading_info,         reading_heading,
+        read_comment,     reading_error,        reading_config,
+        reading_dbsize,   reading_damaged_line, reading_unknown_directive,
+        reading_syslog,   read_other_text};
     reading_follow_origin(reading);
     for (size_t i = 0; i < ARRAY_LENGTH(readers); i++) {
         Slice line = paste_line(&reading->paste, reading->at);

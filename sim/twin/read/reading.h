@@ -114,7 +114,7 @@ void reading_cite(Reading *reading, TwinNoteKind kind, uint32_t first, uint32_t 
 /* Rejects the whole input because of this line. Always returns true, which a reader passes on as "line handled". */
 bool reading_refuse(Reading *reading, uint32_t line, const char *why);
 
-/* --- read_nodes.c, read_check.c, read_topology.c, read_config.c, read_info.c --- */
+/* --- read_nodes.c, read_check.c, read_topology.c, read_config.c, read_info.c, read_pods.c --- */
 
 Break reading_find_break(Reading *reading);
 bool reading_node_line(Reading *reading);
@@ -126,5 +126,6 @@ bool reading_config(Reading *reading);
 bool reading_unknown_directive(Reading *reading);
 bool reading_info(Reading *reading);
 bool reading_dbsize(Reading *reading);
+bool reading_pod(Reading *reading);
 
 #endif

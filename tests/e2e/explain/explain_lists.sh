@@ -16,6 +16,7 @@ for file in "$recorded"/*.txt; do
     cp first.txt "$name.first.txt"
     diagnoses "$(sed -n 's/^# all lists: //p' "$file")" "$name.txt"
     lacks '\bn[0-9]\b'
+    lacks 'check_nodes() {[ :]*}\|lists all [0-9]* risks'
     diagnoses "$(sed -n 's/^# first list: //p' "$file")" "$name.first.txt"
     lacks '-cli .*\(ADDSLOTS\|FORGET\|RESET\|cluster fix\)'
 done
@@ -23,7 +24,8 @@ holds "fewer than ten recordings" test "$(find "$recorded" -name '*.txt' | wc -l
 
 # One side of a partition cannot rule out a crash. With both sides, no primary that runs is replaced without a vote.
 explains 1 primary-cut-off.first.txt
-says 'seen from a minority is not a crash' TAKEOVER
+says 'seen from a minority is not a crash' 'No repair is offered until'
+lacks 'FAILOVER TAKEOVER\|Bring back\|down too\|[0-9] is down'
 explains 1 primary-cut-off.txt
 says 'Where the nodes disagree' 'The owner of slots 0-5460 is [0-9.]*\.1:[0-9]* according'
 says 'is a replica of' 'fail. according'
@@ -34,6 +36,9 @@ explains 1 two-clusters.txt
 lacks '-cli .*MEET'
 explains 1 new-addresses.txt
 says '-cli -h [0-9.]*\.101 -p [0-9]* CLUSTER MEET [0-9.]*\.102 '
+explains 1 new-addresses.first.txt
+says 'the peers may be running'
+lacks 'Bring back'
 explains 1 forgotten.txt
 says '\.6:[0-9]* is unknown according'
 explains 0 healthy.first.txt

@@ -246,7 +246,7 @@ def partition(c: Cluster, minority: list[Node]) -> None:
 
 @fault(
     "none two-owners minority-side lost-replica",
-    from_first="down too-few-voters no-replica unreachable lost-replica",
+    from_first="down too-few-voters unreachable lost-replica",
 )
 def primary_cut_off(c: Cluster) -> None:
     partition(c, c.form(relays=True)[:1])

@@ -1,5 +1,6 @@
 /* why_failover.c -- This file finds out why no replica replaces a failed primary, or why none has yet (findings.h). */
 #include "sim/analysis/diagnosis/causes/findings.h"
+#include "sim/analysis/diagnosis/lists/lists.h"
 
 #include "sim/base/text/duration.h"
 
@@ -17,6 +18,11 @@ static void set_quorum(Findings *findings, const Nodes *able, const Nodes *unabl
     quorum->needed = findings->survey->quorum;
     for (EACH_NODE(node, able)) array_push(NULL, &quorum->able, nodes[node].host);
     for (EACH_NODE(node, unable)) array_push(NULL, &quorum->unable, nodes[node].host);
+}
+
+static bool doubts_silence(const Survey *survey)
+{
+    return survey->input->lists && lists_doubt_silence(survey->input->lists);
 }
 
 static void add_too_few(Findings *findings, const Nodes *able, const Nodes *unable)
@@ -39,7 +45,9 @@ static void add_too_few(Findings *findings, const Nodes *able, const Nodes *unab
             findings_add(findings, CAUSE_TOO_FEW_VOTERS, LASTS | DECISIVE, unable,
                          "%s of the %s primaries must %s. ", needed.chars, all.chars, task);
         Text *text = &cause->text;
-        if (able->count == 0) text_append(text, "None is left.");
+        if (!some_run && doubts_silence(survey))
+            text_append(text, "No list reaches %s.", LIST(survey, unable));
+        else if (able->count == 0) text_append(text, "None is left.");
         else if (some_run)
             text_append(text, "%s cannot reach %s.", LIST(survey, able), LIST(survey, unable));
         else text_append(text, "Only %s %s left.", LIST(survey, able), VERB(able, "is", "are"));
@@ -138,7 +146,7 @@ static void find_no_replica(Findings *findings, NodeId primary, bool has_voters)
     } else if (replicas.count == 0) {
         findings_add(findings, CAUSE_NO_REPLICA, LASTS | DECISIVE, &named,
                      "%s has no replica that could take over its slots.", NAME(survey, primary));
-    } else if (!has_one) {
+    } else if (!has_one && !doubts_silence(survey)) {
         findings_add(findings, CAUSE_NO_REPLICA, LASTS | DECISIVE, &named,
                      "No replica can take over from %s: %s %s %s.", NAME(survey, primary),
                      LIST(survey, &replicas), VERB(&replicas, "is", "are"),

@@ -42,13 +42,18 @@ static void add_unreachable(Findings *findings, const Nodes *nodes, unsigned wei
         [SYMPTOM_SILENT] =
             "The link is open or opening, as with a frozen process, a machine that is "
             "off, or a partition; a crash can look the same."};
+    const Lists *lists = findings->survey->input->lists;
+    const char *meaning = meanings[symptom];
+    if (lists->is_isolated && !lists->uses_pods && lists_doubt_silence(lists))
+        meaning = "No list reaches any peer, so the peers may be running: at new addresses, as "
+                  "after a restart of all pods, or behind a partition.";
     const char *flag = symptom == SYMPTOM_OMITTED ? "omitted by `--cluster check`"
                        : verdict == FLAG_FAIL     ? "marked `fail`"
                        : verdict == FLAG_PFAIL    ? "only suspected (`fail?`)"
                                                   : "not suspected yet";
-    findings_add(
-        findings, CAUSE_UNREACHABLE, weight, nodes, "%s %s %s. %s", LIST(findings->survey, nodes),
-        VERB(nodes, "does not answer and is", "do not answer and are"), flag, meanings[symptom]);
+    findings_add(findings, CAUSE_UNREACHABLE, weight, nodes, "%s %s %s. %s",
+                 LIST(findings->survey, nodes),
+                 VERB(nodes, "does not answer and is", "do not answer and are"), flag, meaning);
 }
 
 static void find_unreachable(Findings *findings, const uint64_t *needed, uint16_t verdict,
@@ -60,7 +65,8 @@ static void find_unreachable(Findings *findings, const uint64_t *needed, uint16_
     unsigned weight = LASTS;
     for (EACH_NODE(node, &survey->members)) {
         if (survey->nodes[node].runs || lists->nodes[node].is_replaced ||
-            verdict_of(lists, node) != verdict || symptom_of(lists, node) != symptom)
+            lists->nodes[node].has_moved || verdict_of(lists, node) != verdict ||
+            symptom_of(lists, node) != symptom)
             continue;
         array_push(NULL, &nodes, node);
         if (bitset_has(needed, node)) weight |= DECISIVE;
@@ -69,16 +75,36 @@ static void find_unreachable(Findings *findings, const uint64_t *needed, uint16_
     array_deinit(NULL, &nodes);
 }
 
+static void find_moved_nodes(Findings *findings, const uint64_t *needed)
+{
+    const Survey *survey = findings->survey;
+    Nodes nodes = {0};
+    unsigned weight = LASTS;
+    for (EACH_NODE(node, &survey->members)) {
+        if (!survey->input->lists->nodes[node].has_moved) continue;
+        array_push(NULL, &nodes, node);
+        if (bitset_has(needed, node)) weight |= DECISIVE;
+    }
+    if (nodes.count > 0)
+        findings_add(
+            findings, CAUSE_STALE_ADDRESSES, weight, &nodes,
+            "The cluster still tries %s, but the table of pods shows %s.", LIST(survey, &nodes),
+            VERB(&nodes, "a running pod at a new address", "running pods at new addresses"));
+    array_deinit(NULL, &nodes);
+}
+
 void find_silent_nodes(Findings *findings, const uint64_t *needed)
 {
     static const uint16_t verdicts[] = {FLAG_FAIL, FLAG_PFAIL, 0};
     const Survey *survey = findings->survey;
+    find_moved_nodes(findings, needed);
     for (size_t i = 0; i < ARRAY_LENGTH(verdicts); i++) {
         for (Symptom symptom = 0; symptom < SYMPTOM_COUNT; symptom++)
             find_unreachable(findings, needed, verdicts[i], symptom);
     }
     for (EACH_NODE(node, &survey->members)) {
-        if (!survey->input->lists->nodes[node].is_replaced) continue;
+        const ListedNode *listed = &survey->input->lists->nodes[node];
+        if (!listed->is_replaced || listed->has_moved) continue;
         findings_add(findings, CAUSE_NEW_IDENTITY,
                      LASTS | (bitset_has(needed, node) ? DECISIVE : 0), NODES(node),
                      "Another node ID answers at the address of %s, as after `CLUSTER RESET HARD`, "

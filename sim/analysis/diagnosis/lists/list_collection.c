@@ -35,12 +35,33 @@ static void add_endpoint(Endpoints *endpoints, const char *address)
     if (added.chars[0]) array_push(NULL, endpoints, added);
 }
 
+static void add_host(Endpoints *endpoints, const char *host, uint16_t port)
+{
+    Text address = {0};
+    text_append(&address, "%s:%u", host, port > 0 ? port : 6379U);
+    add_endpoint(endpoints, address.chars);
+    text_deinit(&address);
+}
+
+/* If no node reaches another, all listed addresses may be stale, so host names are preferred to them. */
 static void add_listed_nodes(Endpoints *endpoints, const Lists *lists)
 {
+    const Twin *twin = lists->twin;
     for (NodeId node = 0; node < lists->node_count; node++) {
+        const ListedNode *listed = &lists->nodes[node];
+        const TwinNode *known = &twin->nodes.items[node];
         AddrId addr = input_host(&lists->input, node)->addr;
-        if (lists_has_ip(lists, addr))
+        if (listed->has_moved && !listed->pod) continue;
+        if (listed->pod && listed->pod->is_running && !listed->is_at_prompt)
+            add_host(endpoints, listed->pod->ip.chars, known->port);
+        else if (lists->is_isolated && known->host_name[0] && !listed->is_at_prompt)
+            add_host(endpoints, known->host_name, known->port);
+        else if (lists_has_ip(lists, addr))
             add_endpoint(endpoints, addr_text(lists_addr(lists, addr)).chars);
+    }
+    for (EACH_ITEM(TwinPod, pod, &twin->pods)) {
+        if (lists_is_new_pod(lists, pod))
+            add_host(endpoints, pod->ip.chars, twin->nodes.items[0].port);
     }
 }
 
@@ -98,6 +119,8 @@ void list_collection_write(Collection *out, const Twin *twin, const Survey *surv
     if (survey) add_listed_nodes(&endpoints, survey->input->lists);
     else add_views(&endpoints, twin);
     for (EACH_PROBLEM(problem, twin)) {
+        NodeId node = survey ? list_problems_node(survey->input->lists, problem) : NODE_NONE;
+        if (node != NODE_NONE && survey->input->lists->nodes[node].has_moved) continue;
         if (problem->end_line == 0 && (!survey || problem->place.view == TWIN_NO_VIEW))
             add_endpoint(&endpoints, problem->address.chars);
     }
@@ -108,7 +131,11 @@ void list_collection_write(Collection *out, const Twin *twin, const Survey *surv
         endpoints.count == 0
             ? "The input has no address: replace the one at the end with those of your nodes."
             : "Add the present address of each node that is missing or has moved.");
-    if (!survey || !lists_are_complete(survey))
+    if (survey && survey->input->lists->is_isolated && twin->pods.count == 0)
+        text_append(&out->text, " On Kubernetes, add the output of `kubectl get pods -o wide`.");
+    if (survey && lists_doubt_silence(survey->input->lists))
+        text_append(&out->text, " No repair is offered until the input shows which nodes run.");
+    else if (!survey || !lists_are_complete(survey))
         text_append(&out->text, " Repairs that assign slots or forget nodes are withheld until the "
                                 "input covers every node.");
     if (endpoints.count == 0) add_local_node(&endpoints, twin);

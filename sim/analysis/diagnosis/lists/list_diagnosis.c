@@ -79,7 +79,7 @@ static void diagnose_lists(ListDiagnosis *out, const Twin *twin)
     survey_init(&survey, &lists.input, NULL);
     lists_find_disagreements(&survey);
     findings_collect(&out->diagnosis, &survey, NULL);
-    lists_add_repairs(&out->diagnosis, &survey);
+    if (!lists_doubt_silence(&lists)) lists_add_repairs(&out->diagnosis, &survey);
     lists_find_risks(&survey);
     lists_find_remarks(&survey);
     diagnosis_shorten(&out->diagnosis);

@@ -205,6 +205,14 @@ static void find_sources(Lists *lists)
     }
 }
 
+static bool has_contact(const Lists *lists)
+{
+    for (EACH_LIST(list, lists)) {
+        if (list_reaches_any(lists, list)) return true;
+    }
+    return false;
+}
+
 /* --- the interface --- */
 
 static void add_hosts(Lists *lists)
@@ -239,7 +247,10 @@ void lists_init(Lists *lists, const Twin *twin, ListDiagnosis *out)
     for (uint32_t i = 0; i < lists->items.count; i++) read_rows(lists, i);
     for (uint32_t i = 0; i < lists->items.count; i++) find_stand_in(lists, &lists->items.items[i]);
     find_sources(lists);
+    lists->is_isolated = lists->node_count > 2 && !has_contact(lists);
+    lists_match_pods(lists);
     lists_find_addresses(lists);
+    lists_find_moved_nodes(lists);
     lists_infer_state(lists);
     lists_infer_open_slots(lists);
     lists_infer_network(lists);

@@ -44,9 +44,11 @@ typedef struct ListedNode {
     const NodeList *source;
     uint64_t reached_by[BITSET_WORDS(TWIN_NODES_MAX)]; /* the lists that show this node reachable */
     uint64_t silent_ms; /* the age of the oldest ping to this node that is unanswered */
-    AddrId prompt;      /* the address in the redis-cli prompt above its list, or ADDR_NONE */
+    AddrId prompt;      /* where its list was taken, by its prompt or its pod; or ADDR_NONE */
+    const TwinPod *pod; /* its row in the table of pods, or NULL */
+    bool has_moved;     /* no list reaches it, and the pods show that its listed address is stale */
     bool is_replaced;   /* another node ID answers at this node's address */
-    bool is_at_prompt;  /* its address is taken from a pasted redis-cli prompt, not from a list */
+    bool is_at_prompt;  /* its address is taken from `prompt`, not from a list */
     bool has_guessed_bus_port;
     bool contradicts_table; /* the node reports cluster_state:fail, but its list implies ok */
 } ListedNode;
@@ -60,6 +62,9 @@ typedef struct Lists {
     TwinView merged; /* a list pieced together, if the input has no CLUSTER NODES or nodes.conf */
     /* Open slots whose migration partner is unknown. Each `peer` is instead the node that has the slot open. */
     OpenSlotStates lone_marks;
+    bool is_isolated; /* there are more than two nodes, and no list reaches another node */
+    bool
+        uses_pods; /* the input has a table of pods, whose addresses are those that nodes announce */
     bool knows_timeout;
     bool has_guessed_min_replicas;
     ListDiagnosis *out;
@@ -93,6 +98,13 @@ AddressDoubt lists_doubt_own_address(const Lists *lists, NodeId node);
 bool lists_has_ip(const Lists *lists, AddrId addr);
 /* Returns whether a node other than `except` has the IP and the client port of the address. */
 bool lists_is_taken(const Lists *lists, AddrId addr, NodeId except, bool must_run);
+/* Sets ListedNode.pod. Call it before lists_find_addresses, and lists_find_moved_nodes after that. */
+void lists_match_pods(Lists *lists);
+void lists_find_moved_nodes(Lists *lists);
+/* Returns whether the pod is not running, or a connection to its address has failed. */
+bool lists_pod_is_down(const Lists *lists, const TwinPod *pod);
+/* Returns whether the pod runs a node of this cluster at a new address, which the operator has not yet queried. */
+bool lists_is_new_pod(const Lists *lists, const TwinPod *pod);
 /* The stages that infer the state of the cluster from the pasted node lists; call them in this order. */
 void lists_infer_state(Lists *lists);
 void lists_infer_open_slots(Lists *lists);
@@ -103,6 +115,8 @@ Belief lists_own_belief(const Lists *lists, NodeId node);
 /* Returns whether the input shows the whole cluster, so that a node or slot that it lacks does not exist. Each node
  * that answers must have its own CLUSTER NODES, and the others must be unable to form a working cluster elsewhere. */
 bool lists_are_complete(const Survey *survey);
+/* Returns whether the nodes that no list reaches may well be running, so that nothing may assume that they are down. */
+bool lists_doubt_silence(const Lists *lists);
 
 void lists_find_disagreements(const Survey *survey);
 /* Appends a sentence about the defect lowered-epoch, if the node reports an epoch below that in other lists. */
@@ -145,6 +159,14 @@ static inline bool list_has_links(const NodeList *list)
 static inline bool list_reaches(const NodeList *list, NodeId node)
 {
     return list->entries[node].contact == CONTACT_ANSWERS;
+}
+
+static inline bool list_reaches_any(const Lists *lists, const NodeList *list)
+{
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        if (node != list->reporter && list_reaches(list, node)) return true;
+    }
+    return false;
 }
 
 /* Usage: for (EACH_LIST(list, lists)) */

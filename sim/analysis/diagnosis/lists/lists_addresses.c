@@ -68,14 +68,6 @@ static AddrId listed_by_others(const Lists *lists, NodeId node, bool must_answer
     return ADDR_NONE;
 }
 
-static bool reaches_any(const Lists *lists, const NodeList *list)
-{
-    for (NodeId node = 0; node < lists->node_count; node++) {
-        if (node != list->reporter && list_reaches(list, node)) return true;
-    }
-    return false;
-}
-
 /* Returns whether the redis-cli prompt pasted above the node's list has its real IP, not a host name or a tunnel's. */
 static bool is_prompt_usable(const Lists *lists, NodeId node, AddrId listed)
 {
@@ -124,7 +116,7 @@ static AddrId locate(Lists *lists, NodeId node, AddrId reported, int32_t bus_off
     ListedNode *listed = &lists->nodes[node];
     AddrState said = *lists_addr(lists, reported), prompt = *lists_addr(lists, listed->prompt);
     bool is_missed = listed_by_others(lists, node, false) != ADDR_NONE;
-    bool is_alone = !reaches_any(lists, listed->own);
+    bool is_alone = !list_reaches_any(lists, listed->own);
     if (!is_missed && !is_alone) return reported;
     if (is_prompt_usable(lists, node, reported) &&
         (prompt.ip != said.ip || prompt.port != said.port) &&
@@ -140,15 +132,27 @@ static AddrId locate(Lists *lists, NodeId node, AddrId reported, int32_t bus_off
     return with_ports(lists, reported, said.port, (uint16_t)usual_port);
 }
 
+/* A list from `kubectl exec`, or from a host name, was taken at the address of the node's pod. */
+static void use_pod_as_prompt(Lists *lists, NodeId node, AddrId reported)
+{
+    ListedNode *listed = &lists->nodes[node];
+    AddrState said = *lists_addr(lists, reported);
+    if (!listed->pod || !listed->pod->is_running || reported == ADDR_NONE) return;
+    if (!lists_has_ip(lists, reported) || !is_prompt_usable(lists, node, reported))
+        listed->prompt = intern(lists, listed->pod->ip.chars, said.port, said.bus_port);
+}
+
 static void place_running(Lists *lists, NodeId node, int32_t bus_offset)
 {
     const NodeList *own = lists->nodes[node].own;
     AddrId actual = listed_by_others(lists, node, true), announced = actual;
     if (actual == ADDR_NONE && own) {
         AddrId reported = self_reported(lists, node);
+        use_pod_as_prompt(lists, node, reported);
         actual = locate(lists, node, reported, bus_offset);
         /* A node that reaches others has announced an address to them; assume that it is the one in its own line. */
-        announced = reaches_any(lists, own) && lists_has_ip(lists, reported) ? reported : actual;
+        announced =
+            list_reaches_any(lists, own) && lists_has_ip(lists, reported) ? reported : actual;
     }
     if (actual == ADDR_NONE) actual = announced = intern(lists, "", 6379, 16379);
     lists->input.state.hosts.items[node].addr = actual;

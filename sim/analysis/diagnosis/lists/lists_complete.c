@@ -44,12 +44,28 @@ static bool are_silent_nodes_down(const Lists *lists)
     return true;
 }
 
+/* A node that reaches no peer sees the same if it is cut off, or if all nodes have new addresses. Even `fail` proves
+ * nothing then: a restarted Valkey 9.1 sets that flag by itself. */
+bool lists_doubt_silence(const Lists *lists)
+{
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        const ListedNode *listed = &lists->nodes[node];
+        if (listed->has_moved) return true;
+        if (lists->is_isolated && !listed->source && !listed->is_replaced &&
+            !(listed->pod && lists_pod_is_down(lists, listed->pod)) &&
+            !has_failed_connection(lists, node))
+            return true;
+    }
+    return false;
+}
+
 bool lists_are_complete(const Survey *survey)
 {
     const Lists *lists = survey->input->lists;
     uint32_t answering = 0;
     if (survey->members.count < 2 || lists->twin->missing_nodes > 0) return false;
-    if (twin_has_problem(lists->twin, PROBLEM_UNREAD_NODE) || has_reply_without_list(lists))
+    if (twin_has_problem(lists->twin, PROBLEM_UNREAD_NODE) || lists_doubt_silence(lists) ||
+        has_reply_without_list(lists))
         return false;
     for (EACH_LIST(list, lists)) {
         if (!list_has_links(list) || list->is_anonymous) return false;

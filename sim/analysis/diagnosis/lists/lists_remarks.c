@@ -123,7 +123,8 @@ static void note_silence(const Survey *survey, const Diagnosis *diagnosis, Remar
     const Lists *lists = survey->input->lists;
     Nodes silent = {0};
     for (EACH_NODE(node, &survey->voters)) {
-        if (!survey->nodes[node].runs && !lists->nodes[node].is_replaced)
+        if (!survey->nodes[node].runs && !lists->nodes[node].is_replaced &&
+            !lists->nodes[node].has_moved)
             array_push(NULL, &silent, node);
     }
     if (silent.count >= survey->quorum) {
@@ -132,7 +133,7 @@ static void note_silence(const Survey *survey, const Diagnosis *diagnosis, Remar
                     "partition, and serving clients there. Try `CLUSTER NODES` on %s before any "
                     "`TAKEOVER`, and add the output.",
                     LIST(survey, &silent), VERB(&silent, "it", "them"));
-    } else if (diagnosis_has(diagnosis, CAUSE_UNREACHABLE)) {
+    } else if (diagnosis_has(diagnosis, CAUSE_UNREACHABLE) && !lists_doubt_silence(lists)) {
         remarks_add(
             limits, "silent-nodes",
             "A node that no list reaches is taken to be down. If it answers `CLUSTER NODES`, "
@@ -159,9 +160,9 @@ static void note_addresses(const Survey *survey, const Diagnosis *diagnosis, Rem
     }
     if (moved.count > 0)
         remarks_add(limits, "address",
-                    "The %s of %s %s taken from the prompt, which differs from the lists.",
+                    "The %s of %s %s taken from the prompt%s, which differs from the lists.",
                     VERB(&moved, "address", "addresses"), LIST(survey, &moved),
-                    VERB(&moved, "is", "are"));
+                    VERB(&moved, "is", "are"), lists->uses_pods ? " or the table of pods" : "");
     if (guessed.count > 0)
         remarks_add(limits, "address",
                     "The real bus port of %s is taken to follow the pattern of the other nodes. "
@@ -176,7 +177,12 @@ static void note_addresses(const Survey *survey, const Diagnosis *diagnosis, Rem
         remarks_add(limits, "address",
                     "No node reaches another one. That is also how closed bus ports look, or a "
                     "restart of all nodes with new IPs. To check the latter, add the lists of "
-                    "several nodes, each below a prompt with its present IP.");
+                    "several nodes, each below a prompt with its present IP, or the output of "
+                    "`kubectl get pods -o wide`.");
+    if (lists->twin->pods.count > 0 && !lists->uses_pods)
+        remarks_add(
+            limits, "unused",
+            "Not used: the table of pods, because the nodes reach each other at other addresses");
     array_deinit(NULL, &moved);
     array_deinit(NULL, &guessed);
     array_deinit(NULL, &unknown);
