@@ -68,7 +68,7 @@ static void lose_request(Workload *workload, uint32_t place, LineEnd end, bool w
 {
     Request *request = &workload->requests.items[place];
     bool is_plain = workload->config.policy == POLICY_PLAIN;
-    request->maybe = request->maybe || (end != END_UNREACHED && (was_up || is_plain));
+    if (end != END_UNREACHED && (was_up || is_plain)) request->unanswered++;
     if (end == END_BY_CLIENT && workload->policy->late == LATE_POOLED &&
         request->due > workload->now) {
         request->is_detached = true;

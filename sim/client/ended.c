@@ -133,9 +133,9 @@ void workload_note_end(Workload *workload, const Request *request, uint16_t by, 
         if (op->requests == 1) note_read(workload, op, by, reply);
         return;
     }
-    WriteEnd good = request->maybe ? WRITE_REPEATED : WRITE_ACKED;
-    WriteEnd bad = request->maybe ? WRITE_UNKNOWN : WRITE_REFUSED;
-    if (failed && request->maybe) workload->counts.unknown++;
+    WriteEnd good = request->unanswered > 0 ? WRITE_REPEATED : WRITE_ACKED;
+    WriteEnd bad = request->unanswered > 0 ? WRITE_UNKNOWN : WRITE_REFUSED;
+    if (failed && request->unanswered > 0) workload->counts.unknown++;
     note_writes(workload, request, by, failed ? bad : good);
 }
 

@@ -262,7 +262,7 @@ static void forget_answer(Workload *workload, uint32_t place)
         node->waiting.items[i] = 0;
         break;
     }
-    workload->requests.items[place].maybe = true;
+    workload->requests.items[place].unanswered++;
     workload_fail(workload, place);
 }
 

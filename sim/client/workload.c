@@ -63,6 +63,7 @@ static void reply_to_call(Workload *workload, const Request *request, uint16_t b
 {
     WorkloadEffect effect = {.kind = WORKLOAD_REPLIED, .node = by};
     effect.token = workload->ops.items[request->op].token;
+    if (request->unanswered + (by != NODE_UNKNOWN) > 1) effect.end = WRITE_REPEATED;
     if (by == NODE_UNKNOWN && request->error.size > 0) { /* the last word of a node */
         reply = (Slice){text_chars(&request->error), request->error.size};
         effect.node = request->sent_to;
@@ -79,7 +80,7 @@ void workload_request_ended(Workload *workload, uint32_t place, uint16_t by, Sli
     bool failed = by == NODE_UNKNOWN;
     if (op->kind == OP_CALL) reply_to_call(workload, request, by, reply);
     else if (!op->is_messenger) workload_note_end(workload, request, by, reply);
-    op->maybe = op->maybe || (request->maybe && !request->is_read);
+    op->maybe = op->maybe || (request->unanswered > 0 && !request->is_read);
     op->failed = op->failed || failed;
     request->state = REQUEST_FREE;
     idpool_give(&workload->request_ids, place, workload->mem);

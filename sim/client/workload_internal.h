@@ -46,7 +46,6 @@ typedef struct Request { /* one command, sent until it has a result or fails */
     uint32_t keys; /* a bit for each key of the operation that this request covers */
     uint16_t slot; /* the hash slot of the request's keys */
     bool is_read, ask;
-    bool maybe;         /* an attempt got no answer: it may have been executed */
     bool anywhere;      /* send to a random primary, or a random replica for replica reads */
     bool is_redirected; /* the next send does not count as a new attempt */
     bool is_detached;   /* the request's pooled connection has stalled, so it can only time out */
@@ -59,6 +58,7 @@ typedef struct Request { /* one command, sent until it has a result or fails */
     ShardPair unlisted; /* from workload_call_read; else zero */
     SimTime due;        /* when the request times out or, if it is paused, when it is retried */
     uint32_t sends, attempts, redirects, rounds;
+    uint32_t unanswered;             /* sends that may have been executed without a reply */
     uint8_t troubles[TROUBLE_COUNT]; /* errors by kind; reset if the command starts over */
     Text bytes;
     Text error; /* the last error reply, kept only for a command of workload_call */

@@ -172,7 +172,7 @@ static void log_end(Replay *self, const Workload *workload, const Request *reque
     NodeAddress address = workload_address(workload, request->sent_to);
     runlog_note_write(self->log, (Slice){key, keys_text(&workload->keys, op->key, key)},
                       (int64_t)workload_value(op, 0),
-                      conns_host_at(self->sim, address.ip, address.port), request->maybe);
+                      conns_host_at(self->sim, address.ip, address.port), request->unanswered > 0);
 }
 
 static void log_requests(Replay *self, const WorkloadHost *client)

@@ -225,6 +225,7 @@ static void complete_summary(Run *run)
     if (!run->quiet || sim_failed_expects(sim) > 0) summary_read(summary, sim_trace(sim));
     summary->events = sim_event_count(sim);
     summary->bus_bytes = sim_bus_bytes(sim);
+    summary->repeated = sim_repeated_calls(sim);
     summary->interrupted = interrupt_signal != 0;
     summary->chose_level =
         !run->has_level && trace_header(sim_trace(sim))->level < 2 && !summary->is_lab;

@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 
 static Text *value_of_report(Summary *summary, TraceText name)
@@ -94,6 +95,26 @@ static void print_reports(const Summary *summary, Printer *printer)
     }
 }
 
+static void print_repeated(RepeatedCalls repeated, Printer *printer)
+{
+    Text text = {0};
+    if (repeated.count == 0) return;
+    text_append(&text, "the ");
+    for (const char *at = repeated.first; *at != '\0'; at++)
+        text_append(&text, "%c", toupper((unsigned char)*at));
+    text_append(&text, " that ended at ");
+    text_append_time(&text, repeated.first_end);
+    text_append(&text, " s");
+    if (repeated.count > 1)
+        text_append(&text, " and %" PRIu32 " more command%s", repeated.count - 1,
+                    repeated.count == 2 ? "" : "s");
+    text_append(
+        &text,
+        " may have been applied more than once, because a client retried after getting no reply");
+    printer_wrap(printer, "  retries ", STYLE_FAINT, text_chars(&text), STYLE_DOUBT);
+    text_deinit(&text);
+}
+
 /* 1234567 -> "1 234 567" */
 static void append_grouped(Text *out, uint64_t number)
 {
@@ -120,6 +141,7 @@ void summary_print(const Summary *summary, const Metrics *metrics, const Trace *
                          ? "for all scenes, hidden ones too, but only while their clients run"
                          : "for all scenes, hidden ones too",
                      STYLE_FAINT);
+    print_repeated(summary->repeated, printer);
     text_append(&text, "%" PRIu32 " of %" PRIu32 " expectations passed", summary->held, all);
     if (all == 0) {
         text_clear(&text);

@@ -5,6 +5,7 @@
 
 #include "sim/base/array.h"
 #include "sim/trace/trace.h"
+#include "sim/world/workload/calls.h"
 #include "viz/text/metrics.h"
 #include "viz/text/printer.h"
 
@@ -30,6 +31,7 @@ typedef struct Summary {
     bool interrupted; /* the run was stopped by a signal; set by the caller */
     bool chose_level; /* set by the caller: the default trace level omitted most bus messages */
     const char *idle_settings; /* set by the caller: the redis.conf directives that had no effect */
+    RepeatedCalls repeated;    /* set by the caller */
     ARRAY_OF(SummaryFailure) failures;
     ARRAY_OF(SummaryReport) reports; /* the last value that the script reported for each name */
 } Summary;

@@ -3,6 +3,9 @@
  *
  * A connection comes from a client machine, or from a redis-cli on the server's own machine: that
  * one reaches its server whatever is cut between the machines, and outlives its death. */
+#include "sim/world/workload/calls.h"
+
+#include "sim/server/idempotence.h"
 #include "sim/server/server.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
@@ -370,6 +373,36 @@ void calls_end(Sim *sim, uint32_t number, HostId host, Slice reply)
         answer(sim, number, &values, reply);
     else fail(sim, number, CALL_LOST);
     array_deinit(sim->mem, &values);
+}
+
+/* The writes of a server-side script are not known here, so every script that may write counts. */
+static bool is_unsafe_to_repeat(const CommandRow *row, const Slices *words)
+{
+    RequestEffect effect = {0};
+    if (!row || !command_arity_ok(row, words->count)) return false;
+    idempotence_note_change(&effect, row, words->items, words->count);
+    return effect.is_cumulative || command_is(row, COMMAND_EVAL) ||
+           command_is(row, COMMAND_EVALSHA) || command_is(row, COMMAND_FCALL);
+}
+
+void calls_note_repeat(Sim *sim, uint32_t number)
+{
+    Slices words = {0};
+    Text scratch = {.mem = sim->mem};
+    Slice line = blob_slice(call_at(sim, number)->line);
+    bool has_name = resp_split_line(line, &words, &scratch, sim->mem) && words.count > 0;
+    const CommandRow *row = has_name ? command_find_any(words.items[0]) : NULL;
+    if (is_unsafe_to_repeat(row, &words) && sim->repeated_calls.count++ == 0) {
+        sim->repeated_calls.first = row->name;
+        sim->repeated_calls.first_end = sim->now;
+    }
+    array_deinit(sim->mem, &words);
+    text_deinit(&scratch);
+}
+
+RepeatedCalls sim_repeated_calls(const Sim *sim)
+{
+    return sim->repeated_calls;
 }
 
 /* Whole replies in what has come answer the oldest calls. Pub/Sub messages are kept for the script

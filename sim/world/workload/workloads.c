@@ -181,6 +181,7 @@ void workloads_carry_out(Sim *sim, uint32_t number)
                          effects->changes.items + effect->changes);
             break;
         case WORKLOAD_REPLIED:
+            if (effect->end == WRITE_REPEATED) calls_note_repeat(sim, (uint32_t)effect->token);
             calls_end(sim, (uint32_t)effect->token,
                       host_of(sim, workload_at(sim, number), effect->node), text);
             break;
