@@ -159,7 +159,9 @@ enum { CAUSE = 100, STEP, LOOK, EDIT };
 static const Binding keys[] = {
     {{KEY_TAB, KEY_RIGHT}, STEP, 1, "Select the next node"},
     {{KEY_SHIFT | KEY_TAB, KEY_LEFT}, STEP, -1, "Select the previous node"},
-    {{KEY_DIGITS}, LOOK, 0, "Inspect it: INFO, CLUSTER NODES, log"},
+    {{'1'}, LOOK, EXAM_INFO, "Read its INFO"},
+    {{'2'}, LOOK, EXAM_NODES, "Read its CLUSTER NODES"},
+    {{'3'}, LOOK, EXAM_LOG, "Read its log"},
     {{KEY_LETTERS}, CAUSE, 0, "Twice: submit that cause for the node"},
     {{KEY_RETURN}, EDIT, 0, "Type in the editor"},
     {{'n'}, EXAM_SCREEN_NAME, 0, "Type your name"},
@@ -198,8 +200,8 @@ static void act(void *self, Shell *shell, Hit hit)
     else if (hit.action == STEP)
         exam_screen_choose(desk, (desk->host + EXAM_HOSTS + (uint32_t)hit.argument) % EXAM_HOSTS);
     else if (hit.action == EDIT) desk->types = true;
-    else if (hit.action != LOOK) exam_screen_act(desk, hit.action, hit.argument);
-    else if (hit.argument <= EXAM_LOOKS) exam_screen_look(desk, (ExamLook)(hit.argument - 1));
+    else if (hit.action == LOOK) exam_screen_look(desk, (ExamLook)hit.argument);
+    else exam_screen_act(desk, hit.action, hit.argument);
     save(player, shell, recorded);
     if (desk->wants_replay) push_replay(player, shell);
 }
