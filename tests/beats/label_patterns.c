@@ -142,7 +142,7 @@ static const LabelPattern patterns[] = {
     SET("# voter|# voters", EXACTLY, is_voter, 0),
     SET("# see no majority|# sees no majority|but # see no majority|but # sees no majority",
         AT_LEAST, counts_no_majority, 0),
-    SET("# refuse", EXACTLY, is_refusing_voter, 0),
+    SET("# voters refuse", EXACTLY, is_refusing_voter, 0),
     HEADER("all refuse", all_refuse, 0),
     {"no majority", PLACE_NODE, EACH, fails_because, REASON_MINORITY, NULL},
     REASON("@ is FAIL|old @ is FAIL|a primary is FAIL", fails_because, REASON_FAILED_OWNER),

@@ -117,6 +117,9 @@ static void a_refusing_node_has_its_recorded_reason(void)
         {CLUSTER("primaries = 12") "c.n2:kill() c.n5:kill() wait '6s'",
          "all refuse: 2 primaries are FAIL"},
         {CLUSTER("primaries = 3") "isolate(c.n2) wait '6s'", "refuses: no majority"},
+        {CLUSTER("primaries = 9, replicas = 1") "isolate { c.n1, c.n2, c.n3, c.n13, c.n11, c.n12 } "
+                                                "wait '8s'",
+         "3 voters refuse"},
         {"local c = cluster { formed = true, node_timeout = '1s', primaries = 5, replicas = 1 } "
          "firewall(c.n2, { port = 'bus' }) wait '1s' c.n1:kill() c.n4:kill() wait '6s'",
          "lost the election"},

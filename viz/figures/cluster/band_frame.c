@@ -223,9 +223,10 @@ static void draw_refusal(Bands *self, uint32_t side, Rect *room)
     bool is_said =
         common.id == REASON_MINORITY &&
         bands_voters(self, &self->sides.items[side]).has_quorum; /* by the voters' label */
-    if (count > 1 && why.chars[0] && !is_said)
-        texts[0] =
-            bands_text("%s refuse: %s", are_all ? "all" : count_text(count).chars, why.chars);
+    if (count > 1 && why.chars[0] && !is_said) {
+        if (!are_all) texts[1] = bands_text("%s voters refuse", count_text(count).chars);
+        texts[0] = bands_text("%s: %s", texts[1].chars, why.chars);
+    }
     if (!put_summary(self, room, texts, &symbol)) return;
     symbol_badge(self->diagram, BADGE_REFUSING, symbol, 9);
     for (uint32_t i = 0; i < self->members.count && are_all && self->detail != DETAIL_GROUPED;
