@@ -33,6 +33,8 @@ typedef struct Run {
     Text found;       /* where the scenario lies */
     const char *path; /* the same */
     Text reproduce;   /* the command line that a failed assert prints */
+    Text
+        explain; /* the command that says what would have helped; empty if it cannot repeat this run */
     Script *script;
     Printer printer;
     Narrator *narrator;
@@ -116,6 +118,12 @@ static bool start(Run *run, const CommandLine *line, Error *err)
         text_append(&run->reproduce, " --rdb ");
         quote_shell_path(&run->reproduce, line->files.items[i]);
     }
+    if (line->files.count == 0 && strcmp(run->path, "-") != 0 && !line->values[OPTION_UNTIL].given)
+        run_command_line(&run->explain, "explain", run->path, options.seed, options.settings,
+                         options.setting_count);
+    if (run->explain.size > 0 && options.setting_count == 0 && !line->values[OPTION_SEED].given)
+        text_cut(&run->explain, (uint32_t)(strrchr(run->explain.chars, '-') - run->explain.chars) -
+                                    2); /* before " --seed N" */
     options.reproduce = text_chars(&run->reproduce);
     RunUse use = run->trace.stream ? RUN_RECORDED : RUN_STREAMED;
     if (is_read) run->script = cli_open_run(run->path, &source, use, options, err);
@@ -237,7 +245,7 @@ static int finish(Run *run, RunStatus end, Error *err)
     Text idle = {0};
     const Sim *sim = script_sim(run->script);
     read_records(run);
-    if (run->story) story_print(run->story);
+    if (run->story) story_print(run->story, run->explain.chars);
     if (!run->quiet || run->measures.stream) metrics_read(run->metrics, sim_trace(sim));
     complete_summary(run);
     sim_idle_settings(sim, &idle);
@@ -318,7 +326,7 @@ static void narrate_trace(Run *run, const Trace *trace, const Summary *summary)
     if (run->tells_story && !summary->is_lesson) {
         Metrics *metrics = metrics_create_totals();
         StoryPrinter *story = story_create(narrator, metrics);
-        story_print(story);
+        story_print(story, NULL);
         story_destroy(story);
         metrics_destroy(metrics);
     }
@@ -444,6 +452,7 @@ int cmd_run(const CommandLine *line)
     script_destroy(run.script);
     text_deinit(&run.found);
     text_deinit(&run.reproduce);
+    text_deinit(&run.explain);
     text_deinit(&run.printer.out);
     return status;
 }

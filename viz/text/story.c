@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "sim/analysis/episodes/episodes.h"
-#include "sim/base/text/count.h"
 #include "sim/trace/file/file.h"
 #include "sim/trace/record.h"
 #include "viz/text/narrate_internal.h"
@@ -15,11 +14,8 @@ struct StoryPrinter {
     Episodes *episodes;
     uint64_t seq;                /* the last record that was read */
     ARRAY_OF(uint64_t) narrated; /* the records to pass to the narrator when printing */
-    TraceState state;            /* the cluster's state at the episode that was described last */
     Caption caption;
-    char indent[24];      /* as many spaces as the margin with the episode's time has characters */
-    SimTime printed_time; /* the last time that the episode's lines have named */
-    Text effect, reason;  /* the previous episode's sentences, kept to avoid repeating them */
+    Text causes[2]; /* the last obstacle and the last risk that were printed */
 };
 
 StoryPrinter *story_create(Narrator *narrator, Metrics *metrics)
@@ -27,7 +23,6 @@ StoryPrinter *story_create(Narrator *narrator, Metrics *metrics)
     StoryPrinter *self = mem_alloc(NULL, sizeof(*self));
     self->narrator = narrator;
     self->episodes = episodes_create_with(narrator->trace, metrics);
-    state_init(&self->state, NULL);
     return self;
 }
 
@@ -35,11 +30,9 @@ void story_destroy(StoryPrinter *self)
 {
     if (!self) return;
     episodes_destroy(self->episodes);
-    state_deinit(&self->state);
     array_deinit(NULL, &self->narrated);
     caption_deinit(&self->caption);
-    text_deinit(&self->effect);
-    text_deinit(&self->reason);
+    for (size_t i = 0; i < ARRAY_LENGTH(self->causes); i++) text_deinit(&self->causes[i]);
     mem_free(NULL, self, sizeof(*self));
 }
 
@@ -97,87 +90,45 @@ static double rounded_seconds(SimTime time)
     return (double)tenths / 10;
 }
 
-/* Prints a line below an episode's first one, unless it is empty or equals *previous. If `moment` is not NULL, the line
- * holds only at the time that it points to. It then gets that time, unless the margin or the line before has it. */
-static void print_detail(StoryPrinter *self, Slice line, const Moment *moment, Text *previous,
-                         Style style)
-{
-    Text text = {0};
-    bool is_new = line.size > 0 && !(previous && slice_equal(line, slice_of(text_chars(previous))));
-    if (is_new && moment && rounded_seconds(moment->time) > rounded_seconds(self->printed_time)) {
-        text_append(&text, "At %.1f s: ", rounded_seconds(moment->time));
-        self->printed_time = moment->time;
-    }
-    text_append_bytes(&text, line.chars, line.size);
-    if (is_new) print_line(self->narrator, self->indent, &text, style);
-    if (previous) text_clear(previous);
-    if (previous) text_append_bytes(previous, line.chars, line.size);
-    text_deinit(&text);
-}
-
-/* The summary has the costs of the whole run, so the last episode has no second line. */
-static void print_effect(StoryPrinter *self, const Episode *episode)
+/* Returns whether the second sentence gives a cause that the reader has just been told. */
+static bool is_repeated(StoryPrinter *self)
 {
     const Caption *caption = &self->caption;
-    const char *effect = text_chars(&caption->effect), *rest = effect + caption->measured_size;
-    Style style = caption->is_harmful ? STYLE_BAD : STYLE_PLAIN;
-    if (episode->kind == EPISODE_END || (episode->kind == EPISODE_START && !caption->is_harmful))
-        return;
-    print_detail(self, (Slice){effect, caption->measured_size}, NULL, NULL, style);
-    print_detail(self, slice_of(rest + (*rest == ' ')), &episode->shown, &self->effect, style);
+    const char *sentence =
+        text_chars(caption->effect.size > 0 ? &caption->effect : &caption->event);
+    for (size_t i = 0; i < ARRAY_LENGTH(self->causes); i++) {
+        if (!caption->is_harmful) text_clear(&self->causes[i]);
+        if (strcmp(text_chars(&self->causes[i]), sentence) == 0) return true;
+    }
+    if (caption->cause.form == RECORDED_NONE) return false;
+    Text *last = &self->causes[caption->is_risk];
+    text_clear(last);
+    text_append(last, "%s", sentence);
+    return false;
 }
 
 static void print_episode(StoryPrinter *self, uint32_t index, const Episode *episode)
 {
-    char margin[sizeof(self->indent)];
+    char margin[24] = "";
     Caption *caption = &self->caption;
+    TraceState start;
     narrate_until(self, episode->begin.seq);
     if (episode->kind == EPISODE_SAY || episode->kind == EPISODE_QUESTION) return;
-    trace_state_advance(self->narrator->trace, episode->shown.seq, &self->state);
-    if (index == 0) narrate_until(self, self->state.title_seq);
-    episodes_caption_of(self->episodes, index, &self->state, episode->shown.time, true, caption);
-    int width = snprintf(margin, sizeof(margin), "%5.1f s  ", rounded_seconds(episode->begin.time));
-    snprintf(self->indent, sizeof(self->indent), "%*s", width, "");
+    state_init(&start, NULL);
+    if (index == 0) trace_state_advance(self->narrator->trace, episode->shown.seq, &start);
+    narrate_until(self, start.title_seq);
+    episodes_caption_of(self->episodes, index, index == 0 ? &start : NULL, caption);
+    state_deinit(&start);
+    if (!is_repeated(self) && caption->effect.size > 0)
+        text_append(&caption->event, " %s", caption->effect.chars);
+    if (episode->kind != EPISODE_END)
+        snprintf(margin, sizeof(margin), "%5.1f s  ", rounded_seconds(episode->begin.time));
+    else if (self->narrator->block == BLOCK_EVENTS)
+        text_append(&self->narrator->printer->out, "\n");
     print_line(self->narrator, margin, &caption->event, STYLE_PLAIN);
-    self->printed_time = episode->begin.time;
-    print_effect(self, episode);
-    if (index > 0)
-        print_detail(self, slice_of(text_chars(&caption->reason)),
-                     caption->is_reason_momentary ? &episode->shown : NULL, &self->reason,
-                     STYLE_FAINT);
 }
 
-static void append_counted(Text *out, uint64_t count, const char *noun)
-{
-    text_append(out, "%s %s%s", count_text(count).chars, noun, count == 1 ? "" : "s");
-}
-
-/* Prints how many slots changed their owner. The outage and the lost writes follow in the summary. */
-static void print_owners(Printer *printer, RunResult result)
-{
-    Text text = {0};
-    if (!result.knows_owners || (result.failovers == 0 && result.migrated_slots == 0)) return;
-    if (result.new_owner_slots > 0) append_counted(&text, result.new_owner_slots, "slot");
-    else text_append(&text, "none: every slot is back with its first owner");
-    if (result.failovers > 0) {
-        text_append(&text, ", after ");
-        result_append_failovers(&result, &text);
-    }
-    if (result.migrated_slots > 0) {
-        if (result.failovers > 0 || result.migrated_slots != result.new_owner_slots) {
-            text_append(&text, "; ");
-            append_counted(&text, result.migrated_slots, "slot");
-        }
-        text_append(&text, " with ");
-        append_counted(&text, result.migrated_keys, "key");
-        text_append(&text, " migrated in %s s", impact_seconds(result.migration_time).chars);
-    }
-    text_append(&printer->out, "\n");
-    printer_wrap(printer, "New owner  ", STYLE_FAINT, text_chars(&text), STYLE_PLAIN);
-    text_deinit(&text);
-}
-
-void story_print(StoryPrinter *self)
+void story_print(StoryPrinter *self, const char *explain)
 {
     const Trace *trace = self->narrator->trace;
     TraceRecord record;
@@ -187,5 +138,6 @@ void story_print(StoryPrinter *self)
     const Episode *list = episodes_list(self->episodes, &count);
     for (uint32_t i = 0; i < count; i++) print_episode(self, i, &list[i]);
     narrator_answer(self->narrator);
-    print_owners(self->narrator->printer, episodes_result(self->episodes));
+    if (!self->caption.is_harmful || !explain) return;
+    text_append(&self->narrator->printer->out, "To see what would have helped: %s\n", explain);
 }

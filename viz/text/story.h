@@ -14,7 +14,8 @@ void story_destroy(StoryPrinter *self); /* NULL is allowed */
 
 /* Reads the next record of the narrator's trace, and returns it in *record for the caller to use too. */
 void story_read_next(StoryPrinter *self, TraceRecord *record);
-/* Prints a finished trace: the narration, with each episode in its place, and then the result. */
-void story_print(StoryPrinter *self);
+/* Prints a finished trace: the narration, with each episode in its place, and then the verdict. After harm,
+ * it points to the command line `explain`, unless that is NULL. */
+void story_print(StoryPrinter *self, const char *explain);
 
 #endif

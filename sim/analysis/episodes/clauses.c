@@ -7,6 +7,8 @@
 #include "sim/base/text/scan.h"
 #include "sim/trace/real_end.h"
 
+#define QUOTE_MAX 60U /* the longest error of a server that a caption quotes */
+
 static void use(EventClause *clause, Sentence sentence)
 {
     clause->full = clause->brief = template_text(sentence);
@@ -97,40 +99,6 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
     migration_progress_deinit(&progress);
 }
 
-/* Describes the end of outages. A client notices that only with its next request, so the time can differ from that of
- * the episode. */
-static void describe_recovery(const Episodes *self, IndexRange events, EventClause *clause)
-{
-    Clause *values = &clause->values;
-    const RunEvent *all = self->events.items;
-    SimTime begin = all[events.first].at.time;
-    values->n = values->t = 0;
-    for (uint32_t client = 0; client < self->hosts.count; client++) {
-        SimTime later = SIM_TIME_NEVER;
-        SimSpan total = 0;
-        uint64_t count = 0;
-        for (uint32_t i = events.end; i-- > events.first && hosts_has(&values->who, client);) {
-            const RunEvent *event = &self->events.items[i];
-            if (event->verb != VERB_SERVED || event->host != client || event->since >= later)
-                continue;
-            later = event->since;
-            total += event->number;
-            if (++count > values->n) values->n = count;
-            if (total > values->t) values->t = total;
-            if (later + event->number > values->u) values->u = later + event->number;
-        }
-    }
-    if (values->u > begin + SHOWN_LEAD || values->u + SHOWN_LEAD < begin)
-        clause->full = template_text(SENTENCE_SERVED_SINCE);
-    if (values->n > 1) use(clause, SENTENCE_SERVED_OFTEN);
-    /* An outage that was reported as ended, and that later failures have extended, gets no second length. */
-    for (uint32_t i = 0; i < events.first; i++)
-        for (uint32_t k = events.first; k < events.end && all[i].verb == VERB_SERVED; k++)
-            if (all[k].verb == VERB_SERVED && all[k].host == all[i].host &&
-                all[k].since == all[i].since)
-                clause->full = clause->brief = template_verb(VERB_SERVED)->brief;
-}
-
 /* Words a fault, or a real client's outage, from its trace record. Several faults share one generic sentence. */
 static void describe_record(const Episodes *self, const RunEvent *event, EventClause *clause)
 {
@@ -210,33 +178,27 @@ static void describe_error(const Episodes *self, const RunEvent *event, EventCla
     clause->values.state = clause->name;
 }
 
-static void describe_loss(const Episodes *self, IndexRange events, EventClause *clause)
+/* Describes the last refused command, with the first sentence of the server's error if that is short. */
+static void describe_refusal(const Episodes *self, const RunEvent *event, EventClause *clause)
 {
-    clause->values.n = clause->values.m;
-    for (uint32_t i = 0; i < events.first; i++)
-        if (self->events.items[i].verb == VERB_DISCARD)
-            clause->total += self->events.items[i].number;
-    if (clause->total > 0) clause->total += clause->values.n;
-    clause->values.noun = "primaries"; /* as they were when they acknowledged */
-    if (clause->lacks_other) return;
-    clause->full = template_text(SENTENCE_DISCARD_SYNC);
-    clause->brief = template_text(SENTENCE_DISCARD_BRIEF);
-    clause->values.noun = "former primaries";
+    TraceRecord record;
+    trace_get(self->trace, event->number, &record);
+    clause->values =
+        (Clause){hosts_one(event->host), .state = admin_events_command(record.u.CALL_SENT.command)};
+    trace_get(self->trace, event->at.seq, &record);
+    Slice reply =
+        scan_from((Slice){record.u.CALL_REPLIED.reply.chars, record.u.CALL_REPLIED.reply.size},
+                  strlen(ERROR_REPLY));
+    reply.size = scan_until(reply, 0, ".,\n");
+    append_with_names(&self->facts->outline, reply, &clause->buffer);
+    clause->values.text = text_chars(&clause->buffer);
+    /* The error of CONFIG SET can quote a password. */
+    if (clause->buffer.size > QUOTE_MAX || strcmp(clause->values.state, "CONFIG SET") == 0)
+        clause->full = clause->brief;
 }
 
-static void describe_suspicion(const Episodes *self, IndexRange events, const RunEvent *last,
-                               EventClause *clause)
+static void describe_suspicion(EventClause *clause)
 {
-    for (uint32_t i = events.first; i < events.end; i++)
-        if (self->events.items[i].verb == last->verb &&
-            self->events.items[i].number < clause->values.t)
-            clause->values.t = self->events.items[i].number;
-    /* One fault causes PFAILs within half a node timeout. If the last came later, the sentence states its time. */
-    if (last->at.time > self->events.items[events.first].at.time + clause->values.t / 2) {
-        clause->values.t = last->at.time;
-        use(clause, SENTENCE_SUSPECT_LATER);
-        return;
-    }
     if (clause->lacks_other) return;
     Sentence sentence = SENTENCE_SUSPECT_LINK;
     if (clause->values.n == 2 && hosts_equal(&clause->values.who, &clause->values.other)) {
@@ -307,6 +269,7 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Ev
     for (uint32_t i = array_until(&self->roles, clause->seq); i < end; i++)
         if (hosts_has(&clause->values.who, self->roles.items[i].host))
             clause->values.noun = "nodes";
+    if (last->wording != SENTENCE_NONE && clause->values.n == 1) use(clause, last->wording);
     switch ((unsigned)verb) {
     case VERB_CUT:
     case VERB_ONE_WAY:
@@ -327,21 +290,18 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Ev
         describe_migrations(self, verb, events, at, clause);
         break;
     case VERB_ERROR: describe_error(self, last, clause); break;
-    case VERB_SERVED: describe_recovery(self, events, clause); break;
-    case VERB_DISCARD: describe_loss(self, events, clause); break;
-    case VERB_CAUSE:
-        recorded_append(&self->causes.items[last->number], &self->facts->outline, &clause->buffer);
-        clause->values.text = text_chars(&clause->buffer);
+    case VERB_REFUSE: describe_refusal(self, last, clause); break;
+    case VERB_DISCARD:
+        clause->values.n = clause->values.m;
+        clause->values.noun = "primaries"; /* as they were when they acknowledged */
         break;
-    case VERB_SUSPECT: describe_suspicion(self, events, last, clause); break;
+    case VERB_SUSPECT: describe_suspicion(clause); break;
     case VERB_HANDOVER: describe_handover(self, events, last, at, clause); break;
     case VERB_HEAL:
         if (last + 1 < self->events.items + events.end && event_is_superseded(self, last))
             use(clause, SENTENCE_HEAL_SUPERSEDED);
         break;
-    case VERB_ABANDON:
-        if (last->rule == SENTENCE_RULE_FORCE) use(clause, SENTENCE_ABANDON_FORCE);
-        break;
+    case VERB_SERVED:
     case VERB_ERASE:
     case VERB_FORGET: break;
     default:

@@ -11,6 +11,7 @@ Episodes *episodes_create_with(const Trace *trace, Metrics *metrics)
     self->facts = metrics_facts(self->metrics);
     state_init(&self->state, NULL);
     for (uint32_t i = 0; i < TIMER_COUNT; i++) self->timers[i] = SIM_TIME_NEVER;
+    array_push(NULL, &self->harms, ((Harm){.slots = 0}));
     groups_add(self, VERB_START, HOST_NONE, HOST_NONE, 0);
     episodes_update(self, self->now, false);
     return self;
@@ -26,10 +27,7 @@ Episodes *episodes_create(const Trace *trace)
 void episodes_destroy(Episodes *self)
 {
     if (!self) return;
-    for (uint32_t i = 0; i < self->hosts.count; i++) {
-        array_deinit(NULL, &self->hosts.items[i].map);
-        array_deinit(NULL, &self->hosts.items[i].requests);
-    }
+    for (uint32_t i = 0; i < self->hosts.count; i++) array_deinit(NULL, &self->hosts.items[i].map);
     state_deinit(&self->state);
     if (self->owns_metrics) metrics_destroy(self->metrics);
     array_deinit(NULL, &self->hosts);
@@ -39,7 +37,7 @@ void episodes_destroy(Episodes *self)
     array_deinit(NULL, &self->groups);
     array_deinit(NULL, &self->parts);
     array_deinit(NULL, &self->list);
-    array_deinit(NULL, &self->causes);
+    array_deinit(NULL, &self->harms);
     array_deinit(NULL, &self->migrating);
     mem_free(NULL, self, sizeof(*self));
 }
@@ -48,6 +46,7 @@ void episodes_restart(Episodes *self)
 {
     array_clear(&self->events);
     array_clear(&self->groups);
+    self->harms.count = 1;
     groups_add(self, VERB_START, HOST_NONE, HOST_NONE, 0);
 }
 
@@ -68,7 +67,8 @@ static bool advance(Episodes *self, SimTime time)
         self->timers[next] = SIM_TIME_NEVER;
         if (next == TIMER_CONDITIONS) node_events_read_conditions(self);
         else if (next == TIMER_HANDOVER) node_events_expire_handovers(self);
-        else client_events_explain(self);
+        else if (next == TIMER_ASSESS) harm_assess(self);
+        else harm_confirm(self);
     }
     self->now.time = time;
     return has_fired;
@@ -78,7 +78,13 @@ void episodes_read_next(Episodes *self, TraceRecord *record)
 {
     trace_get(self->trace, self->now.seq + 1, record);
     /* Fetch the record again after a timer has run: it can read other records, which invalidates this one's strings. */
-    if (advance(self, record->time)) trace_get(self->trace, self->now.seq + 1, record);
+    bool has_fired = advance(self, record->time);
+    /* Narration ends an episode, often in the instant of its fault, so that is assessed first. */
+    if (record->type == TRACE_SAY && self->timers[TIMER_ASSESS] != SIM_TIME_NEVER) {
+        harm_assess(self);
+        has_fired = true;
+    }
+    if (has_fired) trace_get(self->trace, self->now.seq + 1, record);
     self->now.seq++;
     metrics_take(self->metrics, self->trace, record);
     while (self->hosts.count < self->facts->outline.hosts.count) {
@@ -91,6 +97,7 @@ void episodes_read_next(Episodes *self, TraceRecord *record)
     if (!is_traffic) node_events_take(self, record);
     admin_events_take(self, record);
     if (!is_traffic) client_events_take(self, record);
+    if (!is_traffic) harm_take(self, record);
     roles_take(self, record);
 }
 
@@ -129,24 +136,22 @@ static Moment end_of_instant(const Episodes *self, SimTime time, const Episode *
     return moment_is_after(moment, episode->end) ? episode->end : moment;
 }
 
-/* Chooses the moment at which to draw the episode: shortly before its end, since its last milliseconds already show
- * what causes the next episode. If the next is a recovery, the moment is earlier, before any client has recovered. */
+/* Chooses the moment at which to draw the episode: shortly before the end of the harm that has lasted longest in it,
+ * since the last milliseconds already show what follows. Before a recovery, no client has recovered at that moment. */
 static Moment late_moment(const Episodes *self, IndexRange groups, const Episode *episode)
 {
-    IndexRange events = groups_events(self, groups, episode->end);
-    /* The caption of merged episodes names all their events, so its picture must come after them. */
-    while (groups.end == groups.first + 1 && events.end > events.first + 1 &&
-           self->events.items[events.end - 1].verb == VERB_MARK)
-        events.end--;
-    const RunEvent *last = &self->events.items[events.end - 1];
-    /* A cause is known only for its moment, and a replica that has lost an election soon schedules the next. */
-    if (last->verb == VERB_QUESTION || last->verb == VERB_CAUSE || last->verb == VERB_DEFEAT)
-        return last->at;
-    if (groups.end == self->groups.count) return episode->end;
-    SimSpan lead = (episode->end.time - last->at.time) / 2;
-    bool recovers = groups_kind(self, groups.end) == EPISODE_RECOVERY;
+    const RunEvent *last = &self->events.items[groups_events(self, groups, episode->end).end - 1];
+    const Harm *harm = harm_longest(self, last->at, episode->end);
+    if (last->verb == VERB_QUESTION) return last->at;
+    SimTime begin = harm ? harm->at.time : last->at.time, end = episode->end.time;
+    if (harm && harm_period(self, harm).to < end) end = harm_period(self, harm).to;
+    else if (groups.end == self->groups.count) return episode->end;
+    SimSpan lead = clock_since(end, begin) / 2;
+    bool recovers =
+        groups.end < self->groups.count && groups_kind(self, groups.end) == EPISODE_RECOVERY;
     return end_of_instant(
-        self, episode->end.time - (recovers || lead < SHOWN_LEAD ? lead : SHOWN_LEAD), episode);
+        self, end > begin ? end - (recovers || lead < SHOWN_LEAD ? lead : SHOWN_LEAD) : begin,
+        episode);
 }
 
 static void choose_migration_moment(const Episodes *self, IndexRange groups, Episode *episode)
@@ -174,10 +179,6 @@ static Episode episode_of(const Episodes *self, IndexRange groups)
     if (episode.kind == EPISODE_MIGRATION) choose_migration_moment(self, groups, &episode);
     if (episode.kind == EPISODE_HANDOVER && handover.seq > 0)
         episode.shown = end_of_instant(self, handover.time, &episode);
-    /* In a rolling restart, draw the first shard during its planned failover, and later shards when they are done. */
-    if (episode.kind == EPISODE_HANDOVER && groups_opener(self, middle)->verb == VERB_ROLL &&
-        groups_opener(self, middle - 1)->verb == VERB_ROLL)
-        episode.shown = end_of(self, (IndexRange){middle, middle + 1});
     event_text_label(self, groups, &episode);
     return episode;
 }
@@ -215,7 +216,7 @@ Moment episodes_begin_at(const Episodes *self, Moment moment)
 /* --- captions --- */
 
 static void captioning_init(Captioning *self, const Episodes *episodes, IndexRange groups,
-                            const TraceState *state, SimTime time)
+                            Moment at)
 {
     Caption *out = self->out;
     text_clear(&out->event);
@@ -223,12 +224,11 @@ static void captioning_init(Captioning *self, const Episodes *episodes, IndexRan
     text_clear(&out->reason);
     *out = (Caption){.event = out->event, .effect = out->effect, .reason = out->reason};
     self->episodes = episodes;
-    self->state = state;
-    self->time = time;
+    if (!self->state) self->state = &episodes->facts->outline;
+    self->at = at;
     self->groups = groups;
-    self->events = groups_events(episodes, groups, (Moment){state->seq, time});
-    self->query = recorded_query(state, episodes->facts);
-    roles_at(episodes, state->seq, self->roles);
+    self->events = groups_events(episodes, groups, at);
+    roles_at(episodes, at.seq, self->roles);
 }
 
 bool captioning_say(const Captioning *self, Sentence sentence, Clause clause, Text *out)
@@ -237,58 +237,40 @@ bool captioning_say(const Captioning *self, Sentence sentence, Clause clause, Te
     return true;
 }
 
-const RunEvent *captioning_event(const Captioning *self, Verb verb)
+void captioning_join(const Captioning *self, Sentence sentence, Clause clause, Text *out)
 {
-    for (uint32_t i = self->events.end; i-- > self->events.first;)
-        if (self->episodes->events.items[i].verb == verb) return &self->episodes->events.items[i];
-    return NULL;
+    template_join(self->episodes, self->at.seq, strstr(text_chars(out), ", and ") ? "; " : ", and ",
+                  template_text(sentence), &clause, out);
 }
 
-/* Until a cluster has formed, a caption has only its first line. */
-static void write_caption(Captioning *self, Moment until, bool is_whole)
+static void write_caption(Captioning *self, Moment until)
 {
-    const Episodes *episodes = self->episodes;
     event_text(self, until);
-    if (groups_kind(episodes, self->groups.first) == EPISODE_QUESTION || episodes->formed == 0 ||
-        self->state->seq < episodes->formed)
-        return;
-    const RunEvent *diagnosed = captioning_event(self, VERB_CAUSE);
-    if (diagnosed) {
-        const Clause *data = &episodes->causes.items[diagnosed->number].data;
-        hosts_add_all(&self->out->named, data->who.words);
-        hosts_add_all(&self->out->named, data->other.words);
-    }
-    effect_text(self, is_whole);
-    reason_text(self);
-    if (diagnosed && self->out->cause.form == RECORDED_NONE)
-        self->out->cause = episodes->causes.items[diagnosed->number];
+    if (groups_kind(self->episodes, self->groups.first) != EPISODE_QUESTION) effect_text(self);
 }
 
 void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out)
 {
     Moment at = {state->seq, time};
     uint32_t group = groups_find(self, at);
-    Captioning captioning = {.out = out};
-    captioning_init(&captioning, self, (IndexRange){group, group + 1}, state, time);
-    write_caption(&captioning, at, false);
+    Captioning captioning = {.state = state, .out = out};
+    captioning_init(&captioning, self, (IndexRange){group, group + 1}, at);
+    write_caption(&captioning, at);
 }
 
-void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, SimTime time,
-                         bool is_whole, Caption *out)
+void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out)
 {
     const Episode *episode = &self->list.items[index];
-    bool is_end = episode->kind == EPISODE_END;
-    IndexRange groups = self->parts.items[is_end ? index - 1 : index];
-    Captioning captioning = {.out = out};
-    captioning_init(&captioning, self, groups, state, time);
-    if (is_end) {
-        RunResult result = episodes_result(self);
-        state_text_end(&captioning, &result);
+    if (episode->kind == EPISODE_END) {
+        episodes_verdict(self, out);
         return;
     }
+    IndexRange groups = self->parts.items[index];
+    Captioning captioning = {.state = state, .out = out};
+    captioning_init(&captioning, self, groups, episode->shown);
     bool is_series = groups.end > groups.first + 1 ||
                      self->groups.items[groups.first].verbs & VERB_BIT(VERB_ROLL);
-    write_caption(&captioning, is_series ? episode->end : (Moment){state->seq, time}, is_whole);
+    write_caption(&captioning, is_series ? episode->end : episode->shown);
 }
 
 void caption_deinit(Caption *caption)
@@ -308,6 +290,19 @@ static ClientImpact impact_so_far(Episodes *self)
         return impact_of_trace(self->trace, self->now.time);
     metrics_read(self->metrics, self->trace);
     return impact_of(self->metrics, SIM_TIME_NEVER);
+}
+
+void episodes_verdict(Episodes *self, Caption *out)
+{
+    ClientImpact impact = impact_so_far(self);
+    Captioning captioning = {.out = out};
+    captioning_init(&captioning, self, (IndexRange){0, self->groups.count}, self->now);
+    verdict_text(&captioning, &impact);
+}
+
+uint64_t episodes_obstacles(const Episodes *self)
+{
+    return self->forms;
 }
 
 RunResult episodes_result(Episodes *self)

@@ -11,6 +11,8 @@
 
 #define EPISODES_MAX       22U /* the most in a run, besides the scenario's narration and questions */
 #define EPISODE_LABEL_SIZE 48
+/* The harm is assessed this long after a change, when the nodes have reacted to it. */
+#define EPISODES_DELAY (200 * SIM_MS)
 
 typedef enum EpisodeKind {
     EPISODE_START,
@@ -39,18 +41,16 @@ typedef struct Episode {
     char label[EPISODE_LABEL_SIZE]; /* a short title without markup, such as "8 failovers" */
 } Episode;
 
-/* The three lines that describe a moment or an episode. A zero-initialized Caption is empty. */
+/* The two sentences that describe a moment or an episode. A zero-initialized Caption is empty. */
 typedef struct Caption {
-    Text event;      /* the first line: what happens in the cluster */
-    Text effect;     /* the second line: what clients get; may be empty */
-    Text reason;     /* the third line: a cause or rule that belongs to the first; may be empty */
-    bool is_harmful; /* the emphasized part of `effect` describes harm */
-    /* The first `measured_size` bytes of `effect` are about a period. The rest holds only at the caption's moment, and
-     * so does `reason` if is_reason_momentary. */
-    uint32_t measured_size;
-    bool is_reason_momentary;
-    HostBits named;      /* the hosts that the first line is about */
-    RecordedCause cause; /* the cause in the third line, if it has one, or else in the first */
+    Text event; /* what has happened; for the end of a run, its harm */
+    Text
+        effect; /* how data was lost, what keeps requests from being served, or a rule; may be empty */
+    Text reason;         /* empty, unless the view explains an election in slow motion */
+    bool is_harmful;     /* requests fail, or data is at risk */
+    HostBits named;      /* the hosts that the first sentence is about */
+    RecordedCause cause; /* the cause that one of the sentences gives, if any */
+    bool is_risk;        /* that cause puts data at risk, and is no obstacle */
 } Caption;
 
 /* A summary of the run so far. `new_owner_slots` counts the slots whose owner is not the first that served them. */
@@ -93,13 +93,15 @@ const Episode *episodes_list(const Episodes *self, uint32_t *count);
 Moment episodes_begin_at(const Episodes *episodes, Moment moment);
 
 /* Replaces *out with the caption for `state` at `time`, which must be before the next record. The result depends on no
- * later record. This is fast enough to call for each frame. */
+ * later record. It only words what was assessed while the trace was read, so it is fast enough for each frame. */
 void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out);
-/* Replaces *out with the caption of episode `index`; `state` must be that at `time`, a moment of that episode. With
- * `is_whole`, it counts the requests of the whole episode. Otherwise it differs from the caption of that moment only
- * for the end, a rolling restart and merged episodes. */
-void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, SimTime time,
-                         bool is_whole, Caption *out);
+/* Replaces *out with the caption of episode `index` at its moment `shown`. Only the first episode needs the `state` of
+ * that moment; otherwise it may be NULL. */
+void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out);
+/* Replaces *out with the harm of the run so far, and its cause. That is also the caption of EPISODE_END. */
+void episodes_verdict(Episodes *self, Caption *out);
+/* Returns a bit for each CauseForm that has kept requests from being served, or has put writes at risk. */
+uint64_t episodes_obstacles(const Episodes *self);
 void caption_deinit(Caption *caption);
 
 RunResult episodes_result(Episodes *self);

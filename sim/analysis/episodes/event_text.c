@@ -1,40 +1,58 @@
-/* event_text.c -- what happens in an episode: its label, and the first line of its caption. */
+/* event_text.c -- what happens in an episode: its label, and the first sentence of its caption. */
 #include "sim/analysis/episodes/caption.h"
 
 #include <string.h>
 
 #include "sim/base/text/utf8.h"
 
-#define SUBJECT   "{who}"
-#define ESSENTIAL 7U /* events of at least this weight are named even if the line gets too long */
+#define CAPTION_VERBS_MAX 4U /* the first sentence names at most this many kinds of event */
+#define SUBJECT           "{who}"
+#define ESSENTIAL         7U /* events of at least this weight are named even if the line gets too long */
 
 typedef struct VerbList {
     Verb items[VERB_COUNT]; /* kinds of event, in the order in which they first occur */
     uint32_t count;
 } VerbList;
 
-/* Returns whether a caption should mention FAIL marks: one concerns a slot owner, or every suspected node got one. */
-static bool marks_matter(const Episodes *self, IndexRange events)
+/* Returns the kind of event that counts the loss among these events. One loss gets one number, the larger. */
+static Verb verb_of_loss(const Episodes *self, IndexRange events)
 {
-    uint32_t suspected = 0, marked = 0;
+    uint64_t keys = 0, writes = 0;
     for (const RunEvent *event = self->events.items + events.first;
          event < self->events.items + events.end; event++) {
-        if (event->verb == VERB_MARK && event->number > 0) return true;
-        suspected += event->verb == VERB_SUSPECT;
-        marked += event->verb == VERB_MARK;
+        if (event->verb == VERB_ERASE) keys += event->number;
+        if (event->verb == VERB_DISCARD) writes += event->number;
     }
-    return marked >= suspected;
+    return keys > writes ? VERB_ERASE : VERB_DISCARD;
+}
+
+const RunEvent *event_text_loss(const Episodes *self, IndexRange events)
+{
+    const RunEvent *best = NULL;
+    uint64_t most = 0;
+    for (const RunEvent *event = self->events.items + events.first;
+         event < self->events.items + events.end; event++) {
+        if (event->verb != VERB_ERASE && event->verb != VERB_DISCARD) continue;
+        /* Of equal counts, that of the writes explains more, unless it only knows that they are gone. */
+        uint64_t weight =
+            event->rule == SENTENCE_NO_COPY ? 1 : 2 * event->number + (event->verb == VERB_DISCARD);
+        if (weight <= most) continue;
+        most = weight;
+        best = event;
+    }
+    return best;
 }
 
 static VerbList verbs_of(const Episodes *self, IndexRange events)
 {
     /* In each row, the first kind of event implies the second, so a caption that names the first omits the second. */
     static const Verb implied[][2] = {
-        {VERB_JOIN, VERB_NEW},       {VERB_MEET, VERB_NEW},         {VERB_LEAVE, VERB_FORGET},
-        {VERB_HEAL, VERB_RELINK},    {VERB_HANDOVER, VERB_SWAP},    {VERB_COVERAGE, VERB_MARK},
-        {VERB_SHUTDOWN, VERB_PAUSE}, {VERB_MIGRATE, VERB_MIGRATED}, {VERB_ERROR, VERB_FIX},
-        {VERB_RESTART, VERB_RELOAD}, {VERB_PROMOTE, VERB_ACCEPT},   {VERB_FORCE, VERB_ACCEPT},
-        {VERB_TAKEOVER, VERB_ACCEPT}};
+        {VERB_JOIN, VERB_NEW},         {VERB_MEET, VERB_NEW},      {VERB_LEAVE, VERB_FORGET},
+        {VERB_HEAL, VERB_RELINK},      {VERB_SERVED, VERB_ACCEPT}, {VERB_SERVED, VERB_RESUME},
+        {VERB_PROMOTE, VERB_DEMOTE},   {VERB_COVERAGE, VERB_MARK}, {VERB_SHUTDOWN, VERB_PAUSE},
+        {VERB_MIGRATE, VERB_MIGRATED}, {VERB_ERROR, VERB_FIX},     {VERB_RESTART, VERB_RELOAD},
+        {VERB_PROMOTE, VERB_ACCEPT},   {VERB_FORCE, VERB_ACCEPT},  {VERB_TAKEOVER, VERB_ACCEPT},
+        {VERB_RELOAD, VERB_ACCEPT},    {VERB_RESTART, VERB_ACCEPT}};
     VerbList list = {.count = 0};
     uint64_t verbs = 0;
     uint32_t handovers = 0;
@@ -48,9 +66,9 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
     }
     for (size_t i = 0; i < ARRAY_LENGTH(implied); i++)
         if (verbs & VERB_BIT(implied[i][0])) verbs &= ~VERB_BIT(implied[i][1]);
-    if (!marks_matter(self, events)) verbs &= ~VERB_BIT(VERB_MARK);
-    if (handovers > 1 && self->events.items[events.first].verb == VERB_ROLL)
-        verbs &= ~VERB_BIT(VERB_HANDOVER);
+    verbs &= ~VERB_BIT(verb_of_loss(self, events) == VERB_ERASE ? VERB_DISCARD : VERB_ERASE);
+    if (verbs != VERB_BIT(VERB_CAUSE)) verbs &= ~VERB_BIT(VERB_CAUSE);
+    if (handovers > 1 && verbs & VERB_BIT(VERB_ROLL)) verbs &= ~VERB_BIT(VERB_HANDOVER);
     for (uint32_t i = events.first; i < events.end; i++) {
         Verb verb = self->events.items[i].verb;
         if (verb == VERB_RESTART && hosts_has(&emptied, self->events.items[i].host))
@@ -58,9 +76,6 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
         if (verbs & VERB_BIT(verb)) list.items[list.count++] = verb;
         verbs &= ~VERB_BIT(verb);
     }
-    /* Put "the server accepts writes again" before "the client is served", although it was detected afterwards. */
-    if (list.count == 2 && list.items[0] == VERB_SERVED && list.items[1] == VERB_RESUME)
-        list = (VerbList){{VERB_RESUME, VERB_SERVED}, 2};
     return list;
 }
 
@@ -111,24 +126,16 @@ void event_text_label(const Episodes *self, IndexRange groups, Episode *episode)
     text_deinit(&clause.buffer);
 }
 
-/* Notes which hosts a sentence is about. Of a partition, those are the hosts that are cut off, and not all others. A
- * sentence that names no node, such as that on a healed network, is about all hosts. */
-static void add_statement(Captioning *self, Verb verb, const Clause *values)
+/* Notes which hosts a clause is about. Of a partition, those are the hosts that are cut off, and not all others. */
+static void add_subjects(Captioning *self, const Clause *values)
 {
-    Statement *statement = &self->statements[self->statement_count++];
     uint32_t others = hosts_count(&values->other);
-    bool has_node = false;
-    *statement = (Statement){verb, values->who};
+    hosts_add_all(&self->out->named, values->who.words);
     if (others <= 2 || others <= hosts_count(&values->who))
-        hosts_add_all(&statement->subjects, values->other.words);
-    hosts_add_all(&self->out->named, statement->subjects.words);
-    for (uint32_t i = 0; i < self->state->hosts.count; i++)
-        has_node |= hosts_has(&statement->subjects, i) && self->roles[i] < HOST_IDLE;
-    for (uint32_t i = 0; i < self->state->hosts.count && !has_node; i++)
-        if (self->roles[i] < HOST_IDLE) bitset_add(statement->subjects.words, i);
+        hosts_add_all(&self->out->named, values->other.words);
 }
 
-/* Replaces the first line by a sentence for each kind of event in the list. Those with the same subject are joined by
+/* Replaces the first sentence by a clause for each kind of event in the list. Those with the same subject are joined by
  * ", then". */
 static void write_verbs(Captioning *self, const VerbList *list, IndexRange events, Moment at,
                         uint32_t names_max)
@@ -137,13 +144,14 @@ static void write_verbs(Captioning *self, const VerbList *list, IndexRange event
     Text *out = &self->out->event;
     HostBits previous = {{0}};
     text_clear(out);
-    self->statement_count = 0;
+    self->verbs = 0;
     self->out->named = previous;
     for (uint32_t i = 0; i < list->count; i++) {
         EventClause clause = {.values.names_max = names_max};
         const Clause *values = &clause.values;
         clause_of(episodes, list->items[i], events, at, &clause);
-        add_statement(self, list->items[i], values);
+        add_subjects(self, values);
+        self->verbs |= VERB_BIT(list->items[i]);
         const char *text = list->count == 1 ? clause.full : clause.brief;
         bool has_subject = strncmp(text, SUBJECT, strlen(SUBJECT)) == 0;
         /* An empty restart is recorded only once the node has loaded, so it can precede an earlier record. */
@@ -154,18 +162,42 @@ static void write_verbs(Captioning *self, const VerbList *list, IndexRange event
             text_append(out, ", then");
             template_fill(episodes, clause.seq, text + strlen(SUBJECT), values, out);
         } else {
-            template_sentence(episodes, clause.seq, text, values, out);
+            template_join(episodes, clause.seq, i + 1 < list->count ? ", " : ", and ", text, values,
+                          out);
         }
         bool can_continue = (has_subject || list->items[i] == VERB_SUSPECT) &&
                             list->items[i] != VERB_COVERAGE && clause.more_links == 0;
         previous = can_continue ? values->who : (HostBits){{0}};
         template_suffix(episodes, SENTENCE_REPEATED, clause.times, out);
-        template_suffix(episodes, SENTENCE_IN_ALL, clause.total, out);
         if (clause.more_links > 0)
-            template_sentence(episodes, 0, template_text(SENTENCE_CUT_MORE),
-                              &(Clause){.n = clause.more_links}, out);
+            template_join(episodes, 0, ", and ", template_text(SENTENCE_CUT_MORE),
+                          &(Clause){.n = clause.more_links}, out);
         text_deinit(&clause.buffer);
     }
+}
+
+static void describe_start(const Episodes *self, const TraceState *state, Text *out)
+{
+    uint32_t nodes = 0, servers = 0, slots = 0;
+    Clause clause = {0};
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *host = &state->hosts.items[i];
+        servers += host->status == PROCESS_RUNNING;
+        if (!state_runs_node(host)) continue;
+        uint32_t owned = bitpool_members(state->slots, service_claim(state, (HostId)i));
+        nodes++;
+        slots += owned;
+        clause.n += owned > 0;
+        clause.m += (state_belief(state, (HostId)i, host->node)->flags & FLAG_REPLICA) != 0;
+    }
+    Sentence sentence = clause.m > 0 ? SENTENCE_ALL_OWNED : SENTENCE_ALL_UNCOPIED;
+    if (slots != SLOT_COUNT) sentence = SENTENCE_ROLES;
+    if (slots == 0) {
+        clause.n = nodes > 0 ? nodes : servers;
+        sentence = trace_header(self->trace)->level == 0 ? SENTENCE_NO_BELIEFS : SENTENCE_NO_SLOTS;
+        if (nodes == 0) sentence = servers > 0 ? SENTENCE_STANDALONE : SENTENCE_NO_NODES;
+    }
+    template_sentence(self, state->seq, template_text(sentence), &clause, out);
 }
 
 static void append_narration(const Episodes *self, uint64_t seq, Text *out)
@@ -185,8 +217,7 @@ void event_text(Captioning *self, Moment until)
     const RunEvent *first = &episodes->events.items[events.first];
     Text *out = &self->out->event;
     if (first->verb == VERB_START) {
-        state_text_start(episodes, self->state, out);
-        add_statement(self, VERB_START, &(Clause){0});
+        describe_start(episodes, self->state, out);
         return;
     }
     if (template_verb(first->verb)->kind >= EPISODE_SAY) {
@@ -194,6 +225,11 @@ void event_text(Captioning *self, Moment until)
         return;
     }
     VerbList list = verbs_of(episodes, events);
+    if (list.items[0] == VERB_CAUSE) {
+        self->verbs = VERB_BIT(VERB_CAUSE);
+        effect_text_change(self, &episodes->harms.items[first->number]);
+        return;
+    }
     bool is_over = events.end == events.first + 2 && first->verb == VERB_MIGRATE &&
                    (first[1].verb == VERB_MIGRATED || first[1].verb == VERB_INTERRUPT) &&
                    first[1].number == first->number;

@@ -2,6 +2,7 @@
 #include "sim/analysis/episodes/internal.h"
 
 #include "sim/base/resp/resp.h"
+#include "sim/base/text/scan.h"
 
 /* --- membership --- */
 
@@ -111,13 +112,15 @@ static void take_operation(Episodes *self, const TraceRecord *record)
 {
     if (record->type == TRACE_OPERATION_BEGUN) {
         TraceText name = record->u.OPERATION_BEGUN.name;
+        self->open_operations++;
         if (trace_text_equal(name, trace_text("fix")))
             groups_add(self, VERB_FIX, HOST_NONE, HOST_NONE, 0)->rule =
-                needs_fix(&self->facts->outline) ? SENTENCE_NONE : SENTENCE_NONE_OPEN;
+                needs_fix(&self->facts->outline) ? SENTENCE_RULE_FIX : SENTENCE_NONE_OPEN;
         if (trace_text_equal(name, trace_text("create")) && self->groups.count == 1)
             self->creation = record->seq;
     } else if (record->type == TRACE_OPERATION_ENDED) {
         const RunEvent *last = &self->events.items[self->events.count - 1];
+        self->open_operations -= self->open_operations > 0;
         if (record->u.OPERATION_ENDED.operation == self->creation) self->creation = 0;
         if (!record->u.OPERATION_ENDED.done &&
             (last->verb != VERB_INTERRUPT || last->at.time != record->time))
@@ -125,9 +128,56 @@ static void take_operation(Episodes *self, const TraceRecord *record)
     }
 }
 
+const char *admin_events_command(TraceText line)
+{
+    static const char *const names[] = {"CLUSTER FAILOVER",
+                                        "CLUSTER REPLICATE",
+                                        "CLUSTER FORGET",
+                                        "CLUSTER RESET",
+                                        "CLUSTER MEET",
+                                        "CLUSTER SETSLOT",
+                                        "CLUSTER ADDSLOTSRANGE",
+                                        "CLUSTER ADDSLOTS",
+                                        "CLUSTER DELSLOTSRANGE",
+                                        "CLUSTER DELSLOTS",
+                                        "CONFIG SET",
+                                        "REPLICAOF",
+                                        "SHUTDOWN"};
+    for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
+        uint32_t at = 0;
+        while (at < line.size && names[i][at] && (line.chars[at] | ' ') == (names[i][at] | ' '))
+            at++;
+        if (!names[i][at]) return names[i]; /* the bit of a space also makes a letter lower case */
+    }
+    return NULL;
+}
+
+/* Adds an event if a server refuses an administrative command. An operation reports its own failure, so while one runs,
+ * only a refused failover counts. */
+static void take_call(Episodes *self, const TraceRecord *record)
+{
+    if (record->host >= self->hosts.count) return;
+    HostTrack *track = &self->hosts.items[record->host];
+    TraceRecord sent;
+    if (record->type == TRACE_CALL_SENT) {
+        track->call = record->u.CALL_SENT.call;
+        track->call_seq = record->seq;
+        return;
+    }
+    Slice reply = {record->u.CALL_REPLIED.reply.chars, record->u.CALL_REPLIED.reply.size};
+    if (track->call_seq == 0 || record->u.CALL_REPLIED.call != track->call ||
+        !scan_starts(reply, ERROR_REPLY))
+        return;
+    trace_get(self->trace, track->call_seq, &sent);
+    const char *name = admin_events_command(sent.u.CALL_SENT.command);
+    if (name && (self->open_operations == 0 || strcmp(name, "CLUSTER FAILOVER") == 0))
+        groups_add(self, VERB_REFUSE, record->host, HOST_NONE, track->call_seq);
+}
+
 /* Adds an event for a question or narration. A SAY that only prints the reply to a command is not narration. */
 static void take_narration(Episodes *self, const TraceRecord *record)
 {
+    if (record->type == TRACE_EXPECT) self->failed_checks += !record->u.EXPECT.held;
     if (record->type == TRACE_PREDICT) groups_add(self, VERB_QUESTION, HOST_NONE, HOST_NONE, 0);
     if (record->type == TRACE_SAY &&
         !resp_cli_is_shown((Slice){record->u.SAY.text.chars, record->u.SAY.text.size}))
@@ -150,6 +200,8 @@ void admin_events_take(Episodes *self, const TraceRecord *record)
     follow_migrations(self);
     take_operation(self, record);
     take_narration(self, record);
+    if (record->type == TRACE_CALL_SENT || record->type == TRACE_CALL_REPLIED)
+        take_call(self, record);
     if (record->type == TRACE_RULES_SET) take_rules(self, record);
     if (record->host < self->hosts.count && self->creation == 0) take_membership(self, record);
 }

@@ -1,8 +1,9 @@
 /* events_nodes.c -- the events of faults, failure detection, outages and failovers. */
-#include "sim/analysis/episodes/internal.h"
+#include "sim/analysis/episodes/harm.h"
 
 #include "sim/analysis/diagnosis/input/input.h"
 #include "sim/analysis/facts/sides.h"
+#include "sim/base/text/scan.h"
 
 #define CONDITION_DELAY (10 * SIM_MS) /* a shorter OOM, pause or similar state gets no event */
 
@@ -78,9 +79,13 @@ static void begin_fault(Episodes *self, const TraceRecord *record)
     } else if (fault->kind < FAULT_NETWORK && repeats_fault(self, record)) {
         return;
     }
-    groups_add(self, verb_of_fault(fault, record), fault->host,
-               fault->kind == FAULT_MESSAGE ? record->u.MSG_FAULT.to : HOST_NONE,
-               faults->all.count - 1);
+    RunEvent *event = groups_add(self, verb_of_fault(fault, record), fault->host,
+                                 fault->kind == FAULT_MESSAGE ? record->u.MSG_FAULT.to : HOST_NONE,
+                                 faults->all.count - 1);
+    if (event->verb == VERB_ABORT && blame_full_disk(self, fault))
+        event->wording =
+            self->hosts.items[fault->host].cannot_save ? SENTENCE_ABORT_CONF : SENTENCE_ABORT_DISK;
+    if (fault->kind == FAULT_EXIT) self->hosts.items[fault->host].cannot_save = false;
 }
 
 /* Returns the kind of event for a restart: VERB_RELOAD if the host still owns slots and loads keys from its disk.
@@ -104,10 +109,7 @@ static void end_fault(Episodes *self, const TraceRecord *record)
     if (fault->rule) verb = self->facts->outline.rules.count > 0 ? VERB_RELINK : VERB_HEAL;
     if (fault->kind == FAULT_EXIT)
         verb = fault->is_final ? VERB_WIPE : verb_of_restart(self, fault->host);
-    bool was_at_stake = verb == VERB_HEAL ||
-                        (verb == VERB_THAW && self->hosts.items[fault->host].role == HOST_OWNER);
-    groups_add(self, verb, fault->host, HOST_NONE, index - 1)->rule =
-        was_at_stake ? SENTENCE_NO_FAILOVER : SENTENCE_NONE;
+    groups_add(self, verb, fault->host, HOST_NONE, index - 1);
 }
 
 /* --- detection --- */
@@ -129,19 +131,6 @@ static bool was_on_smaller_side(const Fault *cause, const TraceRecord *suspicion
     return bitset_has(cause->rule->from, suspicion->host) ? from < to : to < from;
 }
 
-/* Returns whether a fault that affects an owner of slots began within a second of this time. */
-static bool is_fault_of_owner(const Episodes *self, SimTime time)
-{
-    const FaultList *faults = &self->facts->faults;
-    for (uint32_t i = 0; i < faults->active.count; i++) {
-        const Fault *fault = &faults->all.items[faults->active.items[i]];
-        if (fault->from + SIM_SEC >= time && fault->from <= time + SIM_SEC &&
-            (fault->rule || self->hosts.items[fault->host].role == HOST_OWNER))
-            return true;
-    }
-    return false;
-}
-
 /* Adds an event for the first suspicion of a node. Nodes in a minority suspect all others, so their suspicions count
  * only if no side has a majority. */
 static void take_suspicion(Episodes *self, const TraceRecord *record)
@@ -159,31 +148,41 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     self->hosts.items[host].is_suspected = true;
     SimTime down = failovers->failures.items[failovers->failure_of.items[node] - 1].down;
     if (down < self->detected_until && !(groups_last(self)->verbs & VERB_BIT(VERB_SUSPECT))) return;
-    /* During an outage, the suspicion of a node without slots must not head failed requests that it does not cause. */
-    if (down >= self->detected_until && self->hosts.items[host].role != HOST_OWNER &&
-        client_events_has_outage(self) && !is_fault_of_owner(self, down))
-        return;
+    if (self->hosts.items[host].role != HOST_OWNER) return; /* no failover can follow */
     if (down >= self->detected_until) self->detected_until = down + SIM_SEC;
     bool is_partial = bitset_has(self->majority.words, host) &&
                       !state_reachable_both_ways(outline, record->host, host);
     const HostState *process = &outline->hosts.items[host];
     bool was_cut_first = !state_runs_node(process) && cause && cause->kind == FAULT_NETWORK &&
                          cause->from < process->since;
-    groups_add(self, VERB_SUSPECT, host, is_partial || was_cut_first ? record->host : HOST_NONE,
-               record->u.SUSPECTED.silence);
+    groups_add(self, VERB_SUSPECT, host, is_partial || was_cut_first ? record->host : HOST_NONE, 0)
+        ->voters = outline->hosts.items[record->host].size;
 }
 
-static void take_mark(Episodes *self, NodeId node, bool is_decision)
+/* Reading a setting takes all commands of the run, so it is done once for the many marks of a large failure. */
+static bool needs_coverage(Episodes *self, HostId host)
+{
+    if (self->coverage_groups != self->groups.count)
+        self->needs_coverage =
+            input_config_at(self->trace, &self->facts->outline, host, self->now.time)
+                .require_full_coverage;
+    self->coverage_groups = self->groups.count;
+    return self->needs_coverage;
+}
+
+/* `judge` has decided on the mark, or is HOST_NONE. If the mark stops the cluster, that is the event instead. */
+static void take_mark(Episodes *self, NodeId node, HostId judge)
 {
     HostId host = state_host_of(&self->facts->outline, node);
     if (host != HOST_NONE) self->hosts.items[host].mark_new_until = self->now.time + STATE_DELAY;
-    if (host == HOST_NONE || !is_decision || self->hosts.items[host].is_marked) return;
+    if (host == HOST_NONE || judge == HOST_NONE || self->hosts.items[host].is_marked) return;
     uint64_t verbs = groups_last(self)->verbs;
     self->hosts.items[host].is_marked = true;
     if (verbs & VERB_BIT(VERB_COVERAGE) && self->hosts.items[host].role == HOST_OWNER)
         add(self, VERB_COVERAGE, host);
-    else if (verbs & VERB_BIT(VERB_SUSPECT))
-        groups_add(self, VERB_MARK, host, HOST_NONE, self->hosts.items[host].role == HOST_OWNER);
+    else if (verbs & VERB_BIT(VERB_SUSPECT) && self->hosts.items[host].role == HOST_OWNER &&
+             !needs_coverage(self, judge))
+        add(self, VERB_MARK, host);
 }
 
 static void take_clearing(Episodes *self, NodeId node)
@@ -238,17 +237,8 @@ static void take_refusal(Episodes *self, HostId host, HostId peer)
 
 static void take_acceptance(Episodes *self, HostId host)
 {
-    static const Sentence rules[REASON_COUNT] = {[REASON_STARTING] = SENTENCE_STARTED,
-                                                 [REASON_REJOIN_DELAY] = SENTENCE_REJOINED,
-                                                 [REASON_UNCOVERED] = SENTENCE_COVERED,
-                                                 [REASON_FAILED_OWNER] = SENTENCE_COVERED};
-    const HostTrack *track = &self->hosts.items[host];
-    if (track->role != HOST_OWNER || !has_client(self, host)) return;
-    /* A delay that has ended while the node was frozen or blocked does not explain why it accepts requests only now. */
-    bool is_late = rules[track->reason.id] != SENTENCE_COVERED &&
-                   self->now.time > track->reason.at + STATE_DELAY;
-    groups_add(self, VERB_ACCEPT, host, HOST_NONE, 0)->rule =
-        is_late ? SENTENCE_NONE : rules[track->reason.id];
+    if (self->hosts.items[host].role != HOST_OWNER || !has_client(self, host)) return;
+    add(self, VERB_ACCEPT, host);
     self->outage_verbs = 0;
 }
 
@@ -366,7 +356,8 @@ void node_events_expire_handovers(Episodes *self)
         if (self->hosts.items[track->successor].primary != i || (won && won->time >= asked))
             continue;
         RunEvent *event = groups_add(self, VERB_ABANDON, track->successor, (HostId)i, due - asked);
-        event->since = asked;
+        event->voters = outline->hosts.items[track->successor].size;
+        event->wording = track->is_forced ? SENTENCE_ABANDON_FORCE : SENTENCE_NONE;
         event->rule = track->is_forced ? SENTENCE_RULE_FORCE : SENTENCE_NONE;
     }
 }
@@ -389,12 +380,8 @@ static void take_promotion(Episodes *self, const Promotion *promotion)
         Verb verb = promotion->kind == FAILOVER_FORCE && is_requested ? VERB_FORCE : VERB_PROMOTE;
         if (promotion->kind == FAILOVER_TAKEOVER) verb = VERB_TAKEOVER;
         uint32_t voters = self->facts->outline.hosts.items[promotion->host].size;
-        RunEvent *event = groups_add(self, verb, promotion->host, old, voters);
-        if (promotion->began != SIM_TIME_NEVER) event->since = promotion->began;
-        for (RunEvent *lost = event; lost > self->events.items && lost->at.time >= event->since;
-             lost--)
-            if (lost->verb == VERB_DEFEAT && lost->host == event->host && lost->other == old)
-                event->rule = SENTENCE_NEXT_ROUND;
+        RunEvent *event = groups_add(self, verb, promotion->host, old, 0);
+        event->voters = voters;
         for (RunEvent *rival = self->events.items + groups_last(self)->first; rival < event;
              rival++)
             if (rival->verb == VERB_PROMOTE && rival->other == old && rival->host != event->host &&
@@ -421,65 +408,7 @@ static void take_role(Episodes *self, const TraceRecord *record)
     if (track->role != HOST_REPLACED && !has_lost) return;
     if (track->handover_at == SIM_TIME_NEVER)
         groups_add(self, VERB_DEMOTE, record->host, primary, 0);
-    else groups_add(self, VERB_SWAP, record->host, primary, record->time - track->handover_at);
     track->handover_at = SIM_TIME_NEVER;
-}
-
-/* Returns whether `writer` lost its writes because the power failed before the fsync of `appendfsync everysec`, and has
- * kept its disk since. */
-static bool awaited_fsync(const Episodes *self, HostId writer)
-{
-    const HostState *host = &self->facts->outline.hosts.items[writer];
-    if (!(host->observed.condition & CONDITION_DATA_ON_DISK) && host->status == PROCESS_DEAD)
-        return false;
-    for (const RunEvent *event = self->events.items + self->events.count - 1;
-         event > self->events.items; event--) {
-        EpisodeKind kind = template_verb(event->verb)->kind;
-        if (event->host != writer || event->verb == VERB_RELOAD || kind == EPISODE_LOSS ||
-            kind == EPISODE_DETECTION || kind == EPISODE_OUTAGE)
-            continue;
-        if (event->verb != VERB_POWER) break;
-        NodeConfig config = input_config_at(self->trace, &self->facts->outline, writer,
-                                            clock_since(event->at.time, 1));
-        return config.appendonly && config.appendfsync == FSYNC_EVERYSEC;
-    }
-    return false;
-}
-
-/* Adds an event for lost acknowledged writes. If a full synchronization erased them, it also names the new primary. */
-static void take_discard(Episodes *self, const TraceRecord *record)
-{
-    const HostTrack *track = &self->hosts.items[record->host];
-    bool has_synced =
-        track->role == HOST_REPLICA && track->syncs &&
-        holders_source(&self->facts->sources, record->host, self->instant) == record->host &&
-        state_runs_node(&self->facts->outline.hosts.items[record->host]);
-    const RunEvent *last = &self->events.items[self->events.count - 1];
-    Sentence rule = has_synced ? SENTENCE_NO_MERGE : SENTENCE_NO_COPY;
-    if (!has_synced && last->at.time == record->time &&
-        (last->verb == VERB_CRASH || last->verb == VERB_POWER))
-        rule = SENTENCE_ONLY_MEMORY;
-    if (track->role == HOST_OWNER && awaited_fsync(self, record->host)) rule = SENTENCE_EVERYSEC;
-    groups_add(self, VERB_DISCARD, record->host, has_synced ? track->primary : HOST_NONE,
-               record->u.WRITES_DISCARDED.count)
-        ->rule = rule;
-}
-
-static void take_lost_keys(Episodes *self, const TraceRecord *record)
-{
-    static const Sentence rules[REASON_COUNT] = {[REASON_FULL_SYNC] = SENTENCE_OVERWRITTEN,
-                                                 [REASON_PROCESS_EXIT] = SENTENCE_ONLY_MEMORY,
-                                                 [REASON_FILE_LOST] = SENTENCE_ONLY_FILE,
-                                                 [REASON_KEYS_DROPPED] = SENTENCE_DROPPED};
-    const TraceKEYS_LOST *lost = &record->u.KEYS_LOST;
-    Sentence rule = rules[lost->reason_id];
-    if (rule == SENTENCE_OVERWRITTEN && lost->peer == HOST_NONE) rule = SENTENCE_NO_MERGE;
-    if (rule != SENTENCE_OVERWRITTEN && awaited_fsync(self, record->host)) rule = SENTENCE_EVERYSEC;
-    /* A lagging replica can delete the last copies of keys that have migrated to a node that has just crashed. */
-    for (uint32_t i = groups_last(self)->first; i < self->events.count && rule == SENTENCE_DROPPED;
-         i++)
-        if (self->events.items[i].rule == SENTENCE_ONLY_MEMORY) rule = SENTENCE_ONLY_MEMORY;
-    groups_add(self, VERB_ERASE, record->host, lost->peer, lost->count)->rule = rule;
 }
 
 void node_events_take(Episodes *self, const TraceRecord *record)
@@ -498,8 +427,8 @@ void node_events_take(Episodes *self, const TraceRecord *record)
         begin_handover(self, request.host, request.kind == FAILOVER_FORCE);
     switch ((unsigned)record->type) {
     case TRACE_SUSPECTED: take_suspicion(self, record); break;
-    case TRACE_FAILED: take_mark(self, record->u.FAILED.peer, true); break;
-    case TRACE_FAIL_HEARD: take_mark(self, record->u.FAIL_HEARD.peer, false); break;
+    case TRACE_FAILED: take_mark(self, record->u.FAILED.peer, record->host); break;
+    case TRACE_FAIL_HEARD: take_mark(self, record->u.FAIL_HEARD.peer, HOST_NONE); break;
     case TRACE_CLEARED: take_clearing(self, record->u.CLEARED.peer); break;
     case TRACE_SELF_STATE:
     case TRACE_REASON_CHANGED: take_state_record(self, record); break;
@@ -514,12 +443,15 @@ void node_events_take(Episodes *self, const TraceRecord *record)
     case TRACE_RESTARTED_EMPTY:
         groups_add(self, VERB_EMPTY, record->host, HOST_NONE, record->u.RESTARTED_EMPTY.keys);
         break;
-    case TRACE_KEYS_LOST: take_lost_keys(self, record); break;
+    case TRACE_LOGGED:
+        track->cannot_save |=
+            scan_has((Slice){record->u.LOGGED.text.chars, record->u.LOGGED.text.size},
+                     "Fatal: can't update cluster config file");
+        break;
     case TRACE_ELECTION_WON:
         track->has_old_votes = record->u.ELECTION_WON.epoch == track->epoch;
         break;
     case TRACE_ROLE_CHANGED: take_role(self, record); break;
-    case TRACE_WRITES_DISCARDED: take_discard(self, record); break;
-    default: break;
+    default: loss_events_take(self, record); break;
     }
 }

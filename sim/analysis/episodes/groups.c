@@ -1,8 +1,7 @@
 /* groups.c -- This file divides the events of a run into groups of consecutive events, from which episodes are made. */
 #include "sim/analysis/episodes/internal.h"
 
-#define MERGE_TIME    SIM_SEC
-#define EXPLAIN_DELAY (2 * SIM_SEC)
+#define MERGE_TIME SIM_SEC
 
 EpisodeKind groups_kind(const Episodes *self, uint32_t group)
 {
@@ -43,12 +42,14 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     bool restarts = event->verb == VERB_RESTART || event->verb == VERB_RELOAD ||
                     event->verb == VERB_EMPTY || event->verb == VERB_WIPE;
     if (last == EPISODE_START || last >= EPISODE_SAY || kind >= EPISODE_SAY) return false;
+    if (opener->verb == VERB_CAUSE || event->verb == VERB_CAUSE) return false;
     if (age == 0 && kind != EPISODE_MIGRATION) return true;
     /* Keep "restarted empty" in the same group as the restart itself. */
     if (event->verb == VERB_EMPTY && gap <= STATE_DELAY) return true;
+    if (event->verb == VERB_ABORT && gap <= STATE_DELAY) return true;
     if (event->verb == VERB_ROLL)
         return (last == EPISODE_FAULT && is_soon) || continues_roll(self, opener, event);
-    if (verbs & VERB_BIT(VERB_ROLL) && (event->verb == VERB_HANDOVER || event->verb == VERB_SWAP))
+    if (verbs & VERB_BIT(VERB_ROLL) && event->verb == VERB_HANDOVER)
         return continues_roll(self, opener, event);
     if (event->verb == VERB_ACCEPT && last == EPISODE_FAILOVER) return gap <= 2 * STATE_DELAY;
     if (event->verb == VERB_ACCEPT) return repeats ? gap <= MERGE_TIME : age <= 2 * STATE_DELAY;
@@ -66,7 +67,7 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     case EPISODE_FAULT: return is_soon && (last == EPISODE_FAULT || opener->verb == VERB_PAUSE);
     case EPISODE_DETECTION: return last == EPISODE_DETECTION || repeats || event->verb == VERB_MARK;
     case EPISODE_OUTAGE:
-        return repeats && event->verb != VERB_CAUSE &&
+        return repeats &&
                (gap <= FLAP_TIME || !(verbs & (VERB_BIT(VERB_RESUME) | VERB_BIT(VERB_ACCEPT))));
     case EPISODE_FAILOVER:
         return (repeats || last == EPISODE_FAILOVER) && gap <= node_timeout(self);
@@ -92,35 +93,31 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     return false;
 }
 
-/* Schedules the diagnosis of any lasting outage for when the cluster has had time to react to an event of this kind. */
-static void plan_explanation(Episodes *self, Verb verb)
-{
-    EpisodeKind kind = template_verb(verb)->kind;
-    if (verb == VERB_CAUSE || kind >= EPISODE_SAY) return;
-    SimTime due = self->now.time + EXPLAIN_DELAY, *timer = &self->timers[TIMER_EXPLAIN];
-    bool is_progress = kind == EPISODE_DETECTION || kind == EPISODE_FAILOVER ||
-                       verb == VERB_COVERAGE || verb == VERB_MINORITY;
-    if (kind == EPISODE_FAULT) due += 2 * node_timeout(self);
-    if (verb == VERB_SUSPECT) due += node_timeout(self);
-    if (is_progress || *timer == SIM_TIME_NEVER || due > *timer) *timer = due;
-}
-
 RunEvent *groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t number)
 {
-    RunEvent event = {.at = self->now,
-                      .verb = verb,
-                      .host = host,
-                      .other = other,
-                      .number = number,
-                      .since = self->now.time};
+    static const Sentence rules[VERB_COUNT] = {[VERB_SUSPECT] = SENTENCE_RULE_SUSPECT,
+                                               [VERB_TAKEOVER] = SENTENCE_RULE_TAKEOVER,
+                                               [VERB_FORCE] = SENTENCE_RULE_FORCE,
+                                               [VERB_HANDOVER] = SENTENCE_RULE_HANDOVER,
+                                               [VERB_JOIN] = SENTENCE_RULE_JOIN};
+    RunEvent event = {self->now, verb, host, other, number, .rule = rules[verb]};
+    EpisodeKind kind = template_verb(verb)->kind;
     if (self->groups.count == 0 || !joins_last_group(self, &event)) {
-        EventGroup group = {.first = self->events.count, .instant = self->instant};
+        EventGroup group = {self->events.count, harm_reported(self), .instant = self->instant};
         array_push(NULL, &self->groups, group);
     }
     groups_last(self)->verbs |= VERB_BIT(verb);
     array_push(NULL, &self->events, event);
-    plan_explanation(self, verb);
+    if (verb != VERB_CAUSE) harm_note_change(self, kind == EPISODE_FAULT);
     return &self->events.items[self->events.count - 1];
+}
+
+const RunEvent *groups_event_at(const Episodes *self, uint64_t seq)
+{
+    uint32_t at;
+    array_search(at, 0, self->events.count, self->events.items[at].at.seq < seq);
+    return at < self->events.count && self->events.items[at].at.seq == seq ? &self->events.items[at]
+                                                                           : NULL;
 }
 
 uint32_t groups_find(const Episodes *self, Moment moment)

@@ -39,14 +39,16 @@ typedef struct RunEvent {
     Moment at;
     Verb verb;
     HostId host, other;
-    uint64_t number; /* a count, a duration, or the index of a fault, migration or explanation */
-    Sentence rule;   /* the third line that follows from the event's record, if any */
-    uint64_t done;   /* for VERB_HANDOVER: the record of its promotion in the same group, or 0 */
-    SimTime since;   /* when the failure, the request or the outage began that the event ends */
+    uint64_t number;  /* a count, a duration, or the index of a fault, migration or harm */
+    Sentence rule;    /* the rule behind the event, or how data was lost */
+    Sentence wording; /* replaces the sentence of the verb */
+    uint32_t voters;  /* the number of primaries that its rule names */
+    uint64_t done;    /* for VERB_HANDOVER: the record of its promotion in the same group, or 0 */
 } RunEvent;
 
 typedef struct EventGroup {
     uint32_t first;   /* the index of the group's first event in Episodes.events */
+    uint32_t before;  /* the index of the harm that the previous group reports */
     uint64_t verbs;   /* a bit for each kind of event (Verb) in the group */
     uint64_t instant; /* the last record with an earlier time than the group's first event */
     Moment handover;  /* the group's first promotion by CLUSTER FAILOVER; seq is 0 if none */
@@ -63,19 +65,31 @@ typedef struct Sample {
 } Sample;
 typedef ARRAY_OF(Sample) Samples;
 
-#define REQUESTS_PERIOD (100 * SIM_MS)
+#define BLAMED_MAX 4U
 
-/* The results of a workload's requests. A late one was served, but took OVERDUE or longer. */
-typedef struct RequestCounts {
-    uint64_t served, late, failed, redirects;
-    SimSpan slowest; /* of the served ones, since the beginning of the last group of events */
-} RequestCounts;
+typedef struct Blame {
+    uint32_t faults[BLAMED_MAX], count; /* indexes into RunFacts.faults */
+} Blame;
 
-typedef struct RequestSample {
-    Moment at; /* the last record that the totals include */
-    RequestCounts counts;
-} RequestSample;
-typedef ARRAY_OF(RequestSample) RequestSamples;
+/* What clients suffer at one moment, and why. It holds until the next assessment that differs. */
+typedef struct Harm {
+    Moment at;
+    SimTime since;  /* the first change that has led to this assessment */
+    uint32_t slots; /* that the clients who are worst off cannot write to */
+    Sentence share; /* the sentence on those slots; SENTENCE_NONE if all are served */
+    HostBits hosts; /* those clients, unless they are all; or the subject of SENTENCE_NO_WRITES */
+    bool is_felt;   /* a client has had a failed or overdue request, and has not recovered */
+    RecordedCause obstacle, risk;
+    Blame blame;
+} Harm;
+_Static_assert(RECORDED_COUNT <= 64, "a set of forms is one word");
+
+/* The result of the last diagnosis, and the number of events and the recorded obstacle at that time. */
+typedef struct Diagnosed {
+    uint32_t events;
+    CauseForm recorded;
+    RecordedCause cause;
+} Diagnosed;
 
 typedef struct HostTrack {
     HostRole role;
@@ -98,14 +112,17 @@ typedef struct HostTrack {
     SimTime handover_at;
     HostId successor;
     bool is_forced;
+    bool cannot_save; /* the process has logged that it cannot write nodes.conf */
+    uint32_t call; /* the number and the record of the last command that the scenario sent to it */
+    uint64_t call_seq;
+    SimTime risk_at; /* since when writes that it has acknowledged are at risk */
+    bool has_risk;
     /* The remaining fields are only for a client. */
     ClientMap map;
-    uint32_t weight;
     /* is_affected: a request failed or was overdue, and no recovery has followed. rests: the workload is idle. */
     bool is_affected, rests;
-    SimTime affected_at, recovered_at;
+    SimTime affected_at;
     SimTime settled_at; /* by then, requests sent before the last wait ended count as waiting */
-    RequestSamples requests;
 } HostTrack;
 
 typedef struct RuleChange {
@@ -117,7 +134,8 @@ typedef struct RuleChange {
 typedef enum EpisodeTimer {
     TIMER_CONDITIONS,
     TIMER_HANDOVER,
-    TIMER_EXPLAIN,
+    TIMER_ASSESS,
+    TIMER_CONFIRM,
     TIMER_COUNT
 } EpisodeTimer;
 
@@ -144,9 +162,17 @@ struct Episodes {
     SimTime detected_until;
     /* A bit for each kind of outage event (Verb) that has occurred since the last fault or repair. */
     uint64_t outage_verbs;
-    SimTime timers[TIMER_COUNT];    /* when each EpisodeTimer is due; SIM_TIME_NEVER if not set */
-    ARRAY_OF(RecordedCause) causes; /* the causes of the events of the kind VERB_CAUSE */
-    TraceState state; /* the whole state at the last diagnosis; it only advances for the next one */
+    SimTime timers[TIMER_COUNT]; /* when each EpisodeTimer is due; SIM_TIME_NEVER if not set */
+    ARRAY_OF(Harm) harms;        /* the first one is empty */
+    SimTime changed_at;          /* the first change since the last assessment */
+    uint64_t forms;              /* see episodes_obstacles */
+    Diagnosed diagnosed;
+    /* cluster-require-full-coverage, as it was read when there were this many groups */
+    bool needs_coverage;
+    uint32_t coverage_groups;
+    uint32_t failed_checks, open_operations;
+    TraceState
+        state; /* the whole state at the last assessment; it only advances for the next one */
     RunEvent forgetting; /* a peer's removal that may be a FORGET or a RESET; at.seq is 0 if none */
     uint64_t creation;   /* the first record of the initial cluster creation while it runs, or 0 */
     uint32_t migration_count;
@@ -179,18 +205,19 @@ void roles_at(const Episodes *self, uint64_t seq, uint8_t roles[HOSTS_MAX]);
 void node_events_take(Episodes *self, const TraceRecord *record);
 void node_events_read_conditions(Episodes *self);
 void node_events_expire_handovers(Episodes *self);
+void loss_events_take(Episodes *self, const TraceRecord *record);
 void admin_events_take(Episodes *self, const TraceRecord *record);
+/* Returns the name of the administrative command in a line, or NULL. */
+const char *admin_events_command(TraceText line);
+#define ERROR_REPLY "-ERR "
 void client_events_take(Episodes *self, const TraceRecord *record);
-/* Returns whether an owner of slots does not serve writes, or the outage of a client has not ended. */
-bool client_events_has_outage(const Episodes *self);
-/* Diagnoses an outage that lasts, and adds an event with its cause. */
-void client_events_explain(Episodes *self);
 
-/* Returns the client's running totals, for counting a request that ends with the present record. */
-RequestCounts *requests_current(Episodes *self, HostId client);
-/* Counts the client's requests that ended from `begin`, the beginning of a group of events, until before `end`. That is
- * the beginning of another group, or has the `seq` UINT64_MAX and a multiple of REQUESTS_PERIOD as its time. */
-RequestCounts requests_between(const Episodes *self, HostId client, Moment begin, Moment end);
+void harm_take(Episodes *self, const TraceRecord *record);
+void harm_note_change(Episodes *self, bool is_fault); /* schedules harm_assess */
+void harm_assess(Episodes *self);
+/* Begins a new episode if the harm has differed for a while from what the last one reports. */
+void harm_confirm(Episodes *self);
+uint32_t harm_reported(const Episodes *self); /* by the last group, as an index into `harms` */
 
 /* Appends an event, which joins the last group of events or begins a new one, and returns it. */
 RunEvent *groups_add(Episodes *self, Verb verb, HostId host, HostId other, uint64_t number);
@@ -199,6 +226,8 @@ bool event_is_superseded(const Episodes *self, const RunEvent *event);
 EpisodeKind groups_kind(const Episodes *self, uint32_t group);
 IndexRange groups_events(const Episodes *self, IndexRange groups, Moment until);
 uint32_t groups_find(const Episodes *self, Moment moment);
+const RunEvent *groups_event_at(const Episodes *self,
+                                uint64_t seq); /* of a fault's record, or NULL */
 
 /* Rebuilds Episodes.parts, merging neighbouring groups of events until at most EPISODES_MAX episodes remain. */
 void shorten_groups(Episodes *self);
@@ -212,7 +241,6 @@ typedef struct EventClause {
     Text buffer;         /* storage to which values.text may point */
     char name[32];       /* storage to which values.state may point */
     uint32_t times;      /* the N of "(N times)", if a host has several such events; else 0 */
-    uint64_t total;      /* the run's lost writes so far; 0 if this episode has the first losses */
     bool lacks_other;    /* one of the events has no second host */
     uint32_t more_links; /* network faults that the sentence leaves out */
 } EventClause;
@@ -224,6 +252,9 @@ void template_fill(const Episodes *self, uint64_t seq, const char *text, const C
                    Text *out);
 void template_sentence(const Episodes *self, uint64_t seq, const char *text, const Clause *clause,
                        Text *out);
+/* Continues the sentence in *out, if there is one, with `joint` and this text. */
+void template_join(const Episodes *self, uint64_t seq, const char *joint, const char *text,
+                   const Clause *clause, Text *out);
 /* Replaces the last full stop with a suffix such as " (3 times).", unless the count is 0. */
 void template_suffix(const Episodes *self, Sentence sentence, uint64_t count, Text *out);
 uint32_t template_length(const Text *text); /* its length without the markup characters */

@@ -8,6 +8,7 @@ void roles_set(Episodes *self, HostId host, HostRole role)
     if (self->hosts.items[host].role == role) return;
     self->hosts.items[host].role = role;
     self->knows_majority = false;
+    harm_note_change(self, false);
     array_push(NULL, &self->roles, ((Sample){self->now.seq, role, host}));
 }
 

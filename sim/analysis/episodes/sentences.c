@@ -50,3 +50,17 @@ void template_suffix(const Episodes *self, Sentence sentence, uint64_t count, Te
     text_cut(out, out->size - 1);
     template_fill(self, 0, template_text(sentence), &(Clause){.n = count}, out);
 }
+
+void template_join(const Episodes *self, uint64_t seq, const char *joint, const char *text,
+                   const Clause *clause, Text *out)
+{
+    if (out->size == 0 || out->chars[out->size - 1] != '.') {
+        template_sentence(self, seq, text, clause, out);
+        return;
+    }
+    text_cut(out, out->size - 1);
+    text_append(out, "%s", joint);
+    size_t first = strspn(text, "*"), at = out->size + first;
+    template_fill(self, seq, text, clause, out);
+    if (text[first] >= 'A' && text[first] <= 'Z') out->chars[at] = (char)(text[first] - 'A' + 'a');
+}

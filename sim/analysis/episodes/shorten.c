@@ -6,9 +6,8 @@
 
 #include <string.h>
 
-#define CYCLE_MAX    10U /* the longest sequence of episodes that is recognized as repeating */
-#define LIMIT_LEAST  15U /* migrations lower the limit to this, as one figure shows their sum */
-#define RESTARTS_MAX 3U  /* up to this many shards of a rolling restart get an episode each */
+#define CYCLE_MAX   10U /* the longest sequence of episodes that is recognized as repeating */
+#define LIMIT_LEAST 15U /* migrations lower the limit to this, as one figure shows their sum */
 
 static EpisodeKind kind_of(const Episodes *self, uint32_t part)
 {
@@ -86,18 +85,15 @@ static bool merge_cheapest(Episodes *self)
     return best > 0;
 }
 
-/* Merges the per-shard episodes of a long rolling restart, except the first, which stays as an example. */
+/* Merges the shards of a rolling restart, as long as nothing else happens between them. */
 static void merge_restarts(Episodes *self)
 {
-    bool has_example = false;
     for (uint32_t first = 1; first < self->parts.count; first++) {
         uint32_t end = first;
-        while (end < self->parts.count &&
-               groups_opener(self, self->parts.items[end].first)->verb == VERB_ROLL)
+        while (end < self->parts.count && kind_of(self, end) == EPISODE_HANDOVER &&
+               self->groups.items[self->parts.items[end].first].verbs & VERB_BIT(VERB_ROLL))
             end++;
-        if (has_example && end > first + 1) merge(self, first, end);
-        else if (end > first + RESTARTS_MAX) merge(self, first + 1, end);
-        has_example |= end > first + RESTARTS_MAX;
+        if (end > first + 1) merge(self, first, end);
     }
 }
 

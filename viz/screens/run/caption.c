@@ -143,7 +143,7 @@ void run_caption_read(RunScreen *screen)
     else if ((screen->is_slide || episode->kind == EPISODE_END) &&
              model->state.seq == episode->shown.seq && model->time == episode->shown.time)
         episodes_caption_of(screen->episodes, screen->steps.items[screen->step].episode,
-                            &model->state, model->time, false, caption);
+                            &model->state, caption);
     else episodes_caption_at(screen->episodes, &model->state, model->time, caption);
     if (screen->ui->question_open) text_clear(&caption->effect);
     text_clear(&screen->note);
@@ -156,18 +156,11 @@ void run_caption_read(RunScreen *screen)
 
 void run_caption_simplify(RunScreen *screen)
 {
-    Caption *caption = &screen->caption;
-    EpisodeKind kind = run_screen_episode(screen)->kind;
-    if (kind > EPISODE_RECOVERY) return;
-    text_clear(&caption->effect);
-    caption->is_harmful = false;
     bool has_meter = screen->protocol.progress.meter_count > 0;
-    if (kind == EPISODE_OUTAGE || kind == EPISODE_FAILOVER ||
+    if (run_screen_episode(screen)->kind == EPISODE_OUTAGE ||
         (has_meter && run_screen_is_upright(screen)))
-        text_clear(&caption->reason);
-    if (kind == EPISODE_OUTAGE && screen->protocol.progress.spread == SPREAD_FAIL)
-        text_append(&caption->effect,
-                    "By default, nodes refuse every key while a slot's primary is FAIL.");
+        text_clear(&screen->caption.reason);
+    screen->caption.is_harmful = false;
     append_next_step(screen);
 }
 

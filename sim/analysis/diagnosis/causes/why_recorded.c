@@ -76,7 +76,7 @@ static void add_reason(Diagnosis *out, const CauseQuery *query, CauseQuestion qu
 {
     Cause reason = {.recorded = recorded_find(query, question)};
     CauseForm form = reason.recorded.form;
-    if (form == RECORDED_NONE || form == RECORDED_CONNECTED || form == RECORDED_REPLICA) return;
+    if (form == RECORDED_NONE) return;
     HostBits away = reason.recorded.data.who;
     hosts_remove_all(&away, query->majority.words);
     if (form == RECORDED_REPLICA_SUSPECTS && hosts_count(&away) == 0) return; /* it works */

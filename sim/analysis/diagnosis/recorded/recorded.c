@@ -21,6 +21,11 @@ const char *recorded_id(CauseForm form)
     return recorded_row(form)->id;
 }
 
+const char *recorded_template(CauseForm form)
+{
+    return recorded_row(form)->brief;
+}
+
 CauseQuery recorded_query(const TraceState *state, const struct RunFacts *facts)
 {
     CauseQuery query = {.state = state, .facts = facts};
@@ -81,7 +86,7 @@ RecordedCause recorded_find(const CauseQuery *query, CauseQuestion question)
         [WHY_NO_FAILOVER] = recorded_obstacle,
         [WHY_ELECTING] = recorded_election,
         [WHY_VOTE_REFUSED] = recorded_refused_vote,
-        [WHY_SO_LONG] = recorded_failover_times,
+        [WHY_NOT_REPLACED] = recorded_unreplaced,
         [WHY_TWO_OWNERS] = recorded_split_brain,
         [WHY_UNREPLICATED] = recorded_unreplicated,
         [WHY_DATA_MISSING] = recorded_missing_data,

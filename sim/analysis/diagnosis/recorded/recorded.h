@@ -29,7 +29,7 @@ typedef enum CauseQuestion {
     WHY_NO_FAILOVER,       /* what prevents the failover of a subject? */
     WHY_ELECTING,          /* what does the election for a subject's slots wait for? */
     WHY_VOTE_REFUSED,      /* why was a subject, or a replica of one, refused a vote? */
-    WHY_SO_LONG,           /* when were the steps of the last failover? This one has no subject. */
+    WHY_NOT_REPLACED,      /* why has no election for a failed subject been scheduled? */
     WHY_TWO_OWNERS,        /* does a subject still accept writes after its replacement? */
     WHY_UNREPLICATED,      /* does a subject have writes that its replicas lack? */
     WHY_DATA_MISSING,      /* who has the data that a subject's shard lacks? */
@@ -42,8 +42,6 @@ typedef struct CauseQuery {
     const TraceState *state; /* it must contain the tables of all nodes */
     /* The facts of the run up to `state` or beyond. If NULL, the questions about the past have no answer. */
     const struct RunFacts *facts;
-    SimTime since; /* earlier votes and failovers are ignored */
-    SimTime event; /* when the event happened that is to be explained */
     HostBits subjects;
     HostBits majority; /* the nodes that reach a quorum */
     /* The node whose table says who owns slots: the best informed one, on the majority side if possible. HOST_NONE if
@@ -62,6 +60,7 @@ RecordedCause recorded_find(const CauseQuery *query, CauseQuestion question);
 Clause recorded_unseen_keys(const TraceState *state);
 
 const char *recorded_id(CauseForm form);
+const char *recorded_template(CauseForm form); /* of its short sentence */
 /* Appends the short sentence of a cause. */
 void recorded_append(const RecordedCause *cause, const TraceState *state, Text *out);
 

@@ -6,8 +6,6 @@
 
 #define FEW_SUBJECTS 8U /* reading all tables for more subjects than this is too slow for a frame */
 #define TICK         (100 * SIM_MS) /* a node notices the end of a delay within this time */
-/* An outage that outlasts a failover by more than this has another cause. */
-#define RECOVERY_MAX (5 * SIM_SEC)
 
 static HostId host_of(const CauseQuery *query, uint32_t node)
 {
@@ -109,7 +107,7 @@ static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detec
                       (won && won->replaced == host_of(query, belief->primary) &&
                        failovers_successor(all, host, query->state->seq) == HOST_NONE);
     if (!sides_is_voter(belief) && belief->flags & FLAG_REPLICA && !is_primary)
-        return query_host(query, host)->node == suspect->node ? RECORDED_REPLICA : RECORDED_NONE;
+        return RECORDED_NONE;
     if (suspect->isolated > 0) {
         data->n -= suspect->isolated;
         if (data->n > 0) return RECORDED_MAJORITY_SUSPECTS;
@@ -129,7 +127,7 @@ static CauseForm form_of_suspect(const CauseQuery *query, const Detection *detec
         is_with_majority(query, suspect->node) &&
         sides_reaches_quorum(query->state, host, detection->voters.words, (uint32_t)data->k);
     if (!sides_is_voter(belief)) return RECORDED_NONE;
-    return is_connected ? RECORDED_CONNECTED : RECORDED_UNSUSPECTED;
+    return is_connected ? RECORDED_NONE : RECORDED_UNSUSPECTED;
 }
 
 void recorded_detection(const CauseQuery *query, RecordedCause *best)
@@ -218,8 +216,7 @@ void recorded_refused_vote(const CauseQuery *query, RecordedCause *best)
     for (uint32_t i = 0; i < state->hosts.count && best->form == RECORDED_NONE; i++) {
         Reason refusal = query_host(query, (HostId)i)->observed.reasons[DECISION_VOTE];
         HostId candidate = host_of(query, refusal.peer);
-        if (refusal.id == REASON_NONE || refusal.at < query->since || candidate == HOST_NONE)
-            continue;
+        if (refusal.id == REASON_NONE || candidate == HOST_NONE) continue;
         const Belief *own = state_own_entry(state, candidate);
         bool has_won = own->epoch == refusal.number; /* also if it has lost its slots again */
         if (!has_won && (hosts_has(&query->subjects, candidate) ||
@@ -371,21 +368,22 @@ void recorded_obstacle(const CauseQuery *query, RecordedCause *best)
     offer_candidates(query, best);
 }
 
-void recorded_failover_times(const CauseQuery *query, RecordedCause *best)
+void recorded_unreplaced(const CauseQuery *query, RecordedCause *best)
 {
-    const Failovers *failovers = query->facts ? &query->facts->failovers : NULL;
-    const Promotion *last =
-        failovers ? failovers_last(failovers, query->state->seq, HOST_NONE) : NULL;
-    if (!last || last->time < query->since || last->time + RECOVERY_MAX < query->event) return;
-    for (uint32_t i = 0; i < failovers->failures.count; i++) {
-        const NodeFailure *failure = &failovers->failures.items[i];
-        if (failure->host != last->replaced || failure->replaced != last->time ||
-            failure->failed == 0 || failure->failed > last->time)
+    const TraceState *state = query->state;
+    for (uint32_t replica = 0; replica < state->nodes.count; replica++) {
+        NodeId node = primary_of(query, replica);
+        if (node >= state->nodes.count || !is_with_majority(query, replica) ||
+            !is_subject(query, node) || !sides_is_voter(query_belief(query, node)) ||
+            is_with_majority(query, node))
             continue;
-        *best = (RecordedCause){RECORDED_FAILOVER_TIMES,
-                                {.who = hosts_one(failure->host),
-                                 .t = failure->suspect,
-                                 .u = failure->failed,
-                                 .v = failure->replaced}};
+        HostId host = host_of(query, replica);
+        HostBits failed = hosts_one(host_of(query, node));
+        SimSpan timeout = query_host(query, query->witness)->node_timeout_ms * SIM_MS;
+        if (!(query_belief(query, node)->flags & FLAG_FAIL))
+            recorded_offer(best, RECORDED_DETECTING, &(Clause){.who = failed, .t = timeout});
+        else if (!(state_belief(state, host, node)->flags & FLAG_FAIL))
+            recorded_offer(best, RECORDED_UNAWARE,
+                           &(Clause){.who = hosts_one(host), .other = failed});
     }
 }

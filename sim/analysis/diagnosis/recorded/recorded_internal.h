@@ -41,7 +41,7 @@ void recorded_detection(const CauseQuery *query, RecordedCause *best);
 void recorded_obstacle(const CauseQuery *query, RecordedCause *best);
 void recorded_election(const CauseQuery *query, RecordedCause *best);
 void recorded_refused_vote(const CauseQuery *query, RecordedCause *best);
-void recorded_failover_times(const CauseQuery *query, RecordedCause *best);
+void recorded_unreplaced(const CauseQuery *query, RecordedCause *best);
 void recorded_split_brain(const CauseQuery *query, RecordedCause *best);
 void recorded_unreplicated(const CauseQuery *query, RecordedCause *best);
 void recorded_missing_data(const CauseQuery *query, RecordedCause *best);

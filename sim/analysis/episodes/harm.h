@@ -1,0 +1,59 @@
+/* harm.h -- This header declares what the files that assess the harm of a run share. */
+#ifndef ANALYSIS_EPISODES_HARM_H
+#define ANALYSIS_EPISODES_HARM_H
+
+#include "sim/analysis/episodes/internal.h"
+#include "sim/analysis/facts/availability.h"
+
+/* The input for assessing the moment that has just been read. */
+typedef struct Assessment {
+    Episodes *episodes;
+    CauseQuery query;
+    bool has_lasted;    /* nothing has changed for a while, so even a large cluster is diagnosed */
+    HostId from;        /* the client that is worst off, or a node that stands for one */
+    Availability slots; /* what that sender gets */
+    /* Set by obstacle_find: the hosts at which requests fail, or because of which others refuse them. */
+    HostBits roots;
+} Assessment;
+
+/* Use as for (EACH_RANGE(range, assessment)). */
+#define EACH_RANGE(range, assessment)                                                              \
+    const ServiceRange *range = (assessment)->slots.ranges.items;                                  \
+    (range) < (assessment)->slots.ranges.items + (assessment)->slots.ranges.count;                 \
+    (range)++
+
+/* Returns the last assessment up to a moment. */
+const Harm *harm_at(const Episodes *self, Moment moment);
+/* Returns the assessment between two moments that has held longest, or NULL if there is none. */
+const Harm *harm_longest(const Episodes *self, Moment begin, Moment end);
+Stretch harm_period(const Episodes *self, const Harm *harm);
+bool harm_has_same_share(const Harm *a, const Harm *b); /* within five points */
+bool harm_is_routine(CauseForm form);                   /* every failover has this obstacle */
+
+static inline bool harm_is_same_cause(const RecordedCause *a, const RecordedCause *b)
+{
+    return a->form == b->form && hosts_equal(&a->data.who, &b->data.who) &&
+           hosts_equal(&a->data.other, &b->data.other);
+}
+
+static inline bool harm_is_unexplained(const Harm *harm)
+{
+    return (harm->is_felt || harm->slots > 0) && harm->obstacle.form == RECORDED_NONE;
+}
+
+/* Returns what keeps requests from being served; its form is RECORDED_NONE if that is unknown. */
+RecordedCause obstacle_find(Assessment *self);
+/* Returns why writes are at risk, or else the primaries that have lost their replicas. */
+RecordedCause obstacle_find_risk(const Assessment *self);
+const char *obstacle_reason(CauseForm form); /* its clause for a verdict, or "" */
+const HostBits *obstacle_culprits(const RecordedCause *obstacle);
+
+Blame blame_outage(const Assessment *self, const RecordedCause *obstacle);
+/* Returns the fault behind an event that reports a loss, or NULL. */
+const Fault *blame_loss(const Episodes *self, const RunEvent *loss);
+/* Returns the fault that had filled the disk of a host when its process exited, or NULL. */
+const Fault *blame_full_disk(const Episodes *self, const Fault *exit);
+/* Returns the hosts after which a fault is named: of a partition, the smaller side. */
+HostBits blame_hosts(const Episodes *self, const Fault *fault);
+
+#endif

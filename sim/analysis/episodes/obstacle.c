@@ -1,0 +1,220 @@
+/* obstacle.c -- This file selects the cause that keeps requests from being served. It starts at the hosts at which they
+ * fail, and asks the recorded reasons and the diagnosis about these. */
+#include "sim/analysis/episodes/harm.h"
+
+#include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/analysis/facts/sides.h"
+
+#define LARGE_HOSTS 100U /* a diagnosis of more hosts is too slow to follow every change */
+
+typedef enum Culprit { CULPRIT_NONE, CULPRIT_WHO, CULPRIT_OTHER } Culprit;
+
+static const struct {
+    Culprit culprit;
+    const char *reason;
+} obstacles[RECORDED_COUNT] = {
+#define OBSTACLE(form, culprit, reason) [RECORDED_##form] = {CULPRIT_##culprit, reason},
+#include "sim/analysis/episodes/obstacles.def"
+#undef OBSTACLE
+};
+
+const char *obstacle_reason(CauseForm form)
+{
+    return obstacles[form].reason ? obstacles[form].reason : "";
+}
+
+const HostBits *obstacle_culprits(const RecordedCause *obstacle)
+{
+    static const HostBits none;
+    Culprit culprit = obstacles[obstacle->form].culprit;
+    if (culprit == CULPRIT_NONE) return &none;
+    return culprit == CULPRIT_WHO ? &obstacle->data.who : &obstacle->data.other;
+}
+
+/* --- the recorded reasons --- */
+
+/* The hosts at which requests fail, by their result. */
+typedef struct Failures {
+    HostBits hosts[RESULT_COUNT];
+    HostBits working, degraded; /* `working` have a majority, but the client does not reach them */
+    HostBits sources;           /* of open slots whose requests fail at another host */
+    uint32_t slots, working_slots;
+} Failures;
+
+/* A node that refuses requests because of a failed owner is not a root of the outage, but that owner is. */
+static HostId root_of(Assessment *self, const ServiceRange *range)
+{
+    const TraceState *state = self->query.state;
+    Reason reason = state->hosts.items[range->host].observed.reasons[DECISION_STATE];
+    if (range->result != RESULT_CLUSTERDOWN) return range->host;
+    if (reason.id == REASON_FAILED_OWNER || reason.id == REASON_UNCOVERED)
+        self->episodes->forms |= UINT64_C(1) << RECORDED_FAILED_OWNER;
+    if (reason.id == REASON_FAILED_OWNER) return state_host_of(state, reason.peer);
+    return reason.id == REASON_MINORITY ? range->host : HOST_NONE;
+}
+
+static Failures read_failures(Assessment *self)
+{
+    Failures failures = {.slots = 0};
+    for (EACH_RANGE(range, self)) {
+        uint32_t count = range->last + 1U - range->first;
+        if (range->state == SERVICE_DEGRADED) bitset_add(failures.degraded.words, range->host);
+        if (range->state < SERVICE_PAUSED || range->host == HOST_NONE) continue;
+        failures.slots += count;
+        if (range->entry != range->host && count == 1)
+            bitset_add(failures.sources.words, range->entry);
+        if (range->result == RESULT_UNREACHABLE && hosts_has(&self->query.majority, range->host)) {
+            bitset_add(failures.working.words, range->host);
+            failures.working_slots += count;
+            continue;
+        }
+        bitset_add(failures.hosts[range->result].words, range->host);
+        HostId root = root_of(self, range);
+        if (root != HOST_NONE) bitset_add(self->roots.words, root);
+    }
+    return failures;
+}
+
+/* These two set *found unless it has a cause already, so that the first of several candidates counts. */
+static void ask(const Assessment *self, CauseQuestion question, const HostBits *subjects,
+                RecordedCause *found)
+{
+    CauseQuery query = self->query;
+    query.subjects = *subjects;
+    if (found->form == RECORDED_NONE && hosts_count(subjects) > 0)
+        *found = recorded_find(&query, question);
+}
+
+static void offer(CauseForm form, const HostBits *hosts, RecordedCause *found)
+{
+    if (found->form == RECORDED_NONE && hosts_count(hosts) > 0)
+        *found = (RecordedCause){form, {.who = *hosts}};
+}
+
+static RecordedCause find_recorded_obstacle(Assessment *self)
+{
+    static const CauseForm conditions[RESULT_COUNT] = {[RESULT_PAUSED] = RECORDED_PAUSED,
+                                                       [RESULT_OOM] = RECORDED_OOM,
+                                                       [RESULT_MISCONF] = RECORDED_MISCONF,
+                                                       [RESULT_NOREPLICAS] = RECORDED_NOREPLICAS,
+                                                       [RESULT_LOADING] = RECORDED_LOADING};
+    Failures failures = read_failures(self);
+    HostBits sender = hosts_one(self->from), refusing = failures.hosts[RESULT_CLUSTERDOWN];
+    RecordedCause found = {.form = RECORDED_NONE};
+    hosts_add_all(&refusing, failures.hosts[RESULT_NO_OWNER].words);
+    if (2 * failures.working_slots <= failures.slots) {
+        ask(self, WHY_BLOCKED, &self->roots, &found);
+        ask(self, WHY_NO_FAILOVER, &self->roots, &found);
+        ask(self, WHY_ELECTING, &self->roots, &found);
+        ask(self, WHY_NOT_REPLACED, &self->roots, &found);
+        ask(self, WHY_MAJORITY_REFUSING, &refusing, &found);
+    }
+    if (failures.slots > 0) ask(self, WHY_STALE_MAP, &sender, &found);
+    if (found.form == RECORDED_NONE && failures.working_slots > 0)
+        found = (RecordedCause){RECORDED_UNREACHED, {.who = sender, .other = failures.working}};
+    ask(self, WHY_SUBJECT_REFUSING, &refusing, &found);
+    for (uint32_t result = 0; result < RESULT_COUNT; result++)
+        if (conditions[result]) offer(conditions[result], &failures.hosts[result], &found);
+    ask(self, WHY_SLOT_OPEN, &failures.sources, &found);
+    offer(RECORDED_SILENT, &failures.hosts[RESULT_REFUSED], &found);
+    offer(RECORDED_SILENT, &failures.hosts[RESULT_NO_REPLY], &found);
+    if (failures.slots == 0) offer(RECORDED_DEGRADED, &failures.degraded, &found);
+    return found;
+}
+
+/* --- the diagnosis --- */
+
+/* Returns the first decisive cause of the diagnosis that no node records, such as a closed port or a lost node ID. */
+static RecordedCause diagnose(const Assessment *self, CauseForm recorded)
+{
+    const Episodes *episodes = self->episodes;
+    Diagnosis diagnosis = {0};
+    RecordedCause found = {.form = RECORDED_NONE};
+    /* The diagnosis advances the reader of commands in the facts. */
+    RunFacts *facts = (RunFacts *)(uintptr_t)episodes->facts;
+    diagnose_facts(&diagnosis, episodes->trace, facts, self->query.state, episodes->now.time, NULL);
+    for (uint32_t i = 0; i < diagnosis.causes.count && found.form == RECORDED_NONE; i++) {
+        const Cause *cause = &diagnosis.causes.items[i];
+        if (!cause->is_decisive || !cause->lasts || cause->hosts.count == 0) continue;
+        HostBits first = hosts_one(cause->hosts.items[0]);
+        const HostTrack *track = &episodes->hosts.items[cause->hosts.items[0]];
+        Clause shard = {.who = first, .other = hosts_one(track->primary)};
+        bool is_successor = track->role == HOST_REPLICA && hosts_has(&self->roots, track->primary);
+        /* An open import matters only once another node claims the slot. */
+        if (cause->kind == CAUSE_IMPORT_BLOCKED && recorded == RECORDED_DETECTING) continue;
+        if (cause->recorded.form >= RECORDED_IMPORT_BLOCKED) found = cause->recorded;
+        if (cause->kind == CAUSE_NEVER_SYNCED && is_successor && recorded == RECORDED_UNAWARE)
+            found = (RecordedCause){RECORDED_NEVER_SYNCED, shard};
+        if (cause->kind == CAUSE_BUS_PORT_CLOSED)
+            found = (RecordedCause){is_successor ? RECORDED_REPLICA_CLOSED : RECORDED_BUS_CLOSED,
+                                    shard};
+        if (cause->kind == CAUSE_FAILURE_UNDETECTED) offer(RECORDED_UNDETECTED, &first, &found);
+    }
+    diagnosis_deinit(&diagnosis);
+    return found;
+}
+
+/* Can such a cause lie behind this recorded one? */
+static bool may_have_deeper_cause(CauseForm form)
+{
+    return form == RECORDED_NONE || form == RECORDED_DETECTING || form == RECORDED_UNAWARE ||
+           form == RECORDED_NOREPLICAS || form == RECORDED_NO_MAJORITY ||
+           form == RECORDED_AWAITING_VOTES || form == RECORDED_ELECTION_LOST ||
+           form == RECORDED_MINORITY || form == RECORDED_STILL_MARKED ||
+           form == RECORDED_FAILED_OWNER || form == RECORDED_UNCOVERED;
+}
+
+RecordedCause obstacle_find(Assessment *self)
+{
+    Episodes *episodes = self->episodes;
+    Diagnosed *last = &episodes->diagnosed;
+    RecordedCause found = find_recorded_obstacle(self);
+    bool is_served = self->slots.slots[SERVICE_REFUSED] + self->slots.slots[SERVICE_WAITING] == 0;
+    if (found.form == RECORDED_DETECTING) episodes->forms |= UINT64_C(1) << RECORDED_UNSUSPECTED;
+    if (!may_have_deeper_cause(found.form)) return found;
+    /* A diagnosed cause is checked at every change, because its sentence must stay true. */
+    bool has_cause = last->cause.form != RECORDED_NONE;
+    bool is_known = last->events == episodes->events.count && last->recorded == found.form;
+    bool is_cheap = episodes->hosts.count <= LARGE_HOSTS && !is_served;
+    if (has_cause ||
+        (!is_known && (is_cheap || (self->has_lasted && found.form != RECORDED_DETECTING))))
+        *last = (Diagnosed){episodes->events.count, found.form, diagnose(self, found.form)};
+    return last->cause.form != RECORDED_NONE ? last->cause : found;
+}
+
+/* --- data at risk --- */
+
+/* Finds the running owners of slots whose replicas are all down or cut off. */
+static HostBits find_exposed(const Assessment *self)
+{
+    const TraceState *state = self->query.state;
+    const HostTrack *tracks = self->episodes->hosts.items;
+    HostBits exposed = {{0}}, copied = {{0}};
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        HostId primary = tracks[i].primary;
+        if (tracks[i].role != HOST_REPLICA || primary == HOST_NONE ||
+            tracks[primary].role != HOST_OWNER || !state_runs_node(&state->hosts.items[primary]))
+            continue;
+        bool is_linked =
+            state_runs_node(&state->hosts.items[i]) &&
+            !rules_cut_path(state->rules.items, state->rules.count, (HostId)i, primary) &&
+            !rules_cut_path(state->rules.items, state->rules.count, primary, (HostId)i);
+        bitset_add(is_linked ? copied.words : exposed.words, primary);
+    }
+    hosts_remove_all(&exposed, copied.words);
+    return exposed;
+}
+
+RecordedCause obstacle_find_risk(const Assessment *self)
+{
+    RecordedCause found = {.form = RECORDED_NONE};
+    HostBits exposed = find_exposed(self);
+    ask(self, WHY_TWO_OWNERS, &self->query.subjects, &found);
+    ask(self, WHY_UNREPLICATED, &self->query.subjects, &found);
+    ask(self, WHY_DATA_MISSING, &self->query.subjects, &found);
+    offer(RECORDED_EXPOSED, &exposed, &found);
+    /* A loss gets its one number when it happens. */
+    if (found.form == RECORDED_UNSEEN_KEYS) found.form = RECORDED_HIDDEN_KEYS;
+    found.data.n = 0;
+    return found;
+}

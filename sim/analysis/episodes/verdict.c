@@ -1,0 +1,191 @@
+/* verdict.c -- This file writes the caption that closes a run: its harm, and the faults and the obstacle behind most of
+ * it. */
+#include "sim/analysis/episodes/caption.h"
+
+/* A second fault is named if it has a part in this percentage of the time for which the first is blamed. */
+#define SECOND_PERCENT 45U
+
+typedef struct Verdict {
+    const Fault *faults[2]; /* NULL if there are fewer */
+    const Harm *longest; /* one with the obstacle that has lasted longest; NULL without an outage */
+    const Fault *loss;
+} Verdict;
+
+/* --- selecting --- */
+
+/* Returns for how long clients have suffered this harm. Without clients, all time with unserved slots counts. */
+static SimSpan weight_of(const Episodes *self, const Harm *harm, const ClientImpact *impact)
+{
+    Stretch period = harm_period(self, harm);
+    SimTime open;
+    const Stretches *over =
+        outages_of_client(&self->facts->outages, HOST_NONE, self->now.time, &open);
+    if (period.to <= period.from || (harm->share == SENTENCE_NONE && !harm->is_felt)) return 0;
+    if (!impact->has_requests || (impact->is_open && period.to == self->now.time))
+        return period.to - period.from;
+    return stretches_within(over, period.from, period.to);
+}
+
+static bool blames(const Episodes *self, const Harm *harm, const Fault *fault)
+{
+    for (uint32_t i = 0; i < harm->blame.count; i++)
+        if (&self->facts->faults.all.items[harm->blame.faults[i]] == fault) return true;
+    return !fault;
+}
+
+static void select_faults(const Episodes *self, const ClientImpact *impact, Verdict *verdict)
+{
+    const FaultList *faults = &self->facts->faults;
+    size_t size = (faults->all.count + 1) * sizeof(SimSpan);
+    SimSpan *spans = mem_alloc(NULL, size), least = 0;
+    for (const Harm *harm = self->harms.items; harm < self->harms.items + self->harms.count;
+         harm++) {
+        SimSpan weight = weight_of(self, harm, impact);
+        for (uint32_t i = 0; i < harm->blame.count; i++) spans[harm->blame.faults[i]] += weight;
+        if (harm->blame.count == 0)
+            least += weight; /* no fault is named if most has other causes */
+    }
+    for (uint32_t rank = 0; rank < 2; rank++) {
+        uint32_t best = 0;
+        for (uint32_t i = 0; i < faults->all.count; i++)
+            if (spans[i] > spans[best]) best = i;
+        if (spans[best] <= least) break;
+        verdict->faults[rank] = &faults->all.items[best];
+        least = spans[best] / 100 * SECOND_PERCENT;
+        spans[best] = 0;
+    }
+    mem_free(NULL, spans, size);
+}
+
+static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
+{
+    Verdict verdict = {.longest = NULL};
+    SimSpan spans[RECORDED_COUNT] = {0}, most = 0;
+    select_faults(self, impact, &verdict);
+    for (const Harm *harm = self->harms.items; harm < self->harms.items + self->harms.count;
+         harm++) {
+        SimSpan *span = &spans[harm->obstacle.form];
+        if (blames(self, harm, verdict.faults[0])) *span += weight_of(self, harm, impact);
+        if (*span <= most) continue;
+        most = *span;
+        verdict.longest = harm;
+    }
+    const RunEvent *loss = event_text_loss(self, (IndexRange){0, self->events.count});
+    verdict.loss = loss ? blame_loss(self, loss) : NULL;
+    if (verdict.loss && verdict.loss != verdict.faults[0] && verdict.loss != verdict.faults[1])
+        verdict.faults[1] = NULL;
+    return verdict;
+}
+
+/* --- wording --- */
+
+static Sentence name_of_network_fault(const Episodes *self, const Fault *fault, Clause *clause)
+{
+    const NetRuleState *rule = fault->rule;
+    if (rule->port != PORT_ANY) return SENTENCE_THE_FIREWALL;
+    if (!rule_cuts(rule)) return SENTENCE_THE_BAD_LINK;
+    hosts_add_all(&clause->other, rule->from);
+    hosts_add_all(&clause->other, rule->to);
+    uint8_t roles[HOSTS_MAX];
+    bool is_complete = true;
+    roles_at(self, fault->seq, roles);
+    for (uint32_t i = 0; i < self->hosts.count; i++)
+        is_complete &=
+            roles[i] == HOST_ABSENT || roles[i] >= HOST_IDLE || hosts_has(&clause->other, i);
+    hosts_remove_all(&clause->other, clause->who.words);
+    return is_complete ? SENTENCE_THE_ISOLATION : SENTENCE_THE_CUT;
+}
+
+/* Appends a phrase such as "the crash of n1 at 13.0 s". */
+static void append_fault(const Episodes *self, const Fault *fault, Text *out)
+{
+    static const Sentence names[VERB_COUNT] = {
+        [VERB_CRASH] = SENTENCE_THE_CRASH,         [VERB_POWER] = SENTENCE_THE_POWER_LOSS,
+        [VERB_SHUTDOWN] = SENTENCE_THE_SHUTDOWN,   [VERB_FREEZE] = SENTENCE_THE_FREEZE,
+        [VERB_DISK_FULL] = SENTENCE_THE_FULL_DISK, [VERB_DISK_SLOW] = SENTENCE_THE_SLOWDOWN,
+        [VERB_SLOW] = SENTENCE_THE_SLOWDOWN};
+    const RunEvent *event = groups_event_at(self, fault->seq);
+    Clause clause = {
+        .who = blame_hosts(self, fault), .t = fault->from, .noun = "nodes", .names_zones = true};
+    Sentence name = event && names[event->verb] ? names[event->verb] : SENTENCE_THE_FAULT;
+    if (fault->rule) name = name_of_network_fault(self, fault, &clause);
+    for (const RunEvent *next = event;
+         next && !fault->rule && next < self->events.items + self->events.count &&
+         next->at.time == fault->from;
+         next++)
+        if (next->verb == event->verb) bitset_add(clause.who.words, next->host);
+    template_fill(self, fault->seq, template_text(name), &clause, out);
+}
+
+static void say_causes(const Captioning *self, const Verdict *verdict, bool has_outage)
+{
+    const Fault *first = verdict->faults[0], *second = verdict->faults[1];
+    const char *reason = verdict->longest ? obstacle_reason(verdict->longest->obstacle.form) : "";
+    Text faults = {0};
+    if (first) append_fault(self->episodes, second && second < first ? second : first, &faults);
+    if (second) text_append(&faults, " and ");
+    if (second) append_fault(self->episodes, second < first ? first : second, &faults);
+    Sentence sentence = *reason ? SENTENCE_CAUSED : SENTENCE_CAUSED_SOMEHOW;
+    if (!first) sentence = *reason ? SENTENCE_BECAUSE : SENTENCE_CAUSE_UNKNOWN;
+    Clause clause = {.text = text_chars(&faults), .state = reason, .n = second ? 2 : 1};
+    if (has_outage) captioning_say(self, sentence, clause, &self->out->effect);
+    if (verdict->loss && (!has_outage || second || verdict->loss != first)) {
+        text_clear(&faults);
+        append_fault(self->episodes, verdict->loss, &faults);
+        captioning_say(self, SENTENCE_LOSS_CAUSED, (Clause){.text = faults.chars},
+                       &self->out->effect);
+    }
+    text_deinit(&faults);
+}
+
+static void say_data(const Captioning *self, const ClientImpact *impact)
+{
+    Text *out = &self->out->event;
+    Clause unseen = recorded_unseen_keys(self->state);
+    if (!impact->knows_writes) captioning_join(self, SENTENCE_COST_UNKNOWN, unseen, out);
+    else if (impact->lost_keys > impact->discarded)
+        captioning_join(self, SENTENCE_KEYS_LOST, (Clause){.n = impact->lost_keys}, out);
+    else if (impact->discarded > 0)
+        captioning_join(self, SENTENCE_COST_WRITES, (Clause){.n = impact->discarded}, out);
+    else if (impact->has_requests && impact->at_risk == 0 && unseen.n == 0)
+        captioning_join(self, SENTENCE_COST_NO_LOSS, unseen, out);
+    if (unseen.n > 0 && unseen.n >= impact->at_risk)
+        captioning_join(self, SENTENCE_KEYS_UNSEEN, unseen, out);
+    else if (impact->at_risk > 0)
+        captioning_join(self, SENTENCE_AT_RISK, (Clause){.n = impact->at_risk}, out);
+}
+
+/* An unfinished migration is harm that no request shows. */
+static void say_unfinished(const Captioning *self)
+{
+    const Migrations *migrations = &self->episodes->facts->migrations;
+    const SlotMigration *last = migrations_last(migrations, self->at.seq);
+    while (last && strcmp(last->name, "fix") == 0)
+        last = migrations_last(migrations, last->begin.seq - 1);
+    if (last && last->status == MIGRATION_STOPPED && last->moves.count < last->planned)
+        captioning_say(self, SENTENCE_UNFINISHED,
+                       (Clause){.n = last->moves.count, .m = last->planned}, &self->out->effect);
+}
+
+void verdict_text(const Captioning *self, const ClientImpact *impact)
+{
+    const Episodes *episodes = self->episodes;
+    Caption *out = self->out;
+    Verdict verdict = select_causes(episodes, impact);
+    bool has_outage = impact->has_requests
+                          ? impact->outage > 0 || impact->failed > 0 || impact->is_open
+                          : verdict.longest != NULL;
+    Sentence sentence = has_outage ? SENTENCE_COST_OUTAGE : SENTENCE_COST_NONE;
+    if (impact->is_open) sentence = SENTENCE_COST_OPEN;
+    if (!impact->has_requests)
+        sentence = has_outage ? SENTENCE_COST_UNMEASURED : SENTENCE_COST_IDLE;
+    if (episodes->failed_checks > 0)
+        captioning_say(self, SENTENCE_END_FAILED, (Clause){.n = episodes->failed_checks},
+                       &out->event);
+    if (trace_header(episodes->trace)->level > 0)
+        captioning_say(self, sentence, (Clause){.t = impact->outage}, &out->event);
+    say_data(self, impact);
+    out->is_harmful = has_outage || impact->discarded > 0 || impact->lost_keys > 0;
+    say_causes(self, &verdict, has_outage);
+    if (out->effect.size == 0) say_unfinished(self);
+}
