@@ -88,6 +88,9 @@ static void say_second(const Captioning *self, const Harm *harm)
                   (risk->form == RECORDED_UNREPLICATED && before->risk.form != risk->form) ||
                   (risk->form != RECORDED_NONE && harm_is_routine(obstacle->form));
     if (loss && rule_text_of(self, loss)) return;
+    if (!has_obstacle && self->verbs & (VERB_BIT(VERB_INTERRUPT) | VERB_BIT(VERB_PROMOTE)) &&
+        rule_text(self))
+        return;
     if (!is_new && has_risk && !harm_is_same_cause(risk, &before->risk)) say_cause(self, risk, out);
     else if (has_obstacle || (obstacle->form == RECORDED_DETECTING && is_fault &&
                               is_first_time(self, obstacle->form)))

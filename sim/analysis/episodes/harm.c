@@ -225,7 +225,7 @@ static Harm assess(Episodes *self, bool has_lasted)
     Assessment assessment = {self, recorded_query(&self->state, self->facts),
                              .has_lasted = has_lasted};
     assess_share(&assessment, &harm);
-    harm.risk = obstacle_find_risk(&assessment);
+    harm.risk = obstacle_find_risk(&assessment, harm.slots > 0);
     if (harm.slots > 0 || harm.is_felt) {
         harm.obstacle = obstacle_find(&assessment);
         harm.blame = blame_outage(&assessment, &harm.obstacle);

@@ -44,7 +44,7 @@ static inline bool harm_is_unexplained(const Harm *harm)
 /* Returns what keeps requests from being served; its form is RECORDED_NONE if that is unknown. */
 RecordedCause obstacle_find(Assessment *self);
 /* Returns why writes are at risk, or else the primaries that have lost their replicas. */
-RecordedCause obstacle_find_risk(const Assessment *self);
+RecordedCause obstacle_find_risk(const Assessment *self, bool has_outage);
 const char *obstacle_reason(CauseForm form); /* its clause for a verdict, or "" */
 const HostBits *obstacle_culprits(const RecordedCause *obstacle);
 

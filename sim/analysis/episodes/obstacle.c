@@ -39,6 +39,8 @@ typedef struct Failures {
     HostBits working, degraded; /* `working` have a majority, but the client does not reach them */
     HostBits sources;           /* of open slots whose requests fail at another host */
     uint32_t slots, working_slots;
+    HostId
+        informed; /* a node with a majority that the client reaches, if possible one that refuses; or HOST_NONE */
 } Failures;
 
 /* A node that refuses requests because of a failed owner is not a root of the outage, but that owner is. */
@@ -50,15 +52,20 @@ static HostId root_of(Assessment *self, const ServiceRange *range)
     if (reason.id == REASON_FAILED_OWNER || reason.id == REASON_UNCOVERED)
         self->episodes->forms |= UINT64_C(1) << RECORDED_FAILED_OWNER;
     if (reason.id == REASON_FAILED_OWNER) return state_host_of(state, reason.peer);
-    return reason.id == REASON_MINORITY ? range->host : HOST_NONE;
+    return reason.id == REASON_MINORITY && !hosts_has(&self->query.majority, range->host)
+               ? range->host
+               : HOST_NONE;
 }
 
 static Failures read_failures(Assessment *self)
 {
-    Failures failures = {.slots = 0};
+    Failures failures = {.informed = HOST_NONE};
     for (EACH_RANGE(range, self)) {
         uint32_t count = range->last + 1U - range->first;
         if (range->state == SERVICE_DEGRADED) bitset_add(failures.degraded.words, range->host);
+        if (range->result != RESULT_UNREACHABLE && hosts_has(&self->query.majority, range->host) &&
+            (failures.informed == HOST_NONE || range->result == RESULT_CLUSTERDOWN))
+            failures.informed = range->host;
         if (range->state < SERVICE_PAUSED || range->host == HOST_NONE) continue;
         failures.slots += count;
         if (range->entry != range->host && count == 1)
@@ -91,6 +98,17 @@ static void offer(CauseForm form, const HostBits *hosts, RecordedCause *found)
         *found = (RecordedCause){form, {.who = *hosts}};
 }
 
+/* The usual witness is the winner of the last election, which does not know of the slots that it has left behind. */
+static void find_left_behind(const Assessment *self, HostId witness, RecordedCause *found)
+{
+    CauseQuery query = self->query;
+    query.subjects = self->roots;
+    query.witness = witness;
+    if (found->form != RECORDED_NONE) return;
+    RecordedCause cause = recorded_find(&query, WHY_NO_FAILOVER);
+    if (cause.form == RECORDED_LEFT_BEHIND) *found = cause;
+}
+
 static RecordedCause find_recorded_obstacle(Assessment *self)
 {
     static const CauseForm conditions[RESULT_COUNT] = {[RESULT_PAUSED] = RECORDED_PAUSED,
@@ -102,11 +120,14 @@ static RecordedCause find_recorded_obstacle(Assessment *self)
     HostBits sender = hosts_one(self->from), refusing = failures.hosts[RESULT_CLUSTERDOWN];
     RecordedCause found = {.form = RECORDED_NONE};
     hosts_add_all(&refusing, failures.hosts[RESULT_NO_OWNER].words);
-    if (2 * failures.working_slots <= failures.slots) {
+    /* No failover helps a client that is itself cut off. */
+    if (failures.working_slots == 0 ||
+        (2 * failures.working_slots <= failures.slots && failures.informed != HOST_NONE)) {
         ask(self, WHY_BLOCKED, &self->roots, &found);
         ask(self, WHY_NO_FAILOVER, &self->roots, &found);
         ask(self, WHY_ELECTING, &self->roots, &found);
         ask(self, WHY_NOT_REPLACED, &self->roots, &found);
+        find_left_behind(self, failures.informed, &found);
         ask(self, WHY_MAJORITY_REFUSING, &refusing, &found);
     }
     if (failures.slots > 0) ask(self, WHY_STALE_MAP, &sender, &found);
@@ -118,6 +139,9 @@ static RecordedCause find_recorded_obstacle(Assessment *self)
     ask(self, WHY_SLOT_OPEN, &failures.sources, &found);
     offer(RECORDED_SILENT, &failures.hosts[RESULT_REFUSED], &found);
     offer(RECORDED_SILENT, &failures.hosts[RESULT_NO_REPLY], &found);
+    if (found.form == RECORDED_NONE && hosts_count(&failures.hosts[RESULT_UNREACHABLE]) > 0)
+        found = (RecordedCause){RECORDED_UNREACHED,
+                                {.who = sender, .other = failures.hosts[RESULT_UNREACHABLE]}};
     if (failures.slots == 0) offer(RECORDED_DEGRADED, &failures.degraded, &found);
     return found;
 }
@@ -141,7 +165,10 @@ static RecordedCause diagnose(const Assessment *self, CauseForm recorded)
         Clause shard = {.who = first, .other = hosts_one(track->primary)};
         bool is_successor = track->role == HOST_REPLICA && hosts_has(&self->roots, track->primary);
         /* An open import matters only once another node claims the slot. */
-        if (cause->kind == CAUSE_IMPORT_BLOCKED && recorded == RECORDED_DETECTING) continue;
+        if (cause->kind == CAUSE_IMPORT_BLOCKED &&
+            (cause->hosts.count < 2 || failovers_successor(&facts->failovers, cause->hosts.items[1],
+                                                           episodes->now.seq) == HOST_NONE))
+            continue;
         if (cause->recorded.form >= RECORDED_IMPORT_BLOCKED) found = cause->recorded;
         if (cause->kind == CAUSE_NEVER_SYNCED && is_successor && recorded == RECORDED_UNAWARE)
             found = (RecordedCause){RECORDED_NEVER_SYNCED, shard};
@@ -161,7 +188,8 @@ static bool may_have_deeper_cause(CauseForm form)
            form == RECORDED_NOREPLICAS || form == RECORDED_NO_MAJORITY ||
            form == RECORDED_AWAITING_VOTES || form == RECORDED_ELECTION_LOST ||
            form == RECORDED_MINORITY || form == RECORDED_STILL_MARKED ||
-           form == RECORDED_FAILED_OWNER || form == RECORDED_UNCOVERED;
+           form == RECORDED_FAILED_OWNER || form == RECORDED_UNCOVERED ||
+           form == RECORDED_NO_REPLICA;
 }
 
 RecordedCause obstacle_find(Assessment *self)
@@ -205,12 +233,18 @@ static HostBits find_exposed(const Assessment *self)
     return exposed;
 }
 
-RecordedCause obstacle_find_risk(const Assessment *self)
+RecordedCause obstacle_find_risk(const Assessment *self, bool has_outage)
 {
+    const TraceState *state = self->query.state;
     RecordedCause found = {.form = RECORDED_NONE};
-    HostBits exposed = find_exposed(self);
+    HostBits exposed = find_exposed(self), writers = {{0}};
+    /* During an outage, only the writes that a failover would discard are worth a sentence. */
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (state->hosts.items[i].status == PROCESS_RUNNING &&
+            !(has_outage && hosts_has(&self->query.majority, i)))
+            bitset_add(writers.words, i);
     ask(self, WHY_TWO_OWNERS, &self->query.subjects, &found);
-    ask(self, WHY_UNREPLICATED, &self->query.subjects, &found);
+    ask(self, WHY_UNREPLICATED, &writers, &found);
     ask(self, WHY_DATA_MISSING, &self->query.subjects, &found);
     offer(RECORDED_EXPOSED, &exposed, &found);
     /* A loss gets its one number when it happens. */

@@ -185,7 +185,7 @@ static void append_value(const TraceState *state, Slice braces, const Subject su
         uint64_t count = name == 'n' ? clause->n : name == 'm' ? clause->m : clause->k;
         text_append(out, "%s", count_text(count).chars);
     } else if (braces.size == 1) {
-        SimSpan time = name == 't' ? clause->t : name == 'u' ? clause->u : clause->v;
+        SimSpan time = clause->t;
         if (time < 100 * SIM_MS)
             text_append(out, "%s", duration_text(time, DURATION_MEASURED).chars);
         else text_append(out, "%s s", impact_seconds(time).chars);

@@ -3,7 +3,7 @@
  *
  * In a template, {who} and {other} are hosts: whole zones, up to four names, or else a count. {who+} also says which
  * are primaries, {who-} has no markup, {who^} puts "these" before a count, and {other&} repeats "from" before clients.
- * {n}, {m} and {k} are counts, {t}, {u} and {v} times, and {slot}, {text} and {state} the fields of those names. {a/b}
+ * {n}, {m} and {k} are counts, {t} is a time, and {slot}, {text} and {state} the fields of those names. {a/b}
  * is `a` if {who} is singular, and else `b`; {a|b}, {a#b} and {a%b} choose by {other}, {n} and {m}. */
 #ifndef DIAGNOSIS_CLAUSE_H
 #define DIAGNOSIS_CLAUSE_H
@@ -35,7 +35,7 @@ typedef struct Clause {
     /* If is_paired, the hosts of `who` and `other` in matching order. */
     HostId pairs[2][CLAUSE_NAMES_MAX];
     uint64_t n, m, k;
-    SimSpan t, u, v;
+    SimSpan t;
     uint16_t slot;
     const char *text, *state;
     const char *noun; /* the noun in "3 primaries" for `who`; NULL to derive it from their roles */

@@ -135,6 +135,8 @@ void recorded_detection(const CauseQuery *query, RecordedCause *best)
     Detection detection = {.shortest = SIM_TIME_NEVER};
     Clause quorum = quorum_of(query);
     if (!hosts_has(&query->majority, query->witness)) return; /* no count can reach the quorum */
+    const Belief *own = state_own_entry(query->state, query->witness);
+    if (!sides_is_voter(own) && own->primary == NODE_NONE) return; /* the voters may not know it */
     list_suspects(query, &detection);
     for (uint32_t node = 0; node < query->state->nodes.count && detection.suspects.count > 0;
          node++) {
@@ -368,9 +370,32 @@ void recorded_obstacle(const CauseQuery *query, RecordedCause *best)
     offer_candidates(query, best);
 }
 
+/* Returns the shortest node timeout after which a quorum of the responsive primaries suspects a silent node. */
+static SimSpan quorum_timeout(const CauseQuery *query)
+{
+    uint64_t quorum = quorum_of(query).k, count = 0;
+    uint32_t timeout_ms = 0;
+    while (count < quorum) {
+        uint32_t next_ms = UINT32_MAX, equals = 0;
+        for (uint32_t node = 0; node < query->state->nodes.count; node++) {
+            if (!sides_is_voter(query_belief(query, (NodeId)node)) || !is_responsive(query, node))
+                continue;
+            uint32_t own_ms = query_host(query, host_of(query, node))->node_timeout_ms;
+            if (own_ms <= timeout_ms || own_ms > next_ms) continue;
+            equals = own_ms == next_ms ? equals + 1 : 1;
+            next_ms = own_ms;
+        }
+        if (equals == 0) break;
+        count += equals;
+        timeout_ms = next_ms;
+    }
+    return timeout_ms * SIM_MS;
+}
+
 void recorded_unreplaced(const CauseQuery *query, RecordedCause *best)
 {
     const TraceState *state = query->state;
+    SimSpan timeout = quorum_timeout(query);
     for (uint32_t replica = 0; replica < state->nodes.count; replica++) {
         NodeId node = primary_of(query, replica);
         if (node >= state->nodes.count || !is_with_majority(query, replica) ||
@@ -379,7 +404,6 @@ void recorded_unreplaced(const CauseQuery *query, RecordedCause *best)
             continue;
         HostId host = host_of(query, replica);
         HostBits failed = hosts_one(host_of(query, node));
-        SimSpan timeout = query_host(query, query->witness)->node_timeout_ms * SIM_MS;
         if (!(query_belief(query, node)->flags & FLAG_FAIL))
             recorded_offer(best, RECORDED_DETECTING, &(Clause){.who = failed, .t = timeout});
         else if (!(state_belief(state, host, node)->flags & FLAG_FAIL))

@@ -10,7 +10,9 @@ void recorded_block(const CauseQuery *query, RecordedCause *best)
 {
     for (uint32_t i = 0; i < query->state->hosts.count; i++) {
         Reason reason = query_host(query, (HostId)i)->observed.reasons[DECISION_BLOCK];
-        if (reason.id == REASON_NONE || !hosts_has(&query->subjects, i)) continue;
+        if (reason.id == REASON_NONE || !hosts_has(&query->subjects, i) ||
+            query_host(query, (HostId)i)->status != PROCESS_RUNNING)
+            continue;
         HostId target = state_host_of(query->state, reason.peer);
         CauseForm form = target != HOST_NONE ? RECORDED_MIGRATE : RECORDED_LONG_COMMAND;
         if (reason.id == REASON_SCRIPT) form = RECORDED_SCRIPT;
@@ -257,7 +259,9 @@ void recorded_stale_map(const CauseQuery *query, RecordedCause *best)
                 continue;
             SlotResult current = service_of_slot(state, request);
             if (current.result != RESULT_SERVED || current.host == asked.host ||
-                !is_owner(query, current.host))
+                !is_owner(query, current.host) ||
+                (is_owner(query, asked.host) && state_own_entry(state, asked.host)->epoch >
+                                                    state_own_entry(state, current.host)->epoch))
                 continue;
             recorded_offer(best, RECORDED_STALE_MAP,
                            &(Clause){.who = hosts_one((HostId)i),
