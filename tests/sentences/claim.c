@@ -109,10 +109,22 @@ bool claim_at_some_time(Claim *claim, Predicate *predicate)
     do {
         Claim trial = *claim;
         trial.now = cluster;
+        trial.end.time = cluster.time;
         claim_set_roles(&trial, &cluster);
         if (predicate(&trial)) return true;
     } while (step_event(claim, &cluster));
     return predicate(claim);
+}
+
+bool claim_when_shown(Claim *claim, Predicate *predicate)
+{
+    Claim then = *claim;
+    then.end = claim->shown;
+    if (claim->shown.time != claim->end.time) then.now = cluster_at(claim->log, then.end, true);
+    claim_set_roles(&then, &then.now);
+    if (predicate(&then)) return true;
+    then.begin = (Moment){UINT64_MAX, clock_since(then.end.time, claim->lag)};
+    return claim->lag > 0 && claim_at_some_time(&then, predicate);
 }
 
 Changes claim_find(Claim *claim, ChangeTest *test)
@@ -177,6 +189,11 @@ bool change_is_exit(const HostSample *before, const HostSample *after)
 bool change_is_start(const HostSample *before, const HostSample *after)
 {
     return !sample_has_process(before) && sample_has_process(after);
+}
+
+bool change_is_freeze(const HostSample *before, const HostSample *after)
+{
+    return before->status == PROCESS_RUNNING && after->status == PROCESS_IS_FROZEN;
 }
 
 bool change_is_promotion(const HostSample *before, const HostSample *after)

@@ -20,7 +20,10 @@ typedef struct Claim {
     Moment begin, end;
     ClusterSample first, now; /* the state just before `begin`, and at `end` */
     bool is_first_line;
-    HostMask subjects; /* the hosts that the first line is about */
+    Moment shown; /* the moment that a cause or a share is about */
+    SimSpan lag;  /* by which these may be late: a live caption waits for a change to settle */
+    uint64_t obstacles; /* the forms that have been confirmed as obstacles of this run */
+    HostMask subjects;  /* the hosts that the first line is about */
     Printed text;
     const struct Claim *previous; /* the sentence before this one in its line, or NULL */
     /* Which hosts each noun fits. A predicate that finds events sets them to the roles just before those. */
@@ -95,6 +98,8 @@ static inline bool claim_covers(const Claim *claim, Stamp at)
 void claim_set_roles(Claim *claim, const ClusterSample *cluster);
 /* Returns whether the predicate holds with claim->now set to some moment of the period. */
 bool claim_at_some_time(Claim *claim, Predicate *predicate);
+/* Returns whether it holds at claim->shown, or at most claim->lag before. */
+bool claim_when_shown(Claim *claim, Predicate *predicate);
 
 /* The changes of hosts that have passed a test. */
 typedef struct Changes {
@@ -122,6 +127,8 @@ bool change_is_demotion(const HostSample *before, const HostSample *after);
 bool change_is_failover_request(const HostSample *before, const HostSample *after);
 bool change_is_acceptance(const HostSample *before, const HostSample *after);
 bool change_is_full_sync(const HostSample *before, const HostSample *after);
+bool change_is_empty_start(const HostSample *before, const HostSample *after);
+bool change_is_freeze(const HostSample *before, const HostSample *after);
 
 /* Returns whether {who} have got the primaries {other} by such changes. */
 bool claim_has_followed(Claim *claim, ChangeTest *test);
@@ -139,7 +146,7 @@ bool claim_has_steps(const Claim *claim);
  * appends the sentence that fails. */
 bool sentences_hold(const Claim *scope, const char *text, Text *why);
 bool sentences_label_holds(const Claim *scope, const char *label);
-/* Reads the clients from the {text} of a sentence on requests. They are not given if the sentence is about all. */
+/* Reads the clients from the {text} of a sentence on slots. They are not given if the sentence is about all. */
 bool claim_read_clients(const Claim *claim, PrintedHosts *clients);
 /* Prints the texts that no check has matched so far, and those with a forecast. Returns their number. */
 uint32_t sentences_report_unused(void);

@@ -64,20 +64,7 @@ static bool has_adopted(const HostSample *before, const HostSample *after)
 /* clang-format off */
 VERB_HOLDS(FOLLOW)         { return claim_has_followed(claim, has_new_primary); }
 VERB_HOLDS(ADOPT)          { return claim_has_followed(claim, has_adopted); }
-SENTENCE_HOLDS(RULE_ADOPT) { return claim_has_followed(claim, has_adopted); }
 /* clang-format on */
-
-/* No new replica has become connected to its primary without a full copy. */
-SENTENCE_HOLDS(RULE_FOLLOW)
-{
-    Changes changes = claim_find(claim, has_new_primary);
-    for (uint32_t i = 0; i < changes.samples.count; i++) {
-        const HostSample *followed = changes.samples.items[i],
-                         *now = claim->now.hosts[followed->host];
-        if (now->link == REPL_CONNECTED && now->full_syncs <= followed->full_syncs) return false;
-    }
-    return changes.samples.count > 0;
-}
 
 VERB_HOLDS(FORGET)
 {
@@ -210,6 +197,21 @@ VERB_HOLDS(ERROR)
     return false;
 }
 
+VERB_HOLDS(REFUSE)
+{
+    claim->last_event = claim->end.time;
+    for (EACH_INPUT(input, claim)) {
+        const char *reply = NULL;
+        if (input->command.kind == CMD_CALL && !moment_is_after(input->at.first, claim->end) &&
+            who_is_among(claim, mask_of(input->command.host)) &&
+            contains(claim, input->text, claim->text.state) &&
+            sim_call_status(claim->log->sim, input->command.u.number, &reply) == CALL_DONE &&
+            strstr(reply, "ERR") && contains(claim, reply, claim->text.text))
+            return true;
+    }
+    return false;
+}
+
 SENTENCE_HOLDS(RULE_FIX)
 {
     return find_running(claim, "fix");
@@ -234,16 +236,6 @@ SENTENCE_HOLDS(NONE_OPEN)
     if (!begun) return false;
     ClusterSample then = cluster_at(claim->log, begun->at.last, true);
     return cluster_select(&then, has_open_slot) == 0;
-}
-
-SENTENCE_HOLDS(STILL_OPEN)
-{
-    uint16_t slot = (uint16_t)claim->text.slot.value;
-    for (EACH_HOST(host, cluster_select(&claim->now, has_open_slot)))
-        if (sample_open_peer(claim->now.hosts[host], slot, true) != HOST_NONE ||
-            sample_open_peer(claim->now.hosts[host], slot, false) != HOST_NONE)
-            return true;
-    return false;
 }
 
 /* --- migrations --- */
@@ -351,7 +343,9 @@ static Progress progress_of(const Claim *claim, const LoggedInput *input)
             !(plan.targets & mask_of(call->target)))
             continue;
         plan.is_atomic = true;
-        if (call->is_import) plan.sources = actual_sources(claim, call, plan.sources);
+        /* The target finds the source only when the command has arrived. */
+        if (call->is_import && call->time < to)
+            plan.sources = actual_sources(claim, call, plan.sources);
     }
     plan.written = count_writes(claim, moved, from, to);
     plan.begin = from;
@@ -460,7 +454,6 @@ SENTENCE_HOLDS(MIGRATE_SEVERAL) { return verb_holds_MIGRATE(claim); }
 SENTENCE_HOLDS(MIGRATE_ATOMIC)  { return sum_plans(claim, PLAN_RUNS).is_atomic && verb_holds_MIGRATE(claim); }
 SENTENCE_HOLDS(MIGRATE_LABEL)   { return verb_holds_MIGRATE(claim) || sentence_holds_MIGRATE_UNPLANNED(claim); }
 SENTENCE_HOLDS(BY_SNAPSHOT)     { return sum_plans(claim, PLAN_RUNS).is_atomic; }
-SENTENCE_HOLDS(STILL_MOVING)    { return sum_plans(claim, PLAN_RUNS).is_running; }
 /* clang-format on */
 
 SENTENCE_HOLDS(MIGRATE_UNPLANNED)
@@ -560,58 +553,6 @@ SENTENCE_HOLDS(KEY_BY_KEY)
     whole.first = (ClusterSample){.log = claim->log};
     Progress sum = sum_plans(claim, PLAN_RUNS);
     return !sum.is_atomic && sentence_holds_MIGRATE_UNPLANNED(&whole);
-}
-
-/* A source has become a replica of a node that has taken slots from it. */
-SENTENCE_HOLDS(DRAINED)
-{
-    HostMask hosts = 0;
-    for (uint32_t i = 0; i < claim->log->moves.count; i++) {
-        const LoggedMove *move = &claim->log->moves.items[i];
-        if (move->from != HOST_NONE && !moment_is_after(move->at.first, claim->end) &&
-            claim->now.hosts[move->from]->primary == move->to)
-            hosts |= mask_of(move->from);
-    }
-    return who_is_among(claim, hosts);
-}
-
-/* A source may have slots open for another plan. */
-SENTENCE_HOLDS(NONE_LEFT_OPEN)
-{
-    Progress sum = sum_plans(claim, PLAN_STOPS);
-    uint64_t planned[LOGGED_WORDS] = {0};
-    for (EACH_INPUT(input, claim)) {
-        const LoggedInput *end =
-            is_news(input, OPERATION_PLANS) ? related(claim, input, OPERATION_ENDS) : input;
-        if (end != input &&
-            (!end || !claim_covers(claim, end->at) || !progress_of(claim, input).is_atomic))
-            read_plan(input->text, planned);
-    }
-    for (EACH_HOST(number, cluster_select(&claim->now, has_open_slot) & sum.sources))
-        for (uint32_t i = 0; i < claim->now.hosts[number]->open_count; i++)
-            if (!bitset_has(planned, claim->now.hosts[number]->open[i].slot)) return false;
-    return sum.is_atomic;
-}
-
-static bool undoes_move(const RunLog *log, const LoggedMove *move)
-{
-    for (const LoggedMove *earlier = log->moves.items; earlier < move; earlier++)
-        if (earlier->slot == move->slot && earlier->from == move->to && earlier->to == move->from)
-            return true;
-    return false;
-}
-
-/* No source has got a slot back, and the tool has exited. A concurrent plan can move other slots the opposite way. */
-SENTENCE_HOLDS(RULE_INTERRUPT)
-{
-    Progress sum = sum_plans(claim, PLAN_STOPS);
-    for (uint32_t i = 0; i < claim->log->moves.count; i++) {
-        const LoggedMove *move = &claim->log->moves.items[i];
-        if (claim_covers(claim, move->at) && undoes_move(claim->log, move) &&
-            sum.sources & ~sum.targets & mask_of(move->to) && sum.targets & mask_of(move->from))
-            return false;
-    }
-    return sum.plans > 0 || sentence_holds_INTERRUPT_UNPLANNED(claim);
 }
 
 /* Returns the state when the last migration of the period stopped with this text in its error, or one without hosts. */

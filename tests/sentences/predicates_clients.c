@@ -15,143 +15,6 @@ static bool is_affected(const LoggedRequest *request)
     return request->has_failed || request->ended.last.time - request->begun >= LATE;
 }
 
-/* --- the requests of a period --- */
-
-typedef struct Tally {
-    uint64_t served, late, failed, redirects; /* `served` excludes the late ones */
-    SimSpan slowest;
-} Tally;
-
-/* One event can end several requests and begin an episode between them. So a count has two bounds, which differ only by
- * the requests of those events. The period excludes its end. */
-typedef struct Bounds {
-    Tally least, most;
-} Bounds;
-
-static bool is_within(const Claim *claim, Moment first, Moment last)
-{
-    return last.time >= claim->begin.time && !moment_is_after(claim->begin, last) &&
-           moment_is_after(claim->end, first);
-}
-
-static Tally tally(const Claim *claim, HostMask clients, bool is_least)
-{
-    Tally sum = {0};
-    for (EACH_REQUEST(request, claim)) {
-        Stamp at = request->ended;
-        if (!(clients & mask_of(request->client)) ||
-            !is_within(claim, is_least ? at.last : at.first, is_least ? at.first : at.last))
-            continue;
-        SimSpan took = at.last.time - request->begun;
-        ++*(request->has_failed ? &sum.failed : took >= LATE ? &sum.late : &sum.served);
-        if (!request->has_failed && took > sum.slowest) sum.slowest = took;
-    }
-    for (EACH_HOST(client, clients))
-        for (const HostSample *after = claim->now.hosts[client]; after->before;
-             after = after->before)
-            if (is_within(claim, is_least ? after->at.last : after->at.first,
-                          is_least ? after->at.first : after->at.last))
-                sum.redirects += after->redirects - after->before->redirects;
-    return sum;
-}
-
-typedef bool ClientsTest(const Claim *claim, HostMask clients);
-
-/* Tries each set of clients that the text can stand for: all of them if it names none. */
-static bool for_printed_clients(const Claim *claim, const PrintedHosts *printed, ClientsTest *test)
-{
-    HostMask all = claim->now.clients;
-    if (!printed->is_given) return test(claim, all);
-    for (HostMask clients = all; clients; clients = (clients - 1) & all)
-        if (claim_names(claim, printed, clients, clients) && test(claim, clients)) return true;
-    return false;
-}
-
-static bool measures(const Claim *claim, ClientsTest *test)
-{
-    PrintedHosts clients;
-    return time_is(claim->text.t, claim->end.time - claim->begin.time, 0) &&
-           claim_read_clients(claim, &clients) && for_printed_clients(claim, &clients, test);
-}
-
-static Bounds bounds_of(const Claim *claim, HostMask clients)
-{
-    return (Bounds){tally(claim, clients, true), tally(claim, clients, false)};
-}
-
-static bool none_failed(const Claim *claim, HostMask clients)
-{
-    Bounds bounds = bounds_of(claim, clients);
-    const Tally *least = &bounds.least, *most = &bounds.most;
-    PrintedTime slowest = claim->text.u;
-    return least->failed == 0 &&
-           count_is_within(claim->text.m, least->served + least->late, most->served + most->late) &&
-           count_is_within(claim->text.n, least->redirects, most->redirects) &&
-           (!slowest.is_given ||
-            (least->slowest <= slowest.most && most->slowest >= slowest.least));
-}
-
-/* {n} of the {m} requests have failed or were late, as selected. A share that is neither none nor all is printed as 1%
- * to 99%. */
-static bool has_share(const Claim *claim, HostMask clients, bool counts_failed, bool counts_late)
-{
-    Bounds bounds = bounds_of(claim, clients);
-    const Tally *least = &bounds.least, *most = &bounds.most;
-    const Printed *text = &claim->text;
-    PrintedCount all = text->m.is_given ? text->m : text->n;
-    if (all.value == 0) return false;
-    return count_is_within(text->n, counts_failed * least->failed + counts_late * least->late,
-                           counts_failed * most->failed + counts_late * most->late) &&
-           count_is_within(all, least->served + least->late + least->failed,
-                           most->served + most->late + most->failed);
-}
-
-SENTENCE_HOLDS(SHARE)
-{
-    const Printed *counts = claim->previous ? &claim->previous->text : NULL;
-    return counts && counts->m.value > 0 &&
-           count_is(claim->text.n,
-                    (200 * counts->n.value + counts->m.value) / (2 * counts->m.value)) &&
-           (claim->text.n.value < 100 || counts->n.value == counts->m.value);
-}
-
-static bool none_served(const Claim *claim, HostMask clients)
-{
-    Tally least = tally(claim, clients, true);
-    return least.served + least.late == 0;
-}
-
-static bool are_waiting(const Claim *claim, HostMask clients)
-{
-    SimTime time = claim->now.sampled;
-    uint64_t least = 0, most = 0;
-    for (EACH_REQUEST(request, claim)) {
-        if (!(clients & mask_of(request->client)) || request->begun + WAITING_MIN > time) continue;
-        least += request->ended.last.time > time;
-        most += request->ended.last.time >= time;
-    }
-    return count_is_within(claim->text.n, least, most);
-}
-
-/* clang-format off */
-static bool some_failed(const Claim *claim, HostMask clients)   { return has_share(claim, clients, true, false); }
-static bool some_late(const Claim *claim, HostMask clients)     { return has_share(claim, clients, false, true); }
-static bool some_affected(const Claim *claim, HostMask clients) { return has_share(claim, clients, true, true); }
-
-SENTENCE_HOLDS(OF_CLIENTS)       { return who_is_among(claim, claim->now.clients); }
-SENTENCE_HOLDS(NONE_FAILED)      { return measures(claim, none_failed); }
-SENTENCE_HOLDS(NONE_FAILED_SLOW) { return measures(claim, none_failed); }
-SENTENCE_HOLDS(REDIRECTED)       { return measures(claim, none_failed); }
-SENTENCE_HOLDS(SERVED_SOME)      { return measures(claim, none_failed); }
-SENTENCE_HOLDS(SOME_FAILED)      { return measures(claim, some_failed); }
-SENTENCE_HOLDS(ALL_FAILED)       { return measures(claim, some_failed); }
-SENTENCE_HOLDS(SOME_LATE)        { return measures(claim, some_late); }
-SENTENCE_HOLDS(SOME_FAILED_LATE) { return measures(claim, some_affected); }
-SENTENCE_HOLDS(SERVED_NONE)      { return measures(claim, none_served); }
-SENTENCE_HOLDS(OTHERS_SERVED)    { return for_printed_clients(claim, &claim->text.who, none_failed); }
-SENTENCE_HOLDS(WAITING)          { return measures(claim, are_waiting); }
-/* clang-format on */
-
 /* --- the slots at one moment --- */
 
 static HostMask working_clients(const Claim *claim)
@@ -179,44 +42,46 @@ static bool is_percent(PrintedCount percent, uint32_t slots)
     return slots > 0 && count_is(percent, rounded);
 }
 
-/* Whether a write to a slot outside its map succeeds depends on the node that the client happens to ask. */
-static bool is_unserved_at(const Claim *claim, HostId place, bool is_paused)
+/* A slot that is "not served" fails reads too. Whether a request to a slot outside its map succeeds depends on the node
+ * that the client happens to ask. */
+static bool is_unserved_at(const Claim *claim, HostId place, Access access)
 {
-    UnservedSlots slots = cluster_unserved(&claim->now, place, ACCESS_WRITE);
-    if (is_paused) return is_percent(claim->text.k, slots.paused);
+    UnservedSlots slots = cluster_unserved(&claim->now, place, access);
     return (count_is(claim->text.n, slots.count) && is_percent(claim->text.k, slots.count)) ||
            (count_is(claim->text.n, slots.count + slots.unmapped) &&
             is_percent(claim->text.k, slots.count + slots.unmapped));
 }
 
-static bool is_unserved_somewhere(const Claim *claim, bool is_paused)
+/* The share is that of the named clients, or else of all. Without clients, it is that beside some node. */
+static bool has_share(const Claim *claim, Access access)
 {
-    for (HostMask places = find_places(claim); places; places &= places - 1)
-        if (is_unserved_at(claim, mask_next(places, 0), is_paused)) return true;
-    return false;
+    PrintedHosts named;
+    HostMask places = 0, clients = working_clients(claim);
+    for (EACH_HOST(place, find_places(claim)))
+        places |= is_unserved_at(claim, place, access) ? mask_of(place) : 0;
+    return claim_read_clients(claim, &named) && claim_names(claim, &named, 0, places) &&
+           (named.is_given || (clients & ~places) == 0);
 }
 
 /* clang-format off */
-SENTENCE_HOLDS(UNSERVED)     { return is_unserved_somewhere(claim, false); }
-SENTENCE_HOLDS(UNSERVED_FEW) { return is_unserved_somewhere(claim, false); }
-SENTENCE_HOLDS(PAUSED)       { return is_unserved_somewhere(claim, true); }
+SENTENCE_HOLDS(FOR_CLIENTS)  { return who_is_among(claim, claim->now.clients); }
+SENTENCE_HOLDS(UNSERVED)     { return has_share(claim, ACCESS_WRITE) && has_share(claim, ACCESS_READ); }
+SENTENCE_HOLDS(UNWRITABLE)   { return has_share(claim, ACCESS_WRITE); }
+SENTENCE_HOLDS(UNSERVED_FEW) { return has_share(claim, ACCESS_WRITE); }
 /* clang-format on */
 
-SENTENCE_HOLDS(UNSERVED_FOR)
+SENTENCE_HOLDS(NONE_SERVED)
 {
-    HostMask clients = 0;
-    for (EACH_HOST(client, working_clients(claim)))
-        clients |= is_unserved_at(claim, client, false) ? mask_of(client) : 0;
-    return who_is_among(claim, clients);
+    claim->text.k = (PrintedCount){.is_given = true, .value = 100};
+    return sentence_holds_UNSERVED(claim);
 }
 
-SENTENCE_HOLDS(UNREADABLE)
+FORM_HOLDS(UNREACHED)
 {
-    for (EACH_HOST(client, claim->text.who.named))
-        if (cluster_unserved(&claim->now, client, ACCESS_READ).count !=
-            cluster_unserved(&claim->now, client, ACCESS_WRITE).count)
-            return false;
-    return sentence_holds_UNSERVED_FOR(claim);
+    HostId from = claim->text.who.order[0];
+    HostMask reached = cluster_linked(&claim->now, from) & claim->now.hosts[from]->open_port;
+    return mask_count(claim->text.who.named) == 1 &&
+           other_is_among(claim, claim->now.nodes & ~reached);
 }
 
 /* Each named primary fails a write to a slot that it claims, even if the request comes from its own host. */
@@ -235,22 +100,8 @@ SENTENCE_HOLDS(NO_WRITES)
     return who_is_among(claim, failing);
 }
 
-SENTENCE_HOLDS(CLIENT_CUT_OFF)
-{
-    HostMask majority = 0, clients = 0;
-    for (EACH_HOST(host, cluster_running(&claim->now))) {
-        /* A node that is joining may know only one primary, which is then a majority of its table. */
-        const HostSample *node = claim->now.hosts[host];
-        bool is_member = node->slot_count > 0 || !node->is_primary;
-        majority |= is_member && cluster_has_majority(&claim->now, host) ? mask_of(host) : 0;
-    }
-    for (EACH_HOST(client, working_clients(claim)))
-        clients |= cluster_linked(&claim->now, client) & majority ? 0 : mask_of(client);
-    return majority != 0 && who_is_among(claim, clients);
-}
-
 /* Every working client is served or, without any, a client beside some node. */
-SENTENCE_HOLDS(SLOTS_SERVED)
+static bool are_slots_served(const Claim *claim)
 {
     bool needs_all = working_clients(claim) != 0;
     for (HostMask places = find_places(claim); places; places &= places - 1)
@@ -292,9 +143,9 @@ FORM_HOLDS(STALE_MAP)
 
 /* --- outages --- */
 
-/* A part of an outage, which is known from the time `known` on. */
+/* A part of an outage. */
 typedef struct Piece {
-    SimTime from, to, known;
+    SimTime from, to;
 } Piece;
 typedef ARRAY_OF(Piece) Pieces;
 
@@ -337,8 +188,7 @@ static void await_service(OutageSearch *self, const Claim *claim, Moment until)
                is_served(&self->cluster, self->unserved.items[self->unserved.count - 1]))
             self->unserved.count--;
         if (self->unserved.count > 0) continue;
-        array_push(NULL, self->pieces,
-                   ((Piece){self->failed_at, self->cluster.time, self->cluster.time}));
+        array_push(NULL, self->pieces, ((Piece){self->failed_at, self->cluster.time}));
         self->has_succeeded = true;
     }
     self->cluster.time = self->cluster.sampled = until.time;
@@ -347,12 +197,12 @@ static void await_service(OutageSearch *self, const Claim *claim, Moment until)
 static void take_request(OutageSearch *self, const LoggedRequest *request)
 {
     SimTime end = request->ended.last.time;
-    if (is_affected(request)) array_push(NULL, self->pieces, ((Piece){request->begun, end, end}));
+    if (is_affected(request)) array_push(NULL, self->pieces, ((Piece){request->begun, end}));
     self->has_succeeded |= !request->has_failed;
     if (!request->has_failed) return;
     if (self->failed_at > 0 && (self->unserved.count > 0 || !self->has_succeeded ||
                                 request->begun < self->failed_at + LATE))
-        array_push(NULL, self->pieces, ((Piece){self->failed_at, end, end}));
+        array_push(NULL, self->pieces, ((Piece){self->failed_at, end}));
     self->failed_at = end;
     self->has_succeeded = false;
     if (!is_served(&self->cluster, request)) array_push(NULL, &self->unserved, request);
@@ -383,92 +233,45 @@ static SimTime find_pieces(const Claim *claim, HostId client, Pieces *pieces)
     return open;
 }
 
-/* Replaces *outages with the union of the pieces that are known at `time`. */
-static void unite(Pieces *pieces, SimTime time, Pieces *outages)
+/* Replaces *outages with the union of the pieces. */
+static void unite(Pieces *pieces, Pieces *outages)
 {
     array_clear(outages);
     if (pieces->count > 0) qsort(pieces->items, pieces->count, sizeof(Piece), compare_pieces);
     for (uint32_t i = 0; i < pieces->count; i++) {
         Piece piece = pieces->items[i],
               *last = outages->count > 0 ? &outages->items[outages->count - 1] : NULL;
-        if (piece.known > time) continue;
         if (!last || piece.from > last->to) array_push(NULL, outages, piece);
         else if (piece.to > last->to) last->to = piece.to;
     }
 }
 
-/* Which of the printed values a client's outages stay within, and which they reach. */
-enum { FITS = 1, REACHES_COUNT = 2, REACHES_SPAN = 4, REACHES_END = 8, REACHES_ALL = 15 };
-
-static uint32_t compare_outages(const Claim *claim, const Pieces *outages)
-{
-    const Printed *text = &claim->text;
-    uint32_t result = 0;
-    uint64_t most = text->n.is_given ? text->n.value : 1;
-    SimSpan total = 0;
-    SimTime end = outages->count > 0 ? outages->items[outages->count - 1].to : 0;
-    /* A full sentence without a time says that the outage has ended with the beginning of the episode. */
-    if (text->t.is_given && !text->u.is_given && !text->n.is_given && text->who.items == 1 &&
-        (end + SAMPLE_SPACING < claim->begin.time || end > claim->begin.time + SAMPLE_SPACING))
-        return 0;
-    for (uint32_t count = 1; count <= most && count <= outages->count; count++) {
-        total +=
-            outages->items[outages->count - count].to - outages->items[outages->count - count].from;
-        if ((text->t.is_given && total > text->t.most) || (text->u.is_given && end > text->u.most))
-            break;
-        result |= FITS | (count == most ? REACHES_COUNT : 0) |
-                  (time_is(text->t, total, 0) ? REACHES_SPAN : 0) |
-                  (time_is(text->u, end, 0) ? REACHES_END : 0);
-    }
-    return result;
-}
-
-/* A later failure can extend an outage that was reported as ended. So the outages are tried as they were known at each
- * request that was served in time, if they have changed since the last one. */
-static uint32_t compare_recoveries(const Claim *claim, HostId client)
-{
-    Pieces pieces = {0}, outages = {0};
-    uint32_t result = 0, tried = 0;
-    find_pieces(claim, client, &pieces);
-    for (EACH_REQUEST(request, claim)) {
-        if (request->client != client || is_affected(request) ||
-            !claim_covers(claim, request->ended))
-            continue;
-        uint32_t known = 0;
-        for (uint32_t i = 0; i < pieces.count; i++)
-            known += pieces.items[i].known <= request->ended.last.time;
-        if (known == tried) continue;
-        tried = known;
-        unite(&pieces, request->ended.last.time, &outages);
-        result |= compare_outages(claim, &outages);
-        if (result == REACHES_ALL) break;
-    }
-    array_deinit(NULL, &pieces);
-    array_deinit(NULL, &outages);
-    return result;
-}
-
-static bool are_served_again(const Claim *claim, HostMask clients)
-{
-    uint32_t reached = 0;
-    for (EACH_HOST(client, clients)) {
-        uint32_t result = compare_recoveries(claim, client);
-        if (!(result & FITS) && claim->text.who.is_given) return false;
-        reached |= result;
-    }
-    return reached == REACHES_ALL;
-}
-
+/* Each client has had an affected request, and after that one in the period that was served in time. */
 VERB_HOLDS(SERVED)
 {
+    SimTime affected[LOGGED_HOSTS];
+    HostMask clients = 0;
+    memset(affected, 0xFF, sizeof(affected));
+    for (EACH_REQUEST(request, claim))
+        if (is_affected(request) && request->ended.last.time < affected[request->client])
+            affected[request->client] = request->ended.last.time;
+    for (EACH_REQUEST(request, claim))
+        if (!is_affected(request) && claim_covers(claim, request->ended) &&
+            affected[request->client] <= request->ended.last.time)
+            clients |= mask_of(request->client);
     claim->last_event = claim->end.time;
-    return for_printed_clients(claim, &claim->text.who, are_served_again);
+    return who_is_among(claim, clients);
 }
 
-/* clang-format off */
-SENTENCE_HOLDS(SERVED_SINCE) { return verb_holds_SERVED(claim); }
-SENTENCE_HOLDS(SERVED_OFTEN) { return verb_holds_SERVED(claim); }
-/* clang-format on */
+/* A request that was open in the 10 s before the period has failed, or has waited for 1 s. */
+SENTENCE_HOLDS(STILL_AFFECTED)
+{
+    for (EACH_REQUEST(request, claim))
+        if (is_affected(request) && request->begun <= claim->begin.time &&
+            request->ended.last.time >= clock_since(claim->begin.time, 10 * SIM_SEC))
+            return true;
+    return false;
+}
 
 /* One of its requests is affected in the period, and the last that ended before that one was not. */
 VERB_HOLDS(AFFECTED)
@@ -526,13 +329,13 @@ static bool has_trouble(Claim *claim)
             claim->now.hosts[host]->condition & ~CONDITION_READS_WHEN_DOWN)
             return true;
     }
-    return !sentence_holds_SLOTS_SERVED(claim);
+    return !are_slots_served(claim);
 }
 
 /* This is for the label; the sentence is that of a cause. */
 VERB_HOLDS(CAUSE)
 {
-    return claim_at_some_time(claim, has_trouble);
+    return claim_at_some_time(claim, has_trouble) || sentence_holds_STILL_AFFECTED(claim);
 }
 
 /* --- the costs of the whole run --- */
@@ -551,9 +354,9 @@ static Costs costs_of(const Claim *claim)
     for (EACH_HOST(client, claim->now.clients)) {
         SimTime open = find_pieces(claim, client, &pieces);
         costs.is_open |= open != SIM_TIME_NEVER;
-        if (open != SIM_TIME_NEVER) array_push(NULL, &pieces, ((Piece){open, claim->end.time, 0}));
+        if (open != SIM_TIME_NEVER) array_push(NULL, &pieces, ((Piece){open, claim->end.time}));
     }
-    unite(&pieces, claim->end.time, &outages);
+    unite(&pieces, &outages);
     for (uint32_t i = 0; i < outages.count; i++)
         costs.outage += outages.items[i].to - outages.items[i].from;
     costs.last_end = outages.count > 0 ? outages.items[outages.count - 1].to : 0;
@@ -586,3 +389,9 @@ SENTENCE_HOLDS(COST_OPEN)
 SENTENCE_HOLDS(COST_NONE)   { return claim->log->requests.count > 0 && costs_of(claim).failed == 0; }
 SENTENCE_HOLDS(COST_IDLE)   { return claim->log->requests.count == 0; }
 /* clang-format on */
+
+SENTENCE_HOLDS(COST_UNMEASURED)
+{
+    claim->begin = (Moment){0, 0};
+    return sentence_holds_COST_IDLE(claim) && claim_at_some_time(claim, has_trouble);
+}

@@ -63,21 +63,7 @@ VERB_HOLDS(DISCARD)
            claim_count_keys(claim, is_lost_write) >= claim->text.n.value;
 }
 
-/* Each subject was loading a full copy, or had loaded one, when its writes were lost. */
-SENTENCE_HOLDS(DISCARD_SYNC)
-{
-    Changes changes = claim_find(claim, has_discarded);
-    for (uint32_t i = 0; i < changes.samples.count; i++) {
-        const HostSample *after = changes.samples.items[i];
-        const HostSample *synced =
-            claim_find_last(claim, after->host, after->at.last.time, change_is_full_sync);
-        if (after->is_primary || (after->link != REPL_SYNC && !synced)) return false;
-    }
-    return verb_holds_DISCARD(claim);
-}
-
 /* clang-format off */
-SENTENCE_HOLDS(DISCARD_BRIEF) { return sentence_holds_DISCARD_SYNC(claim); }
 SENTENCE_HOLDS(COST_NO_LOSS)  { return total_of(claim, COUNTER(discarded)) == 0 &&
                                        claim_count_keys(claim, is_lost_for_certain) == 0; }
 /* clang-format on */
@@ -86,14 +72,6 @@ SENTENCE_HOLDS(COST_WRITES)
 {
     return count_is(claim->text.n, total_of(claim, COUNTER(discarded))) &&
            claim_count_keys(claim, is_lost_write) >= claim->text.n.value;
-}
-
-SENTENCE_HOLDS(IN_ALL)
-{
-    if (!claim->previous || !sentence_holds_COST_WRITES(claim)) return false;
-    claim->text.who = claim->previous->text.who;
-    claim->first_event = claim->previous->first_event;
-    return true;
 }
 
 /* The write is not on both the owner of its slot and a replica of that. */
@@ -116,19 +94,6 @@ static bool is_missing_write(const Claim *claim, const CountedKey *key)
     return key->writer != HOST_NONE && (!(key->appliers & key->servers) || key->is_repeated);
 }
 
-/* The old primary can keep slots that its successor did not know, and the successor lacks their writes too. */
-static bool is_missing_on_successor(const Claim *claim, const CountedKey *key)
-{
-    if (is_missing_write(claim, key)) return true;
-    for (EACH_HOST(host, claim->now.nodes & ~key->appliers)) {
-        const HostSample *won = claim_find_last(claim, host, claim->end.time, change_is_promotion);
-        if (won && key->writer != HOST_NONE && won->before->primary == key->writer &&
-            key->owner == key->writer && claim->now.hosts[host]->slot_count > 0)
-            return true;
-    }
-    return false;
-}
-
 static bool counts_writes_at_risk(const Claim *claim, KeyTest *test)
 {
     return claim->text.n.value > 0 && claim->text.n.value <= total_of(claim, COUNTER(at_risk)) &&
@@ -147,8 +112,8 @@ SENTENCE_HOLDS(AT_RISK)
 }
 
 /* clang-format off */
-SENTENCE_HOLDS(LACKING)    { return counts_writes_at_risk(claim, is_missing_on_successor); }
-FORM_HOLDS(UNREPLICATED)   { return counts_writes_at_risk(claim, is_unreplicated_from_subject); }
+FORM_HOLDS(UNREPLICATED)   { return total_of(claim, COUNTER(at_risk)) > 0 &&
+                                    claim_count_keys(claim, is_unreplicated_from_subject) > 0; }
 /* clang-format on */
 
 static bool is_missing_on_subject(const Claim *claim, const CountedKey *key)
@@ -204,12 +169,6 @@ SENTENCE_HOLDS(KEYS_LOST)
            claim_count_keys(claim, is_lost_key) >= claim->text.n.value;
 }
 
-SENTENCE_HOLDS(KEYS_AT_RISK)
-{
-    return count_is(claim->text.n, total_of(claim, COUNTER(keys_at_risk))) &&
-           claim_count_keys(claim, is_unseen_key) >= claim->text.n.value;
-}
-
 SENTENCE_HOLDS(KEYS_UNSEEN)
 {
     uint64_t keys = sum_of(&claim->now, subjects_of(claim), COUNTER(keys_at_risk));
@@ -220,6 +179,12 @@ SENTENCE_HOLDS(KEYS_UNSEEN)
 FORM_HOLDS(UNSEEN_KEYS)
 {
     return sentence_holds_KEYS_UNSEEN(claim);
+}
+
+FORM_HOLDS(HIDDEN_KEYS)
+{
+    return sum_of(&claim->now, subjects_of(claim), COUNTER(keys_at_risk)) > 0 &&
+           claim_count_keys(claim, is_unseen_key) > 0;
 }
 
 /* --- why data was lost --- */
@@ -289,7 +254,46 @@ static bool is_lost_before_fsync(const Claim *claim, const HostSample *after)
            exit->config.appendfsync == FSYNC_EVERYSEC;
 }
 
+/* Returns the promotion with which {other} has replaced the host that loses writes, or NULL. */
+static const HostSample *find_replacement(const Claim *claim, const HostSample *after)
+{
+    const HostSample *won = claim_find_last(claim, claim->text.other.order[0], after->at.last.time,
+                                            change_is_promotion);
+    return is_lost_by_sync(claim, after) && won && won->before->primary == after->host ? won : NULL;
+}
+
+static bool is_lost_by_cut(const Claim *claim, const HostSample *after)
+{
+    const HostSample *won = find_replacement(claim, after);
+    for (const HostSample *past = after; won && past->before; past = past->before)
+        if (past->at_risk > past->before->at_risk && !(past->passes & mask_of(won->host)) &&
+            past->at.last.time <= won->at.last.time)
+            return true;
+    return false;
+}
+
+/* The host's writes at risk have grown since the end of a freeze that began before the failover. */
+static bool is_lost_by_freeze(const Claim *claim, const HostSample *after)
+{
+    const HostSample *won = find_replacement(claim, after);
+    const HostSample *frozen =
+        won ? claim_find_last(claim, after->host, won->at.last.time, change_is_freeze) : NULL;
+    for (const HostSample *past = after; frozen && past != frozen; past = past->before)
+        if (past->at_risk > past->before->at_risk && past->status == PROCESS_RUNNING) return true;
+    return false;
+}
+
+static bool is_emptied(const Claim *claim, const HostSample *after)
+{
+    const HostSample *loaded = claim_find_last(claim, claim->text.other.order[0],
+                                               after->at.last.time, change_is_empty_start);
+    return is_lost_by_sync(claim, after) && loaded;
+}
+
 /* clang-format off */
+SENTENCE_HOLDS(LOST_BY_CUT) { return has_loss(claim, is_lost_by_cut); }
+SENTENCE_HOLDS(LOST_BY_FREEZE) { return has_loss(claim, is_lost_by_freeze); }
+SENTENCE_HOLDS(EMPTIED)     { return has_loss(claim, is_emptied); }
 SENTENCE_HOLDS(NO_MERGE)    { return has_loss(claim, is_lost_by_sync); }
 SENTENCE_HOLDS(OVERWRITTEN) { return has_loss(claim, is_lost_by_sync); }
 SENTENCE_HOLDS(ONLY_MEMORY) { return has_loss(claim, is_lost_by_exit); }

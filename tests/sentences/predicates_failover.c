@@ -47,26 +47,14 @@ static HostMask find_flagged(Claim *claim, bool is_fail, FlaggingTest *test)
 
 static bool has_timed_out(const Claim *claim, const ClusterSample *cluster, Flagging flagging)
 {
-    PrintedTime time = claim->text.t;
-    SimSpan timeout = flagging.observer->config.node_timeout_ms * SIM_MS;
+    (void)claim;
     (void)cluster;
-    return flagging.waited >= timeout &&
-           (!time.is_given || (timeout <= time.most && time.least <= flagging.waited));
+    return flagging.waited >= flagging.observer->config.node_timeout_ms * SIM_MS;
 }
 
 VERB_HOLDS(SUSPECT)
 {
     return who_is_among(claim, find_flagged(claim, false, has_timed_out));
-}
-
-static bool is_in_time(const Claim *claim, const ClusterSample *cluster, Flagging flagging)
-{
-    return flagging.waited > 0 && cluster->time <= claim->text.t.most;
-}
-
-SENTENCE_HOLDS(SUSPECT_LATER)
-{
-    return who_is_among(claim, find_flagged(claim, false, is_in_time));
 }
 
 /* A network fault has lain between the two nodes while the ping waited. */
@@ -221,14 +209,6 @@ static bool reaches_quorum(const Claim *claim, HostId host, HostMask voters)
     return reached & mask_of(host) && mask_count(reached & voters) >= quorum_of_voters(voters);
 }
 
-static bool is_connected(Claim *claim, HostMask voters)
-{
-    HostMask hosts = 0;
-    for (EACH_HOST(host, claim_select(&claim->text.who, claim->now.nodes)))
-        hosts |= reaches_quorum(claim, host, voters) ? mask_of(host) : 0;
-    return has_reports(claim, voters) && who_is_among(claim, hosts);
-}
-
 /* The side consists of the primaries with a majority, and those that one node with a majority reaches. */
 static bool has_majority_reports(Claim *claim, HostMask voters)
 {
@@ -248,8 +228,6 @@ FORM_HOLDS(SUSPECTED)        { return by_some_table(claim, has_reports); }
 FORM_HOLDS(LONGER_TIMEOUT)   { return by_some_table(claim, has_reports_and_timeout); }
 FORM_HOLDS(UNSUSPECTED)      { return by_some_table(claim, has_reports_and_timeout); }
 FORM_HOLDS(REPLICA_SUSPECTS) { return by_some_table(claim, is_suspected_by_replicas); }
-FORM_HOLDS(CONNECTED)        { return by_some_table(claim, is_connected); }
-FORM_HOLDS(REPLICA)          { return who_is_among(claim, claim->roles[NOUN_REPLICA]); }
 /* clang-format on */
 
 /* --- why no replica has replaced a primary --- */
@@ -482,26 +460,75 @@ FORM_HOLDS(ELECTION_MISSED) { return are_candidates(claim, has_missed); }
 FORM_HOLDS(AWAITING_VOTES)  { return are_candidates(claim, lacks_votes); }
 FORM_HOLDS(ELECTION_DELAY)  { return are_candidates(claim, is_delayed); }
 FORM_HOLDS(STALE_DATA)      { return are_candidates(claim, has_stale_data); }
-FORM_HOLDS(NEVER_SYNCED)    { return are_candidates(claim, has_never_synced); }
 FORM_HOLDS(NO_FAILOVER)     { return are_candidates(claim, may_not_fail_over); }
 /* clang-format on */
 
-FORM_HOLDS(FAILOVER_TIMES)
+/* Returns the running replicas of {other}. */
+static HostMask running_replicas(const Claim *claim)
 {
-    HostMask node = claim->text.who.named;
-    uint32_t steps = 0;
-    for (uint32_t i = 0; i < claim->now.next; i++) {
-        const HostSample *after = claim->log->samples.items[i], *before = after->before;
-        SimTime time = after->at.last.time;
-        if (!before) continue;
-        steps += steps == 0 && after->table.suspected & ~before->table.suspected & node &&
-                 time_is(claim->text.t, time, 0);
-        steps += steps == 1 && after->table.failed & ~before->table.failed & node &&
-                 time_is(claim->text.u, time, 0);
-        steps += steps == 2 && change_is_promotion(before, after) &&
-                 mask_of(before->primary) == node && time_is(claim->text.v, time, 0);
+    return cluster_running(&claim->now) &
+           cluster_replicas_of(&claim->now, claim->text.other.order[0]);
+}
+
+/* Returns the nodes that some running node has marked FAIL. */
+static HostMask marked_nodes(const Claim *claim)
+{
+    HostMask marked = 0;
+    for (EACH_HOST(host, cluster_running(&claim->now)))
+        marked |= claim->now.hosts[host]->table.failed;
+    return marked;
+}
+
+FORM_HOLDS(UNAWARE)
+{
+    const HostSample *replica = claim->now.hosts[claim->text.who.order[0]];
+    return who_is_among(claim, running_replicas(claim)) &&
+           other_is_among(claim, marked_nodes(claim) & ~replica->table.failed);
+}
+
+/* The replica need not have learned of the failure. */
+FORM_HOLDS(NEVER_SYNCED)
+{
+    return are_candidates(claim, has_never_synced) ||
+           (form_holds_UNAWARE(claim) &&
+            has_never_synced(claim, claim->now.hosts[claim->text.who.order[0]]));
+}
+
+/* A running node has that timeout, and has not marked a primary that is without a majority and has a running replica. */
+FORM_HOLDS(DETECTING)
+{
+    HostMask running = cluster_running(&claim->now), away = without_majority(claim);
+    for (EACH_HOST(number, running & with_node_timeout(claim))) {
+        const SampledTable *table = &claim->now.hosts[number]->table;
+        for (EACH_HOST(primary,
+                       table->voters & ~table->failed & (away | table->old_ids | table->lost)))
+            if (cluster_replicas_of(&claim->now, primary) & running) return true;
     }
-    return steps == 3;
+    return false;
+}
+
+static bool has_few_reports(Claim *claim, HostMask voters)
+{
+    return mask_count(find_suspecting(claim, voters, claim->text.who.order[0])) <
+           quorum_of_voters(voters);
+}
+
+FORM_HOLDS(UNDETECTED)
+{
+    return by_some_table(claim, has_few_reports);
+}
+
+FORM_HOLDS(BUS_CLOSED)
+{
+    HostMask closed = 0;
+    for (EACH_HOST(host, claim->now.nodes))
+        closed |= ~claim->now.hosts[host]->open_bus & ~mask_of(host);
+    return who_is_among(claim, closed & claim->now.nodes);
+}
+
+FORM_HOLDS(REPLICA_CLOSED)
+{
+    return form_holds_BUS_CLOSED(claim) && who_is_among(claim, running_replicas(claim));
 }
 
 /* --- promotions --- */
@@ -617,22 +644,6 @@ SENTENCE_HOLDS(HANDOVER_FIRST)
     return other_is_among(claim, restarted) && verb_holds_HANDOVER(claim);
 }
 
-VERB_HOLDS(SWAP)
-{
-    Changes changes = claim_find(claim, change_is_demotion);
-    SimSpan longest = 0;
-    for (uint32_t i = 0; i < changes.samples.count; i++) {
-        const HostSample *after = changes.samples.items[i];
-        const HostSample *asked =
-            claim_find_last(claim, after->primary, after->at.last.time, is_handover_request);
-        if (asked && after->at.last.time - asked->at.last.time > longest)
-            longest = after->at.last.time - asked->at.last.time;
-    }
-    claim->least = 1;
-    return longest > 0 && pairs_with_primaries(claim, changes, false) &&
-           time_is(claim->text.t, longest, 0);
-}
-
 /* The deadline of a request has passed in the period, and its replica still followed the primary then. */
 static bool has_timed_out_manually(Claim *claim, bool is_force)
 {
@@ -672,6 +683,17 @@ static bool needs_votes(const Claim *claim, const HostSample *host)
            count_is(claim->text.m, mask_count(host->table.voters));
 }
 
+static bool counts_quorum(const Claim *claim, const ClusterSample *cluster, Flagging flagging)
+{
+    (void)cluster;
+    return needs_votes(claim, flagging.observer);
+}
+
+SENTENCE_HOLDS(RULE_SUSPECT)
+{
+    return find_flagged(claim, false, counts_quorum) != 0;
+}
+
 SENTENCE_HOLDS(RULE_TAKEOVER)
 {
     return claim_find(claim, is_takeover).hosts != 0;
@@ -686,38 +708,6 @@ SENTENCE_HOLDS(RULE_FORCE)
             asked->at.last.time + asked->config.manual_failover_ms * SIM_MS + SIM_MS >=
                 claim->begin.time)
             return true;
-    }
-    return false;
-}
-
-SENTENCE_HOLDS(RULE_PROMOTE)
-{
-    Changes changes = claim_find(claim, is_elected);
-    for (uint32_t i = 0; i < changes.samples.count; i++) {
-        const HostSample *after = changes.samples.items[i], *before = after->before;
-        if (needs_votes(claim, before) && after->epoch > before->epoch &&
-            after->epoch == before->election.epoch && rule_on(&after->rules, RULE_WINNER_EPOCH))
-            return true;
-    }
-    return false;
-}
-
-/* A winner has asked in an earlier epoch to replace the same primary, and had no quorum when that election expired or
- * the next one was scheduled. Votes that arrive after the expiry are counted, but elect nobody. */
-SENTENCE_HOLDS(NEXT_ROUND)
-{
-    Changes changes = claim_find(claim, is_elected);
-    for (uint32_t i = 0; i < changes.samples.count; i++) {
-        const HostSample *won = changes.samples.items[i]->before;
-        for (const HostSample *later = won, *host = won->before; host && !host->is_primary;
-             later = host, host = host->before)
-            if (host->primary == won->primary && host->election.sent &&
-                (!later->election.sent || later->election.epoch > host->election.epoch ||
-                 later->at.last.time >
-                     runlog_time_of(host, host->election.auth_ms) + election_span(host)) &&
-                host->election.epoch < won->election.epoch &&
-                host->election.votes < quorum_of_voters(host->table.voters))
-                return true;
     }
     return false;
 }
@@ -750,31 +740,4 @@ SENTENCE_HOLDS(RULE_HANDOVER)
         if (!old) return false;
     }
     return changes.hosts || claim_find(claim, is_handover_request).hosts;
-}
-
-SENTENCE_HOLDS(RULE_DEMOTE)
-{
-    Changes changes = claim_find(claim, change_is_demotion);
-    for (uint32_t i = 0; i < changes.samples.count; i++) {
-        const HostSample *after = changes.samples.items[i];
-        if (claim->now.hosts[after->primary]->epoch > after->before->epoch) return true;
-    }
-    return false;
-}
-
-SENTENCE_HOLDS(RULE_START)
-{
-    for (EACH_HOST(host, cluster_running(&claim->now) & with_node_timeout(claim)))
-        if (needs_votes(claim, claim->now.hosts[host])) return true;
-    return false;
-}
-
-SENTENCE_HOLDS(CRITICAL_ZONE)
-{
-    const PrintedHosts *who = &claim->text.who;
-    HostMask voters =
-        claim->roles[NOUN_PRIMARY] & ~cluster_replaced(&claim->now) & cluster_members(&claim->now);
-    uint32_t inside = mask_count(voters & (who->named | who->zones));
-    return count_is(claim->text.m, mask_count(voters)) && count_is(claim->text.n, inside) &&
-           mask_count(voters) - inside < quorum_of_voters(voters);
 }

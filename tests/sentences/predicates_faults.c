@@ -41,14 +41,9 @@ static bool is_abort(const HostSample *before, const HostSample *after)
     return after->has_failed && (!before->has_failed || before->process != after->process);
 }
 
-static bool is_freeze(const HostSample *before, const HostSample *after)
-{
-    return before->status == PROCESS_RUNNING && after->status == PROCESS_IS_FROZEN;
-}
-
 static bool is_thaw(const HostSample *before, const HostSample *after)
 {
-    return is_freeze(after, before);
+    return change_is_freeze(after, before);
 }
 
 /* clang-format off */
@@ -56,8 +51,26 @@ VERB_HOLDS(CRASH)    { return has_changed(claim, is_crash); }
 VERB_HOLDS(POWER)    { return has_changed(claim, is_power_loss); }
 VERB_HOLDS(SHUTDOWN) { return has_changed(claim, is_shutdown); }
 VERB_HOLDS(ABORT)    { return has_changed(claim, is_abort); }
-VERB_HOLDS(FREEZE)   { return has_changed(claim, is_freeze); }
+VERB_HOLDS(FREEZE)   { return has_changed(claim, change_is_freeze); }
 VERB_HOLDS(THAW)     { return has_changed(claim, is_thaw); }
+/* clang-format on */
+
+static bool is_abort_with_full_disk(const HostSample *before, const HostSample *after)
+{
+    return is_abort(before, after) && after->is_disk_full;
+}
+
+static bool is_abort_for_conf(const HostSample *before, const HostSample *after)
+{
+    const HostSample *past = before;
+    while (past->before && past->at.last.time + SAMPLE_SPACING > after->at.last.time)
+        past = past->before;
+    return is_abort_with_full_disk(before, after) && after->conf_errors > past->conf_errors;
+}
+
+/* clang-format off */
+SENTENCE_HOLDS(ABORT_DISK) { return has_changed(claim, is_abort_with_full_disk); }
+SENTENCE_HOLDS(ABORT_CONF) { return has_changed(claim, is_abort_for_conf); }
 /* clang-format on */
 
 static bool is_slowed(const HostSample *before, const HostSample *after)
@@ -168,7 +181,7 @@ static uint32_t count_keys_at_exit(const HostSample *sample)
     return sample->key_count;
 }
 
-static bool is_loaded_empty(const HostSample *before, const HostSample *after)
+bool change_is_empty_start(const HostSample *before, const HostSample *after)
 {
     bool has_loaded = sample_has_process(after) && !after->is_loading &&
                       (before->is_loading || !sample_has_process(before));
@@ -178,7 +191,7 @@ static bool is_loaded_empty(const HostSample *before, const HostSample *after)
 
 VERB_HOLDS(EMPTY)
 {
-    Changes changes = claim_find(claim, is_loaded_empty);
+    Changes changes = claim_find(claim, change_is_empty_start);
     uint64_t keys = 0;
     for (uint32_t i = 0; i < changes.samples.count; i++)
         keys += count_keys_at_exit(changes.samples.items[i]);
@@ -202,14 +215,6 @@ static bool is_wiped_start(const HostSample *before, const HostSample *after)
 VERB_HOLDS(WIPE)
 {
     return who_is_among(claim, claim_find(claim, is_wiped_start).hosts);
-}
-
-SENTENCE_HOLDS(RULE_WIPE)
-{
-    Changes changes = claim_find(claim, is_wiped_start);
-    if (changes.samples.count == 0) return false;
-    const HostSample *after = changes.samples.items[0];
-    return after->identity != after->before->identity;
 }
 
 /* --- the network --- */
@@ -483,69 +488,74 @@ SENTENCE_HOLDS(FIREWALL_GONE)
     return who_is_among(claim, hosts);
 }
 
-SENTENCE_HOLDS(STILL_LINK)
+/* Each subject is slow, or at one end of a degraded link. */
+FORM_HOLDS(DEGRADED)
 {
-    uint32_t count = count_in_force(claim, claim->end);
-    return count > 0 && count_is_within(claim->text.n, 1, count);
+    HostMask hosts = 0;
+    for (EACH_HOST(host, claim->now.nodes))
+        if (claim->now.hosts[host]->slow_permille > 1000 || claim->now.hosts[host]->disk_factor > 1)
+            hosts |= mask_of(host);
+    for (EACH_FAULT(fault, claim))
+        if (kind_of(fault) == KIND_DEGRADE && fault->added.last.time <= claim->now.time &&
+            claim->now.time <= fault->removed.last.time)
+            hosts |= fault->rule.from[0] | fault->rule.to[0];
+    return who_is_among(claim, hosts);
 }
 
-/* No replica has been promoted since the first of the faults began that have ended in the period. */
-SENTENCE_HOLDS(NO_FAILOVER)
+/* --- the faults that a verdict names --- */
+
+/* Narrows the period to the times that round to the printed one. */
+static Claim *at_printed_time(Claim *claim)
 {
-    SimTime began = SIM_TIME_NEVER, ended = 0;
-    Changes thaws = claim_find(claim, is_thaw);
-    for (uint32_t i = 0; i < thaws.samples.count; i++) {
-        ended = thaws.samples.items[i]->at.last.time;
-        SimTime frozen =
-            claim_find_last(claim, thaws.samples.items[i]->host, ended, is_freeze)->at.last.time;
-        if (frozen < began) began = frozen;
-    }
+    claim->first =
+        cluster_at(claim->log, (Moment){UINT64_MAX, clock_since(claim->text.t.least, 1)}, true);
+    claim->now = cluster_at(claim->log, (Moment){UINT64_MAX, claim->text.t.most}, true);
+    return claim;
+}
+
+static bool has_happened(Claim *claim, ChangeTest *test)
+{
+    return who_is_among(claim, claim_find(at_printed_time(claim), test).hosts);
+}
+
+static bool is_any_slowdown(const HostSample *before, const HostSample *after)
+{
+    return is_slowed(before, after) || is_disk_slowed(before, after);
+}
+
+/* {who} is at one end of a rule of this kind, and {other} at the other. An isolation leaves out no node. */
+static bool has_rule(Claim *claim, RuleKind kind, bool is_isolation)
+{
+    HostMask members =
+        cluster_members(&at_printed_time(claim)->now) & ~cluster_removed(&claim->now);
     for (EACH_FAULT(fault, claim)) {
-        if (!is_removed(claim, fault)) continue;
-        if (fault->added.last.time < began) began = fault->added.last.time;
-        if (fault->removed.last.time > ended) ended = fault->removed.last.time;
-    }
-    for (EACH_HOST(host, claim->now.nodes)) {
-        const HostSample *promoted = claim_find_last(claim, host, ended, change_is_promotion);
-        if (promoted && promoted->at.last.time > began) return false;
-    }
-    return began != SIM_TIME_NEVER;
-}
-
-/* --- faults that remain --- */
-
-/* clang-format off */
-static bool is_down(const HostSample *host)         { return host->status == PROCESS_DEAD; }
-static bool is_frozen(const HostSample *host)       { return host->status == PROCESS_IS_FROZEN; }
-static bool is_slow(const HostSample *host)         { return host->slow_permille > 1000; }
-static bool has_full_disk(const HostSample *host)   { return host->is_disk_full; }
-static bool has_slow_disk(const HostSample *host)   { return host->disk_factor > 1; }
-static bool has_wrong_clock(const HostSample *host) { return host->clock_ms != 0; }
-
-SENTENCE_HOLDS(STILL_DOWN)   { return who_is_among(claim, cluster_select(&claim->now, is_down)); }
-SENTENCE_HOLDS(STILL_FROZEN) { return who_is_among(claim, cluster_select(&claim->now, is_frozen)); }
-SENTENCE_HOLDS(STILL_SLOW)   { return who_is_among(claim, cluster_select(&claim->now, is_slow)); }
-SENTENCE_HOLDS(STILL_FULL)   { return who_is_among(claim, cluster_select(&claim->now, has_full_disk)); }
-SENTENCE_HOLDS(STILL_DISK)   { return who_is_among(claim, cluster_select(&claim->now, has_slow_disk)); }
-SENTENCE_HOLDS(STILL_CLOCK)  { return who_is_among(claim, cluster_select(&claim->now, has_wrong_clock)); }
-/* clang-format on */
-
-/* The network separates each of the hosts from a node that reaches a majority of the primaries in its table. */
-/* The other side has a majority. A primary that has not yet heard of its replacement counts towards it. */
-SENTENCE_HOLDS(STILL_CUT)
-{
-    for (EACH_HOST(host, cluster_responsive(&claim->now))) {
-        HostMask peers = cluster_peers(&claim->now, host),
-                 voters = claim->now.hosts[host]->table.voters, claimants = voters;
-        for (EACH_HOST(peer, peers))
-            claimants |= claim->now.hosts[peer]->slot_count > 0 ? mask_of(peer) : 0;
-        if (mask_count(peers & claimants & cluster_responsive(&claim->now)) >=
-                quorum_of_voters(voters) &&
-            who_is_among(claim, claim->now.nodes & ~peers))
+        HostMask from = fault->rule.from[0], to = fault->rule.to[0];
+        if ((kind_of(fault) == KIND_ONE_WAY ? KIND_CUT : kind_of(fault)) != kind ||
+            !time_is(claim->text.t, fault->added.last.time, 0) ||
+            (is_isolation && members & ~from & ~to))
+            continue;
+        if ((who_is_among(claim, to) && other_is_among(claim, from)) ||
+            (kind != KIND_FIREWALL && who_is_among(claim, from) && other_is_among(claim, to)))
             return true;
     }
     return false;
 }
+
+/* clang-format off */
+SENTENCE_HOLDS(THE_CRASH)      { return has_happened(claim, is_crash); }
+SENTENCE_HOLDS(THE_POWER_LOSS) { return has_happened(claim, is_power_loss); }
+SENTENCE_HOLDS(THE_SHUTDOWN)   { return has_happened(claim, is_shutdown); }
+SENTENCE_HOLDS(THE_FREEZE)     { return has_happened(claim, change_is_freeze); }
+SENTENCE_HOLDS(THE_FULL_DISK)  { return has_happened(claim, is_disk_filled); }
+SENTENCE_HOLDS(THE_SLOWDOWN)   { return has_happened(claim, is_any_slowdown); }
+SENTENCE_HOLDS(THE_FAULT)      { return has_happened(claim, change_is_exit); }
+SENTENCE_HOLDS(THE_ISOLATION)  { return has_rule(claim, KIND_CUT, true); }
+SENTENCE_HOLDS(THE_CUT)        { return has_rule(claim, KIND_CUT, false); }
+SENTENCE_HOLDS(THE_FIREWALL)   { return has_rule(claim, KIND_FIREWALL, false); }
+SENTENCE_HOLDS(THE_BAD_LINK)   { return has_rule(claim, KIND_DEGRADE, false); }
+/* clang-format on */
+
+/* --- repetitions --- */
 
 /* A ", then" after the count continues the sentence before it. */
 SENTENCE_HOLDS(REPEATED)

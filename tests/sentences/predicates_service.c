@@ -46,38 +46,18 @@ static HostMask paused(const Claim *claim)         { return with_condition(claim
                                                                           CONDITION_ALL_PAUSED); }
 static HostMask blocked(const Claim *claim)        { return cluster_blocked(&claim->now); }
 
-static HostMask full_but_answering(const Claim *claim)
-{
-    return out_of_memory(claim) & cluster_responsive(&claim->now);
-}
-
-static HostMask failing_but_answering(const Claim *claim)
-{
-    return cannot_save(claim) & cluster_responsive(&claim->now);
-}
-
 VERB_HOLDS(OOM)              { return has_been(claim, out_of_memory); }
 VERB_HOLDS(MISCONF)          { return has_been(claim, cannot_save); }
 VERB_HOLDS(NOREPLICAS)       { return has_been(claim, lack_replicas); }
 VERB_HOLDS(PAUSE)            { return has_been(claim, paused); }
+FORM_HOLDS(OOM)              { return who_is_among(claim, out_of_memory(claim)); }
+FORM_HOLDS(MISCONF)          { return who_is_among(claim, cannot_save(claim)); }
+FORM_HOLDS(NOREPLICAS)       { return who_is_among(claim, lack_replicas(claim)); }
+FORM_HOLDS(PAUSED)           { return who_is_among(claim, paused(claim)); }
+FORM_HOLDS(LOADING)          { return who_is_among(claim, with_condition(claim, CONDITION_LOADING)); }
+FORM_HOLDS(SILENT)           { return who_is_among(claim, claim->now.nodes & ~cluster_responsive(&claim->now)); }
 VERB_HOLDS(BLOCK)            { return has_been(claim, blocked); }
-SENTENCE_HOLDS(RULE_OOM)     { return has_been(claim, full_but_answering); }
-SENTENCE_HOLDS(RULE_MISCONF) { return has_been(claim, failing_but_answering); }
-SENTENCE_HOLDS(RULE_BLOCK)   { return has_been(claim, blocked); }
 /* clang-format on */
-
-static HostMask need_replicas(const Claim *claim)
-{
-    HostMask hosts = lack_replicas(claim);
-    for (EACH_HOST(host, hosts))
-        hosts &= claim->now.hosts[host]->config.min_replicas_to_write > 0 ? hosts : ~mask_of(host);
-    return hosts;
-}
-
-SENTENCE_HOLDS(RULE_NOREPLICAS)
-{
-    return has_been(claim, need_replicas);
-}
 
 static bool is_hindered(const HostSample *host)
 {
@@ -206,7 +186,8 @@ static bool are_delayed(const Claim *claim, SimTime (*end_of)(const HostSample *
     for (EACH_HOST(number, cluster_running(&claim->now))) {
         const HostSample *host = claim->now.hosts[number];
         SimTime end = end_of(host);
-        if (host->is_ok || end == 0 || end > claim->text.t.most + SIM_MS ||
+        if (host->is_ok || end == 0 ||
+            (claim->text.t.is_given && end > claim->text.t.most + SIM_MS) ||
             end + TICK_PERIOD < claim->now.time ||
             (needs_majority && !sample_counts_majority(host)))
             continue;
@@ -231,36 +212,6 @@ FORM_HOLDS(PROMOTED_DELAY)
 /* clang-format off */
 FORM_HOLDS(REJOIN_DELAY) { return are_delayed(claim, end_of_rejoin_delay, true); }
 FORM_HOLDS(STARTING)     { return are_delayed(claim, end_of_start_delay, false); }
-/* clang-format on */
-
-/* The node was in state fail when the delay ended, and has accepted requests at one of its next ticks. */
-static bool ends_with(const HostSample *before, const HostSample *after, SimTime end)
-{
-    return change_is_acceptance(before, after) && end > 0 && end <= after->at.last.time + SIM_MS &&
-           after->at.last.time <= end + 2 * TICK_PERIOD;
-}
-
-static bool has_rejoined(const HostSample *before, const HostSample *after)
-{
-    return ends_with(before, after, end_of_rejoin_delay(after));
-}
-
-static bool has_waited_after_start(const HostSample *before, const HostSample *after)
-{
-    return ends_with(before, after, end_of_start_delay(after));
-}
-
-static bool is_covered_again(const HostSample *before, const HostSample *after)
-{
-    const HostSample *past = before;
-    while (past && !past->is_ok && sample_is_covered(past)) past = past->before;
-    return change_is_acceptance(before, after) && sample_is_covered(after) && past && !past->is_ok;
-}
-
-/* clang-format off */
-SENTENCE_HOLDS(REJOINED) { return claim_find(claim, has_rejoined).hosts != 0; }
-SENTENCE_HOLDS(STARTED)  { return claim_find(claim, has_waited_after_start).hosts != 0; }
-SENTENCE_HOLDS(COVERED)  { return who_is_among(claim, claim_find(claim, is_covered_again).hosts); }
 /* clang-format on */
 
 /* --- slots and addresses --- */
@@ -386,59 +337,15 @@ SENTENCE_HOLDS(ROLES)
            count_is(claim->text.m, count_running(claim, NOUN_REPLICA));
 }
 
-SENTENCE_HOLDS(UNOBSERVED)
+/* The subjects own slots, and have no replica that runs, is in sync, and exchanges packets with them. */
+FORM_HOLDS(EXPOSED)
 {
-    return claim->log->sim->config.skips_observations && count_owned_slots(claim) == SLOT_COUNT;
-}
-
-/* Returns the owners of slots without a replica that runs, is in sync, and exchanges packets with them. */
-static HostMask find_exposed(const Claim *claim, HostMask *owners)
-{
-    HostMask exposed = *owners =
+    HostMask exposed =
         claim->roles[NOUN_PRIMARY] & cluster_members(&claim->now) & ~cluster_replaced(&claim->now);
     for (EACH_HOST(number, cluster_running(&claim->now))) {
         const HostSample *host = claim->now.hosts[number];
         if (host->link == REPL_CONNECTED)
             exposed &= ~(mask_of(host->primary) & cluster_linked(&claim->now, number));
     }
-    return exposed;
-}
-
-SENTENCE_HOLDS(EXPOSED)
-{
-    HostMask owners;
-    return who_is_among(claim, find_exposed(claim, &owners));
-}
-
-static bool is_unsynced(const Claim *claim, const HostSample *host)
-{
-    (void)claim;
-    return !host->is_primary && host->link != REPL_CONNECTED;
-}
-
-SENTENCE_HOLDS(UNSYNCED)
-{
-    return who_is_among(claim, select_running(claim, is_unsynced));
-}
-
-SENTENCE_HOLDS(ALL_EXPOSED)
-{
-    HostMask owners, exposed = find_exposed(claim, &owners);
-    return exposed && (owners & cluster_select(&claim->now, sample_has_process) & ~exposed) == 0;
-}
-
-SENTENCE_HOLDS(END_HEALTHY)
-{
-    HostMask owners;
-    return find_exposed(claim, &owners) == 0 && sentence_holds_SLOTS_SERVED(claim);
-}
-
-SENTENCE_HOLDS(END_FAULTY)
-{
-    Text clauses = {0};
-    text_append_bytes(&clauses, claim->text.text.chars, claim->text.text.size);
-    bool holds = sentence_holds_SLOTS_SERVED(claim) && clauses.size > 0 &&
-                 sentences_hold(claim, text_chars(&clauses), NULL);
-    text_deinit(&clauses);
-    return holds;
+    return who_is_among(claim, exposed);
 }

@@ -273,7 +273,8 @@ static void log_command(Replay *self, const Command *command, uint32_t number)
                         command->text);
     if (command->kind == CMD_OPERATION && command->u.operation.news == OPERATION_MOVES)
         log_report(self, command);
-    if (command->kind == CMD_GATE_SEND)
+    if (command->kind == CMD_CALL) input.command.u.number = number;
+    else if (command->kind == CMD_GATE_SEND)
         input.command.host = conns_at(self->sim, command->u.number)->to;
     else if (command->kind != CMD_OPERATION || command->u.operation.news == OPERATION_MOVES) return;
     else if (command->u.operation.news == OPERATION_BEGINS)

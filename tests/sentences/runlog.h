@@ -111,7 +111,7 @@ typedef struct HostSample {
     ReplState link;
     bool has_synced, is_data_too_old;
     /* These come from the server's log. `refusal` is the end of its last line on a denied vote. */
-    uint32_t elections_won, refusals, full_syncs;
+    uint32_t elections_won, refusals, full_syncs, conf_errors;
     HostId refused;
     char refusal[64];
     uint64_t discarded, at_risk, lost_keys, keys_at_risk; /* the counters of sim/world/observe */
@@ -169,10 +169,10 @@ typedef struct AtomicCall {
     bool is_import; /* the command goes to the target, which finds the source itself */
 } AtomicCall;
 
-/* A command with which an operation reports its progress, or a real client sends a request to `host`. */
+/* A command with which an operation reports its progress, or a client sends a request to `host`. */
 typedef struct LoggedInput {
     Stamp at;
-    Command command; /* the operation's number is set even if it begins here */
+    Command command; /* the number of an operation or call is set even if it begins here */
     char *text;
 } LoggedInput;
 

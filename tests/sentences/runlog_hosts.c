@@ -138,6 +138,7 @@ static void read_log_line(const Sim *sim, const char *line, HostSample *sample)
     static const char denied[] = "Failover auth denied to ";
     sample->elections_won += strstr(line, "Failover election won") != NULL;
     sample->full_syncs += strstr(line, "sync: Loading DB in memory") != NULL;
+    sample->conf_errors += strstr(line, "update cluster config file") != NULL;
     if (strncmp(line, denied, strlen(denied)) != 0) return;
     for (uint32_t i = 0; i < sim->directory.nodes.count; i++)
         if (memcmp(sim->directory.nodes.items[i].id, line + strlen(denied), NODE_ID_SIZE) == 0)

@@ -65,21 +65,30 @@ static void note_used(Predicate *holds)
 
 /* --- lines --- */
 
-/* Returns where the next sentence begins, or NULL if the match does not end a sentence or a clause of a list. */
-static const char *next_sentence(const Row *row, const char *at)
+/* Returns where the next sentence or clause begins, or NULL if the match does not end one. */
+static const char *next_sentence(const char *at)
 {
-    bool is_clause = row->plain[strlen(row->plain) - 1] != '.';
-    if (is_clause && strncmp(at, ", and ", 6) == 0) return at + 6;
-    if (is_clause && *at != '\0' && *at++ != '.') return NULL;
+    static const char *const joints[] = {", and ", ", but ", ", ", "; "};
     if (strncmp(at, ", then ", 7) == 0 || strncmp(at, " (", 2) == 0 || *at == '\0') return at;
-    return *at == ' ' ? at + 1 : NULL;
+    for (size_t i = 0; i < ARRAY_LENGTH(joints); i++)
+        if (strncmp(at, joints[i], strlen(joints[i])) == 0) return at + strlen(joints[i]);
+    if (strncmp(at, " and the ", 9) == 0) return at + 5; /* the second fault of a verdict */
+    return *at == ' ' && at[-1] == '.' ? at + 1 : NULL;
 }
 
-/* A cause in the first line is the sentence of VERB_CAUSE, and has held when that event happened. */
+static bool is_assessed(const Row *row)
+{
+    return row->kind == ROW_FORM || row->holds == sentence_holds_UNSERVED ||
+           row->holds == sentence_holds_NONE_SERVED || row->holds == sentence_holds_UNWRITABLE ||
+           row->holds == sentence_holds_UNSERVED_FEW || row->holds == sentence_holds_NO_WRITES;
+}
+
+/* A cause or a share holds when it is shown. As the sentence of VERB_CAUSE, it has held when that event happened. */
 static bool evaluate(const Row *row, Claim *claim)
 {
     claim_set_roles(claim, &claim->now);
-    if (row->kind != ROW_FORM || !claim->is_first_line) return row->holds(claim);
+    if (!is_assessed(row)) return row->holds(claim);
+    if (!claim->is_first_line || claim->previous) return claim_when_shown(claim, row->holds);
     if (!claim_at_some_time(claim, row->holds)) return false;
     note_used(verb_holds_CAUSE);
     return true;
@@ -94,18 +103,19 @@ static const char *try_row(Row *row, const Claim *scope, const char *text, Claim
     if (continues && strncmp(template, "{who}", 5) != 0) return NULL;
     printed_match(scope->log->sim, template + (continues ? 5 : 0), text + (continues ? 6 : 0),
                   &matches);
-    for (uint32_t i = 0; i < matches.count && !next; i++) {
+    for (uint32_t i = 0; i < matches.count; i++) {
         Claim claim = *scope;
         claim.text = matches.items[i];
+        if (next && claim.text.end < next) continue;
         if (continues) claim.text.who = scope->previous->text.who;
         if (continues) claim.text.who.noun = NOUN_NODE; /* the noun was that of the first event */
-        if (!next_sentence(row, claim.text.end)) continue;
+        if (!next_sentence(claim.text.end)) continue;
         if (strlen(row->key) > 1 && !strstr(text_chars(names), row->name))
             text_append(names, " %s", row->name);
         if (!evaluate(row, &claim) ||
             (continues && claim.last_event < scope->previous->first_event))
             continue;
-        next = next_sentence(row, claim.text.end);
+        next = next_sentence(claim.text.end);
         *best = claim;
     }
     array_deinit(NULL, &matches);
@@ -166,7 +176,7 @@ bool claim_read_clients(const Claim *claim, PrintedHosts *clients)
     PrintedList matches = {0};
     *clients = (PrintedHosts){0};
     for (EACH_ROW(row)) {
-        if (row->holds != sentence_holds_OF_CLIENTS || text.size == 0) continue;
+        if (row->holds != sentence_holds_FOR_CLIENTS || text.size == 0) continue;
         printed_match(claim->log->sim, row->plain, text.chars, &matches);
         for (uint32_t i = 0; i < matches.count; i++) {
             Claim part = *claim;

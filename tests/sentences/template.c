@@ -24,10 +24,11 @@ void printed_strip(const char *text, Text *out)
     }
 }
 
-/* Skips these bytes if the text has them at *at. The first letter of the text may be a capital. */
+/* Skips these bytes if the text has them at *at. The first letter of the text may differ in case. */
 static bool skip_bytes(const Matcher *self, const char **at, const char *bytes, size_t size)
 {
-    size_t first = size > 0 && *at == self->begin && **at == toupper((unsigned char)*bytes);
+    size_t first = size > 0 && *at == self->begin &&
+                   toupper((unsigned char)**at) == toupper((unsigned char)*bytes);
     if (strncmp(*at + first, bytes + first, size - first) != 0) return false;
     *at += size;
     return true;
@@ -194,16 +195,15 @@ static void match_placeholder(const Matcher *self, Slice braces, const char *at,
     } else if (slice_is(braces, "text") || slice_is(braces, "state")) {
         for (uint32_t size = 0, most = (uint32_t)strlen(at); size <= most; size++) {
             if (*rest != '{' && *rest != '.' && at[size] != *rest) continue;
-            if (*rest == '.' && !strchr(".,", at[size]) && strncmp(at + size, " (", 2) != 0)
+            if (*rest == '.' && !strchr(".,;", at[size]) && strncmp(at + size, " (", 2) != 0)
                 continue;
             *(name == 't' ? &values.text : &values.state) = (Slice){at, size};
             match(self, rest, at + size, values);
         }
     } else if (name == 'w' || name == 'o') {
         match_hosts(self, rest, at, values, name == 'o');
-    } else if (strchr("tuv", name)) {
-        if (read_time(self, &at, name == 't' ? &values.t : name == 'u' ? &values.u : &values.v))
-            match(self, rest, at, values);
+    } else if (name == 't') {
+        if (read_time(self, &at, &values.t)) match(self, rest, at, values);
     } else {
         PrintedCount *count = name == 'n'   ? &values.n
                               : name == 'm' ? &values.m
@@ -230,7 +230,7 @@ static void match(const Matcher *self, const char *template, const char *at, Pri
                           at, values);
         return;
     }
-    if (may_continue && !skip(self, &at, ".") && strncmp(at, ", then ", 7) != 0 &&
+    if (may_continue && !skip(self, &at, ".") && *at != ',' && *at != ';' &&
         strncmp(at, " (", 2) != 0)
         return;
     values.end = at;

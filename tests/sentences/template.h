@@ -46,7 +46,7 @@ typedef struct PrintedTime {
 typedef struct Printed {
     PrintedHosts who, other;
     PrintedCount n, m, k, slot;
-    PrintedTime t, u, v;
+    PrintedTime t;
     Slice text, state; /* `chars` is NULL if the template lacks them */
     const char *end;   /* the text after the match */
 } Printed;
@@ -56,7 +56,7 @@ typedef ARRAY_OF(Printed) PrintedList;
 /* Appends the text without its markup. */
 void printed_strip(const char *text, Text *out);
 /* Appends each way in which `text` begins with the template, which has no markup. Its last full stop may be missing
- * before ", then" or " (". Choices must agree with their hosts or count. `sim` has the names of hosts and zones. */
+ * before a clause or " (". Choices must agree with their hosts or count. `sim` has the names of hosts and zones. */
 void printed_match(const Sim *sim, const char *template, const char *text, PrintedList *out);
 
 #endif

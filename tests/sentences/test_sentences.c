@@ -7,6 +7,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
+#include "sim/analysis/episodes/harm.h"
 #include "sim/base/rng.h"
 #include "sim/trace/file/file.h"
 #include "tests/sentences/claim.h"
@@ -19,18 +20,19 @@ void test_sentences_suite(void);
 #define LIVE_MOMENTS                                                                               \
     6U /* at random times; each episode has one more, shortly after its beginning */
 
-typedef enum CaptionUse { USE_LIVE, USE_SLIDE, USE_STORY, USE_LABEL } CaptionUse;
+typedef enum CaptionUse { USE_LIVE, USE_STORY, USE_LABEL, USE_OBSTACLE } CaptionUse;
 
 /* A caption, and the periods that its parts are about. */
 typedef struct Shown {
     CaptionUse use;
     uint32_t episode;
     Moment at, begin;
-    Moment events_end,
-        requests_end; /* the end of the first line, and that of the measured requests */
+    Moment events_end;             /* the end of the period of the first sentence */
+    const RecordedCause *obstacle; /* for USE_OBSTACLE */
     bool is_narration;
     HostMask subjects;
-    Text event, measured, momentary, reason;
+    Text event, effect;
+    Text reasons; /* what a diagnosis reads from the records about the subjects */
 } Shown;
 typedef ARRAY_OF(Shown) ShownList;
 
@@ -64,7 +66,20 @@ static void add_live(const Trace *trace, const Episodes *episodes, SimTime time,
                    ((Shown){.at = at, .begin = episodes_begin_at(episodes, at), .events_end = at}));
 }
 
-/* A dense plan has each episode as a slide, in the story, and live at its ends and middle. Others have a sample. */
+/* A verdict can rest on an obstacle that no caption has printed, so the first of each form is checked by itself. */
+static void add_obstacles(const Episodes *episodes, ShownList *list)
+{
+    bool is_added[RECORDED_COUNT] = {[RECORDED_NONE] = true};
+    for (uint32_t i = 0; i < episodes->harms.count; i++) {
+        const Harm *harm = &episodes->harms.items[i];
+        Shown shown = {USE_OBSTACLE, .at = harm->at, .begin = harm->at,
+                       .obstacle = &harm->obstacle};
+        if (!is_added[harm->obstacle.form]) array_push(NULL, list, shown);
+        is_added[harm->obstacle.form] = true;
+    }
+}
+
+/* A dense plan has each episode in the story, and live at its ends and middle. Others have a sample. */
 static void plan_captions(const Trace *trace, const Episodes *episodes, bool is_dense, Rng *rng,
                           ShownList *list)
 {
@@ -75,19 +90,15 @@ static void plan_captions(const Trace *trace, const Episodes *episodes, bool is_
     for (uint32_t i = 0; i < count; i++) {
         const Episode *episode = &all[i];
         bool is_merged = moment_is_after(episodes_begin_at(episodes, episode->end), episode->begin);
-        Shown shown = {
-            .use = !is_dense && rng_below(rng, 3) == 0 ? USE_SLIDE : USE_STORY,
-            .episode = i,
-            .at = episode->shown,
-            .begin = episode->begin,
-            .events_end =
-                is_merged || episode->kind == EPISODE_HANDOVER ? episode->end : episode->shown,
-            .requests_end = i + 2 < count ? all[i + 1].begin
-                                          : (Moment){trace_count(trace) + 1, trace_end(trace)}};
+        Shown shown = {.use = USE_STORY,
+                       .episode = i,
+                       .at = episode->shown,
+                       .begin = episode->begin,
+                       .events_end = is_merged || episode->kind == EPISODE_HANDOVER
+                                         ? episode->end
+                                         : episode->shown};
         array_push(NULL, list, shown);
         if (episode->kind == EPISODE_END) break;
-        shown.use = USE_SLIDE;
-        if (is_dense) array_push(NULL, list, shown);
         for (uint32_t half = 0; half <= 2 && is_dense; half++)
             add_live(trace, episodes,
                      episode->begin.time + (episode->end.time - episode->begin.time) * half / 2,
@@ -101,6 +112,7 @@ static void plan_captions(const Trace *trace, const Episodes *episodes, bool is_
         text_append(&shown.event, "%s", episode->label);
         array_push(NULL, list, shown);
     }
+    add_obstacles(episodes, list);
     qsort(list->items, list->count, sizeof(Shown), compare_shown);
 }
 
@@ -114,6 +126,30 @@ static bool is_narration(const Episodes *episodes, Moment begin)
     return false;
 }
 
+static void append_cause(const RecordedCause *cause, const TraceState *state, Text *out)
+{
+    Text text = {0};
+    if (cause->form == RECORDED_NONE) return;
+    recorded_append(cause, state, &text);
+    if (out->size > 0) text_append(out, " ");
+    printed_strip(text_chars(&text), out);
+    text_deinit(&text);
+}
+
+/* `explain` prints the answers to these questions, which captions leave out or shorten. */
+static void write_reasons(const Episodes *episodes, const TraceState *state,
+                          const HostBits *subjects, Text *out)
+{
+    static const CauseQuestion questions[] = {WHY_NOT_FAILED, WHY_REFUSING, WHY_ELECTING,
+                                              WHY_VOTE_REFUSED, WHY_DATA_MISSING};
+    CauseQuery query = recorded_query(state, episodes->facts);
+    recorded_set_subjects(&query, subjects);
+    for (size_t i = 0; i < ARRAY_LENGTH(questions); i++) {
+        RecordedCause cause = recorded_find(&query, questions[i]);
+        append_cause(&cause, state, out);
+    }
+}
+
 static void write_captions(const Trace *trace, Episodes *episodes, ShownList *list)
 {
     TraceState state;
@@ -122,21 +158,17 @@ static void write_captions(const Trace *trace, Episodes *episodes, ShownList *li
     for (Shown *shown = list->items; shown < list->items + list->count; shown++) {
         if (shown->use == USE_LABEL) continue;
         trace_state_advance(trace, shown->at.seq, &state);
+        if (shown->use == USE_OBSTACLE) {
+            append_cause(shown->obstacle, &state, &shown->effect);
+            continue;
+        }
         if (shown->use == USE_LIVE) episodes_caption_at(episodes, &state, shown->at.time, &caption);
-        else
-            episodes_caption_of(episodes, shown->episode, &state, shown->at.time,
-                                shown->use == USE_STORY, &caption);
-        SimTime tenth = shown->at.time / SAMPLE_SPACING * SAMPLE_SPACING;
-        if (shown->use != USE_STORY)
-            shown->requests_end = (Moment){tenth > 0 ? trace_last_at(trace, tenth - 1) : 0, tenth};
+        else episodes_caption_of(episodes, shown->episode, &state, &caption);
         shown->is_narration = is_narration(episodes, shown->begin);
         shown->subjects = caption.named.words[0];
-        const char *rest = text_chars(&caption.effect) + caption.measured_size;
         printed_strip(text_chars(&caption.event), &shown->event);
-        printed_strip(text_chars(&caption.reason), &shown->reason);
-        printed_strip(rest + (*rest == ' '), &shown->momentary);
-        text_cut(&caption.effect, caption.measured_size);
-        printed_strip(text_chars(&caption.effect), &shown->measured);
+        printed_strip(text_chars(&caption.effect), &shown->effect);
+        if (shown->subjects) write_reasons(episodes, &state, &caption.named, &shown->reasons);
     }
     caption_deinit(&caption);
     state_deinit(&state);
@@ -158,13 +190,17 @@ static SimTime last_sample(const RunLog *log, Moment end)
 
 /* Waits are measured at the simulator's last sample, or exactly. If the period ends within an event, the state may be
  * that before or after it. */
-static bool check_part(const RunLog *log, const Shown *shown, const Text *part, Moment end)
+static bool check_part(const RunLog *log, const Shown *shown, const Text *part, Moment end,
+                       uint64_t obstacles)
 {
-    static const char *const uses[] = {"live", "slide", "story", "label"};
+    static const char *const uses[] = {"live", "story", "label", "obstacle"};
     if (part->size == 0) return true;
     Claim scope = {
         .log = log, .begin = shown->begin, .end = end, .is_first_line = part == &shown->event};
     scope.subjects = shown->subjects;
+    scope.shown = shown->at;
+    scope.lag = shown->use == USE_LIVE && part != &shown->reasons ? EPISODES_DELAY : 0;
+    scope.obstacles = obstacles;
     scope.first = cluster_before(log, shown->begin);
     Text why = {0};
     bool holds = false;
@@ -187,18 +223,17 @@ static bool check_part(const RunLog *log, const Shown *shown, const Text *part, 
     return holds;
 }
 
-static bool check_caption(const RunLog *log, const Shown *shown)
+static bool check_caption(const RunLog *log, const Shown *shown, uint64_t *obstacles)
 {
-    if (getenv("SENTENCES_SHOW") && shown->use != USE_LABEL && shown->use != USE_LIVE)
-        printf("\n%7.3f %s\n%7.3f   %s %s\n          %s", (double)shown->begin.time / 1e9,
-               text_chars(&shown->event), (double)shown->at.time / 1e9,
-               text_chars(&shown->measured), text_chars(&shown->momentary),
-               text_chars(&shown->reason));
-    bool holds = shown->is_narration || check_part(log, shown, &shown->event, shown->events_end);
-    holds &= check_part(log, shown, &shown->measured, shown->requests_end);
-    holds &= check_part(log, shown, &shown->momentary, shown->at);
-    holds &= check_part(log, shown, &shown->reason, shown->at);
-    checked_captions += shown->use != USE_LABEL;
+    if (getenv("SENTENCES_SHOW") && shown->use == USE_STORY)
+        printf("\n%7.3f %s\n%7.3f   %s", (double)shown->begin.time / 1e9, text_chars(&shown->event),
+               (double)shown->at.time / 1e9, text_chars(&shown->effect));
+    bool holds =
+        shown->is_narration || check_part(log, shown, &shown->event, shown->events_end, *obstacles);
+    holds &= check_part(log, shown, &shown->effect, shown->at, *obstacles);
+    holds &= check_part(log, shown, &shown->reasons, shown->at, *obstacles);
+    if (holds && shown->obstacle) *obstacles |= UINT64_C(1) << shown->obstacle->form;
+    checked_captions += shown->use < USE_LABEL;
     return holds;
 }
 
@@ -216,7 +251,7 @@ static void list_data_moments(const ShownList *list, Moments *moments)
 {
     for (const Shown *shown = list->items; shown < list->items + list->count; shown++) {
         if (is_about_data(&shown->event)) array_push(NULL, moments, shown->events_end);
-        if (is_about_data(&shown->momentary) || is_about_data(&shown->reason))
+        if (is_about_data(&shown->effect) || is_about_data(&shown->reasons))
             array_push(NULL, moments, shown->at);
     }
     if (moments->count > 0) qsort(moments->items, moments->count, sizeof(Moment), compare_moments);
@@ -229,6 +264,7 @@ static bool check_run(const Sim *sim, bool is_dense)
     Rng rng = rng_derive(trace_header(trace)->seed, "moments", 0);
     ShownList list = {0};
     Moments moments = {0};
+    uint64_t obstacles = 0;
     bool holds = true;
     episodes_update(episodes, (Moment){trace_count(trace), trace_end(trace)}, true);
     plan_captions(trace, episodes, is_dense, &rng, &list);
@@ -236,11 +272,10 @@ static bool check_run(const Sim *sim, bool is_dense)
     list_data_moments(&list, &moments);
     RunLog *log = runlog_create(sim, &moments);
     for (Shown *shown = list.items; shown < list.items + list.count; shown++) {
-        holds &= check_caption(log, shown);
+        holds &= check_caption(log, shown, &obstacles);
         text_deinit(&shown->event);
-        text_deinit(&shown->measured);
-        text_deinit(&shown->momentary);
-        text_deinit(&shown->reason);
+        text_deinit(&shown->effect);
+        text_deinit(&shown->reasons);
     }
     runlog_destroy(log);
     episodes_destroy(episodes);

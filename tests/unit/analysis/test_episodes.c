@@ -49,10 +49,9 @@ static void append_story(const Trace *trace, Episodes *episodes, Text *out)
     state_init(&state, NULL);
     for (uint32_t i = 0; i < count; i++) {
         trace_state_advance(trace, list[i].shown.seq, &state);
-        episodes_caption_of(episodes, i, &state, list[i].shown.time, true, &caption);
+        episodes_caption_of(episodes, i, &state, &caption);
         CU_ASSERT_TRUE(caption.event.size > 0 && list[i].label[0] != '\0');
-        text_append(&caption.event, " %s\n%s%s", text_chars(&caption.effect),
-                    text_chars(&caption.reason), caption.reason.size > 0 ? "\n" : "");
+        text_append(&caption.event, " %s\n", text_chars(&caption.effect));
         append_without_markup(text_chars(&caption.event), out);
     }
     caption_deinit(&caption);
@@ -107,10 +106,9 @@ static void reasons_omit_disabled_rules(void)
     static const struct {
         const char *rule, *actions, *reason;
     } cases[] = {
-        {"writable-delay", "c.n1:restart()", "After its start"},
+        {"writable-delay", "c.n1:restart()", "has just started"},
         {"rejoin-delay", "c.n1:kill() c.n2:kill() wait '6s' c.n5:failover { takeover = true }",
-         "up to 5 s"},
-        {"winner-takes-epoch", "c.n1:kill()", "new, higher epoch"},
+         "regained a majority"},
         {"gossip", "c.n1:meet(node {})", "by gossip"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(cases); i++) {
@@ -165,7 +163,6 @@ static void check_moments(const Trace *trace, Episodes *whole, Episodes *growing
         episodes_caption_at(whole, &state, time, &late);
         CU_ASSERT_STRING_EQUAL(text_chars(&early.event), text_chars(&late.event));
         CU_ASSERT_STRING_EQUAL(text_chars(&early.effect), text_chars(&late.effect));
-        CU_ASSERT_STRING_EQUAL(text_chars(&early.reason), text_chars(&late.reason));
     }
     caption_deinit(&late);
     caption_deinit(&early);

@@ -1,0 +1,44 @@
+/* predicates_verdict.c -- This file has the predicates of the sentences that name the cause of a run's harm (claim.h).
+ * They confirm that the faults have happened and that the obstacle has held. Whether a run is better without those
+ * faults is measured in tests/e2e/story. */
+#include "tests/sentences/claim.h"
+
+#include "sim/analysis/episodes/harm.h"
+
+static bool has_faults(const Claim *claim)
+{
+    Text faults = {0};
+    text_append_bytes(&faults, claim->text.text.chars, claim->text.text.size);
+    bool holds = faults.size > 0 && sentences_hold(claim, text_chars(&faults), NULL);
+    text_deinit(&faults);
+    return holds;
+}
+
+static bool has_obstacle(const Claim *claim)
+{
+    for (uint32_t form = 0; form < RECORDED_COUNT; form++)
+        if (claim->obstacles >> form & 1 &&
+            text_is(claim->text.state, "%s", obstacle_reason((CauseForm)form)))
+            return true;
+    return false;
+}
+
+static bool has_lost_data(const HostSample *host)
+{
+    return host->discarded > 0 || host->lost_keys > 0;
+}
+
+/* clang-format off */
+SENTENCE_HOLDS(CAUSED)         { return has_faults(claim) && has_obstacle(claim); }
+SENTENCE_HOLDS(CAUSED_SOMEHOW) { return has_faults(claim); }
+SENTENCE_HOLDS(BECAUSE)        { return has_obstacle(claim); }
+SENTENCE_HOLDS(LOSS_CAUSED)    { return has_faults(claim) && cluster_select(&claim->now, has_lost_data); }
+/* clang-format on */
+
+/* There has been something to explain. */
+SENTENCE_HOLDS(CAUSE_UNKNOWN)
+{
+    claim->begin = (Moment){0, 0};
+    return (!sentence_holds_COST_NONE(claim) && !sentence_holds_COST_IDLE(claim)) ||
+           verb_holds_CAUSE(claim);
+}
