@@ -70,7 +70,7 @@ with nodes.txt 'unknown disk-full' '10.9.9.9:7000> info' aof_last_write_status:e
 with nodes.txt 'unknown reported-error' '# Persistence' loading:1
 with nodes.txt healthy paused_reason:none paused_actions:none paused_timeout_milliseconds:0
 with nodes.txt 'degraded writes-paused' paused_reason:client_pause paused_actions:write paused_timeout_milliseconds:39000
-says 'slots of 10.1.0.1:6379 wait. Reads succeed' 'within 40 s, or with .\?CLIENT UNPAUSE' 'by itself in about 40 s'
+says 'slots of 10.1.0.1:6379 wait. Reads succeed' 'within 40 s, or with .\?CLIENT UNPAUSE' 'by itself, after the pause has ended'
 with nodes.txt 'degraded writes-paused' paused_reason:failover_in_progress paused_actions:write paused_timeout_milliseconds:9000
 lacks UNPAUSE
 for fields in 'paused_actions:all' 'shutdown_in_milliseconds:9000' 'paused_actions:write paused_timeout_milliseconds:9223372036854775807'; do

@@ -2,7 +2,6 @@
 #include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/analysis/facts/slot_request.h"
 #include "sim/base/text/count.h"
-#include "sim/base/text/duration.h"
 
 /* Resolution of the times in a gossip entry (protocol.md §3.9). */
 #define GOSSIP_RESOLUTION SIM_SEC
@@ -264,6 +263,25 @@ static bool has_late_pings(const Survey *survey)
     return survey_timeout(survey, survey->witness) / 2 >= 2 * GOSSIP_RESOLUTION;
 }
 
+/* The model's time of recovery can be wrong by a node timeout, or by a whole retry of an election. So the forecast
+ * names what the cluster waits for instead. */
+static const char *awaited_event(const Findings *findings)
+{
+    static const char *const events[CAUSE_KIND_COUNT] = {
+        [CAUSE_STILL_MARKED] = ", after the FAIL mark is cleared",
+        [CAUSE_REJOIN_DELAY] = ", after the rejoin delay has passed",
+        [CAUSE_WRITES_PAUSED] = ", after the pause has ended",
+        [CAUSE_BUSY] = ", after the busy node answers again"};
+    const Diagnosis *out = findings->out;
+    if (expects_failover(findings->survey))
+        return ", after a replica has replaced each failed primary";
+    for (uint32_t i = 0; i < out->causes.count; i++) {
+        const Cause *cause = &out->causes.items[i];
+        if (cause->is_decisive && events[cause->kind]) return events[cause->kind];
+    }
+    return ", after the listed causes have passed";
+}
+
 static void forecast_recovery(const Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -273,8 +291,8 @@ static void forecast_recovery(const Findings *findings)
     out->is_at_risk = at_risk != NODE_NONE;
     if (!is_complete(survey->present.writable) || expects_failover(survey)) {
         out->recovers_in = survey->served_in;
-        text_append(&out->forecast, "This cluster will recover by itself in about %s.",
-                    duration_text(out->recovers_in, DURATION_ESTIMATE).chars);
+        text_append(&out->forecast, "This cluster will recover by itself%s.",
+                    awaited_event(findings));
         if (out->is_at_risk)
             text_append(&out->forecast, " Then it can fail again: primaries cannot ping %s.",
                         NAME(survey, at_risk));

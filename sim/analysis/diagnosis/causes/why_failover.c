@@ -223,25 +223,25 @@ static void find_retry(Findings *findings, NodeId replica, NodeId primary)
 {
     const Survey *survey = findings->survey;
     NodeId rival = find_rival(survey, replica);
-    DurationText wait = duration_text(survey->nodes[primary].replaced_in, DURATION_ESTIMATE);
     const HostState *state = survey_state(survey, replica);
     if (!state->auth_sent || state->votes >= survey->quorum) {
         findings_add(findings, CAUSE_ELECTION_RETRY, DECISIVE, NODES(replica, primary),
-                     "%s scheduled an election recently, so it may begin one to replace %s only in "
-                     "about %s.",
-                     NAME(survey, replica), NAME(survey, primary), wait.chars);
+                     "%s scheduled an election recently, so it may begin one to replace %s only "
+                     "after its retry delay.",
+                     NAME(survey, replica), NAME(survey, primary));
         return;
     }
     if (rival == NODE_NONE) {
-        findings_add(findings, CAUSE_ELECTION_RETRY, DECISIVE, NODES(replica, primary),
-                     "%s did not get enough votes to replace %s. It tries again in about %s.",
-                     NAME(survey, replica), NAME(survey, primary), wait.chars);
+        findings_add(
+            findings, CAUSE_ELECTION_RETRY, DECISIVE, NODES(replica, primary),
+            "%s did not get enough votes to replace %s. It tries again after its retry delay.",
+            NAME(survey, replica), NAME(survey, primary));
         return;
     }
     findings_add(findings, CAUSE_SPLIT_VOTE, DECISIVE, NODES(replica, rival),
                  "%s and %s asked for votes in the same epoch, and %s got too few. It tries again "
-                 "in about %s.",
-                 NAME(survey, replica), NAME(survey, rival), NAME(survey, replica), wait.chars);
+                 "after its retry delay.",
+                 NAME(survey, replica), NAME(survey, rival), NAME(survey, replica));
 }
 
 static void find_wait(Findings *findings, NodeId primary)

@@ -263,11 +263,13 @@ static void find_refusals(Findings *findings, NodeId node)
     if (is_paused && survey->input->lists) {
         find_reported_pause(findings, node);
     } else if (is_paused) {
-        findings_add(findings, CAUSE_WRITES_PAUSED, DECISIVE, NODES(node),
-                     "%s has paused %s, as it does during a handover. The pause ends within %s.",
-                     NAME(survey, node),
-                     details->server.pause == PAUSE_ALL ? "all requests" : "all writes",
-                     duration_text(details->server.pause_ends_in, DURATION_ESTIMATE).chars);
+        Cause *cause =
+            findings_add(findings, CAUSE_WRITES_PAUSED, DECISIVE, NODES(node),
+                         "%s has paused %s, as it does during a handover.", NAME(survey, node),
+                         details->server.pause == PAUSE_ALL ? "all requests" : "all writes");
+        if (details->server.pause_ends_in > 0)
+            text_append(&cause->text, " The pause ends within %s.",
+                        duration_text(details->server.pause_ends_in, DURATION_ESTIMATE).chars);
     }
     if (member->runs && survey_is_busy(survey, node)) {
         findings->is_uncertain |= has_slots && details->server.is_in_script;

@@ -180,8 +180,11 @@ static void predict_state(Survey *survey, NodeId node)
     if (is_in_minority && member->is_primary)
         member->serves_in += SIM_SEC + clusterstate_rejoin_delay_ms(&details->config) * SIM_MS;
     member->serves_in = span_max(member->serves_in, details->busy_for);
-    if (details->server.pause != PAUSE_OFF)
-        member->serves_in = span_max(member->serves_in, details->server.pause_ends_in);
+    if (details->server.pause == PAUSE_OFF) return;
+    /* If its end is unknown, guess that a pause lasts as long as in a failover. */
+    SimSpan pause = details->server.pause_ends_in;
+    if (pause == 0) pause = 2 * SIM_MS * details->config.manual_failover_ms;
+    member->serves_in = span_max(member->serves_in, pause);
 }
 
 void survey_predict_service(Survey *survey)

@@ -8,8 +8,6 @@
 void input_apply_condition(HostDetails *details, uint16_t condition)
 {
     ServerCondition *server = &details->server;
-    if (server->pause_ends_in == 0) /* guess that a pause lasts as long as in a failover */
-        server->pause_ends_in = 2 * SIM_MS * details->config.manual_failover_ms;
     server->pause = condition & CONDITION_ALL_PAUSED      ? PAUSE_ALL
                     : condition & CONDITION_WRITES_PAUSED ? PAUSE_WRITES
                                                           : PAUSE_OFF;
