@@ -133,7 +133,10 @@ bool host_excuses_failure(Script *script, const Task *task)
 
 bool script_submit(Script *script, const Command *command, uint32_t *number, Error *err)
 {
-    if (!sim_submit(script->sim, command, number, err)) return false;
+    bool is_accepted = host_skips_fault(script, command)
+                           ? host_submit_instead(script, command, number, err)
+                           : sim_submit(script->sim, command, number, err);
+    if (!is_accepted) return false;
     if (command->kind == CMD_RULE_ADD && command->u.rule.id >= replay_block_next_fault(script))
         script->change.fault_count = command->u.rule.id - SCRIPT_INTERACTIVE_FAULTS + 1;
     if (script_is_change(command)) host_note_change(script);

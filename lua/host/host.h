@@ -17,6 +17,7 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/bitset.h"
 #include "sim/base/rng.h"
+#include "sim/trace/fault.h"
 #include "sim/world/query/agreement.h"
 #include "sim/world/query/service.h"
 
@@ -177,10 +178,9 @@ struct Script {
     uint32_t current; /* index of the task that runs */
     bool by_hand;     /* the user, not the scenario, started the running Lua code */
     bool failed, has_hosts;
-    /* For a branch that leaves out one fault. is_spared: the fault has been left out. is_mended: it was a kill, and the
-     * script's restart of that node has been left out too, or the node has died anyway. */
-    bool is_spared, is_mended;
-    uint32_t spared_rule;
+    /* For each FaultKind of a host: the hosts on which such a fault was omitted, or has happened, and is not undone. */
+    uint64_t omitted_faults[FAULT_NETWORK][BITSET_WORDS_HOSTS];
+    uint64_t real_faults[FAULT_NETWORK][BITSET_WORDS_HOSTS];
     ScriptChange change;
     Replay replay;
     /* The script runs a student's code (guest_script.h), so error messages must not show the contents of tables. */
@@ -260,6 +260,11 @@ uint32_t host_submit(lua_State *L, const Command *command);
 
 /* Returns true if this branch of the run omits the command: it is the fault to leave out, or it undoes that fault. */
 bool host_skips_fault(Script *script, const Command *command);
+bool host_skips_restart(Script *script, HostId host); /* the same for all of node:restart() */
+/* Call this for an omitted command. The caller of SHUTDOWN awaits a reply, so that request is replaced by PING. */
+bool host_submit_instead(Script *script, const Command *skipped, uint32_t *number, Error *err);
+/* Appends the directives of this branch to the redis.conf in Lua argument `arg`, and returns that argument. */
+Slice host_varied_conf(lua_State *L, int arg);
 
 /* Calls `function` on behalf of the user rather than the scenario, with `argument` as a light userdata. Returns false
  * and sets *err if it raises an error. */

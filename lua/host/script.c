@@ -136,9 +136,9 @@ bool host_try(lua_State *L, const Command *command, uint32_t *number, Error *err
         typed.text2 = slice_of(COMMAND_TYPED);
         command = &typed;
     }
-    if (script->replay.is_acting && host_skips_fault(script, command)) return true;
     if (script->by_hand) return script_submit(script, command, number, err);
-    if (host_omits_command(L, command) || host_skips_fault(script, command)) return true;
+    if (host_omits_command(L, command)) return true;
+    if (host_skips_fault(script, command)) return host_submit_instead(script, command, number, err);
     if ((command->kind != CMD_FORM && command->kind != CMD_KILL) || !host_can_suspend(L))
         return sim_submit(script->sim, command, number, err);
     sim_begin_slice(script->sim, script->slice_last_work); /* host_return_costly awaits the rest */

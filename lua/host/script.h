@@ -14,13 +14,29 @@
 #define SCRIPT_SETTINGS_MAX RUN_SETTINGS_MAX
 typedef RunSetting ScriptSetting; /* a --set name=value, which the script reads with setting() */
 
-/* A fault that this branch of a run omits: when the script causes it, nothing happens (skip_fault.c). */
+#define SCRIPT_ANY_FAULT CMD_KIND_COUNT
+
+/* A fault that a branch of a run omits, with what undoes it: when the script or the user causes it, nothing happens. */
 typedef struct ScriptSkippedFault {
     bool is_on;
-    CommandKind kind; /* the fault's command: KILL, FREEZE, SLOW, DISK_FULL, CLOCK or RULE_ADD */
-    HostId host;      /* the host of the fault; HOST_NONE for a network fault (RULE_ADD) */
+    CommandKind kind; /* the fault's command, or SCRIPT_ANY_FAULT for all faults at `time` */
+    /* The command's host. With SCRIPT_ANY_FAULT, a host whose process exits later because of them, or HOST_NONE. */
+    HostId host;
     SimTime time;
 } ScriptSkippedFault;
+
+/* How a branch differs from its scenario (skip_fault.c). A branch of a branch has several changes. */
+typedef struct ScriptVariation {
+    ScriptSkippedFault faults[8];
+    uint32_t fault_count;
+    char conf[512]; /* lines that are appended to every redis.conf */
+} ScriptVariation;
+
+/* Adds the fault if it is on, and the directive if it is not "". Returns false if there is no room. */
+bool script_variation_add(ScriptVariation *variation, ScriptSkippedFault fault,
+                          const char *directive);
+bool script_variation_is_empty(const ScriptVariation *variation);
+bool script_is_shutdown(const Command *command); /* SIGTERM, or the request SHUTDOWN */
 
 /* The moment at which a lesson is to be paused: at virtual time `time`, once the trace has `seq` records. */
 typedef struct ScriptPause {
@@ -58,7 +74,7 @@ typedef struct ScriptOptions {
     void *pick_port_state;
     bool is_strict; /* an error of the script counts even after the user has changed the cluster */
     uint64_t unix_ms; /* the Unix time at virtual time 0; 0 selects the default */
-    ScriptSkippedFault spared;
+    ScriptVariation variation;
     ScriptPause pause;
     ScriptTry attempt;
     ScriptWatchdog *watchdog; /* may end a script that takes too much real time; or NULL */

@@ -1,47 +1,142 @@
-/* skip_fault.c -- a fault that this future does not have (docs/howto/branches.md): its script may cause it, and
- * nothing happens.
+/* skip_fault.c -- This file applies a ScriptVariation: it omits faults, and adds directives (docs/howto/branches.md).
  *
- * The script goes on as if it had: what it does to mend the fault must not break anything either. */
+ * The script goes on as if it had caused the fault, so the commands that undo it are omitted too. A network rule needs
+ * no such care, because the removal of an unknown rule has no effect. */
 #include "lua/host/host.h"
 
-static bool is_the_fault(const Script *script, const Command *command)
-{
-    const ScriptSkippedFault *spared = &script->options.spared;
-    bool is_there = command->kind == CMD_RULE_ADD || command->host == spared->host;
-    return !script->is_spared && command->kind == spared->kind && is_there &&
-           sim_now(script->sim) == spared->time;
-}
+#include "sim/base/text/scan.h"
 
-/* Only a process that is down takes these. restart() kills one that runs. */
-static bool is_for_the_dead(CommandKind kind)
-{
-    return kind == CMD_START || kind == CMD_KILL || kind == CMD_WIPE || kind == CMD_MOVE ||
-           kind == CMD_WRITE_NODES || kind == CMD_WRITE_CONF || kind == CMD_DELETE_DATA;
-}
+#include <stdio.h>
+#include <string.h>
 
-/* Does it mend what never broke? A node that somebody has killed meanwhile is really down. */
-static bool mends_nothing(Script *script, const Command *command)
+bool script_variation_add(ScriptVariation *variation, ScriptSkippedFault fault,
+                          const char *directive)
 {
-    const ScriptSkippedFault *spared = &script->options.spared;
-    if (!script->is_spared) return false;
-    if (spared->kind == CMD_RULE_ADD)
-        return command->kind == CMD_RULE_REMOVE && command->u.rule.id == script->spared_rule;
-    if (command->host != spared->host) return false;
-    ProcessStatus status = sim_host_status(script->sim, spared->host);
-    if (spared->kind == CMD_FREEZE) return command->kind == CMD_THAW && status != PROCESS_IS_FROZEN;
-    if (spared->kind != CMD_KILL || script->is_mended || !is_for_the_dead(command->kind))
+    size_t used = strlen(variation->conf), room = sizeof(variation->conf) - used;
+    if (variation->fault_count == ARRAY_LENGTH(variation->faults) || strlen(directive) + 2 > room)
         return false;
-    script->is_mended = command->kind == CMD_START || status == PROCESS_DEAD;
-    return status != PROCESS_DEAD;
+    if (fault.is_on) variation->faults[variation->fault_count++] = fault;
+    if (directive[0]) snprintf(variation->conf + used, room, "%s\n", directive);
+    return true;
+}
+
+bool script_variation_is_empty(const ScriptVariation *variation)
+{
+    return variation->fault_count == 0 && !variation->conf[0];
+}
+
+static void note_variation(Script *script)
+{
+    script->change.is_branch = true;
+    host_note_change(script);
+}
+
+Slice host_varied_conf(lua_State *L, int arg)
+{
+    Script *script = host_of(L);
+    if (!script->options.variation.conf[0]) return host_text(L, arg);
+    lua_pushfstring(L, "%s\n%s", luaL_checkstring(L, arg), script->options.variation.conf);
+    lua_replace(L, arg);
+    note_variation(script);
+    return host_text(L, arg);
+}
+
+/* --- faults --- */
+
+bool script_is_shutdown(const Command *command)
+{
+    if (command->kind != CMD_CALL && command->kind != CMD_CONN_CALL)
+        return command->kind == CMD_TERMINATE;
+    Slice line = scan_from(command->text, scan_over(command->text, 0, " \""));
+    return slice_is((Slice){line.chars, scan_until(line, 0, " \"")}, "shutdown");
+}
+
+typedef struct FaultEffect {
+    FaultKind kind;
+    bool starts; /* otherwise the command ends such a fault, or needs it */
+} FaultEffect;
+
+static FaultEffect effect_of(const Command *command)
+{
+    switch ((int)command->kind) {
+    case CMD_KILL: return (FaultEffect){FAULT_EXIT, true};
+    case CMD_START:
+    case CMD_WIPE:
+    case CMD_MOVE:
+    case CMD_WRITE_NODES:
+    case CMD_WRITE_CONF:
+    case CMD_DELETE_DATA: return (FaultEffect){FAULT_EXIT, false};
+    case CMD_FREEZE:
+    case CMD_THAW: return (FaultEffect){FAULT_FREEZE, command->kind == CMD_FREEZE};
+    case CMD_SLOW: return (FaultEffect){FAULT_SLOW, command->u.permille != 1000};
+    case CMD_DISK_FULL: return (FaultEffect){FAULT_DISK_FULL, command->u.number != 0};
+    case CMD_DISK_SLOW: return (FaultEffect){FAULT_DISK_SLOW, command->u.number > 1};
+    case CMD_CLOCK: return (FaultEffect){FAULT_CLOCK, command->u.clock.by > 0};
+    case CMD_RULE_ADD: return (FaultEffect){FAULT_NETWORK, true};
+    case CMD_MESSAGE_FAULT: return (FaultEffect){FAULT_MESSAGE, true};
+    default: return (FaultEffect){script_is_shutdown(command) ? FAULT_EXIT : FAULT_NONE, true};
+    }
+}
+
+/* Returns whether the variation omits the fault that the command starts. If so, remembers that for its end. */
+static bool omits_start(Script *script, const Command *command, FaultKind kind)
+{
+    ScriptVariation *variation = &script->options.variation;
+    for (uint32_t i = 0; i < variation->fault_count; i++) {
+        ScriptSkippedFault *fault = &variation->faults[i];
+        bool is_any = fault->kind == SCRIPT_ANY_FAULT;
+        if (!fault->is_on || fault->time != sim_now(script->sim) ||
+            (!is_any && (fault->kind != command->kind || fault->host != command->host)))
+            continue;
+        fault->is_on = is_any;
+        if (is_any && fault->host != HOST_NONE)
+            bitset_add(script->omitted_faults[FAULT_EXIT], fault->host);
+        if (kind < FAULT_NETWORK && command->host != HOST_NONE)
+            bitset_add(script->omitted_faults[kind], command->host);
+        note_variation(script);
+        return true;
+    }
+    return false;
 }
 
 bool host_skips_fault(Script *script, const Command *command)
 {
-    if (!script->options.spared.is_on) return false;
-    if (mends_nothing(script, command)) return true;
-    if (!is_the_fault(script, command)) return false;
-    script->is_spared = script->change.is_branch = true;
-    host_note_change(script);
-    if (command->kind == CMD_RULE_ADD) script->spared_rule = command->u.rule.id;
-    return true;
+    if (script->options.variation.fault_count == 0) return false;
+    FaultEffect effect = effect_of(command);
+    HostId host = command->host;
+    if (effect.kind == FAULT_NONE) return false;
+    if (effect.starts && omits_start(script, command, effect.kind)) return true;
+    if (effect.kind >= FAULT_NETWORK || host >= sim_host_count(script->sim)) return false;
+    uint64_t *omitted = script->omitted_faults[effect.kind];
+    uint64_t *real = script->real_faults[effect.kind];
+    if (effect.starts) {
+        bitset_add(real, host);
+        return false;
+    }
+    /* Another fault of the same kind must still be undone, and a process can also have exited by itself. */
+    bool is_exit = effect.kind == FAULT_EXIT;
+    bool is_needed =
+        is_exit ? sim_host_status(script->sim, host) == PROCESS_DEAD : bitset_has(real, host);
+    bool is_skipped = bitset_has(omitted, host) && !is_needed;
+    bitset_remove(real, host);
+    if (!is_exit || (is_skipped && command->kind == CMD_START)) bitset_remove(omitted, host);
+    return is_skipped;
+}
+
+bool host_skips_restart(Script *script, HostId host)
+{
+    uint64_t *omitted = script->omitted_faults[FAULT_EXIT];
+    Command kill = {.kind = CMD_KILL, .host = host};
+    bool is_skipped = sim_host_status(script->sim, host) != PROCESS_DEAD &&
+                      (bitset_has(omitted, host) || omits_start(script, &kill, FAULT_EXIT));
+    bitset_remove(omitted, host);
+    return is_skipped;
+}
+
+bool host_submit_instead(Script *script, const Command *skipped, uint32_t *number, Error *err)
+{
+    if (skipped->kind != CMD_CALL && skipped->kind != CMD_CONN_CALL) return true;
+    Command ping = *skipped;
+    ping.text = slice_of("PING");
+    return sim_submit(script->sim, &ping, number, err);
 }

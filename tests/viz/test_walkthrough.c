@@ -233,12 +233,12 @@ static void the_end_card_gives_extent_and_results(void)
         const char *script, *absent, *texts[3];
     } cases[] = {
         {CLUSTER "for _, n in ipairs(c.nodes) do n:kill() end wait '4s'",
-         "Partial",
-         {"Outage, not ended", "for 100%"}},
+         "before",
+         {"Outage", "not ended"}},
         {"local c = cluster { primaries = 4, replicas = 0, formed = true } c:client { rate = 200 } "
          "wait '1s' c.n1:freeze() wait '5s' c.n1:thaw() wait '2s'",
          "not ended",
-         {"Partial outage", "for 2"}},
+         {"5.0 s", "Failed requests over time"}},
         {CLUSTER "c.n1:power_off() wait '200ms'", "write pause", {"not yet", "unanswered"}},
         {CLUSTER "c:rolling_restart { profile = 'valkey-9.1' } wait '1s'",
          "failover",
@@ -255,7 +255,7 @@ static void the_end_card_gives_extent_and_results(void)
                  "c.n1:slots() < 5400 end, '25s') "
                  "local p = isolate { c.n1, c.n7 } wait '5s' c.n3:kill() c.n4:kill() wait '5s'",
          "finished",
-         {"scale stopped", "requests by time sent", "before"}},
+         {"scale stopped", "before"}},
         {CLUSTER "c.n1:call('CLUSTER', 'SETSLOT', '7', 'MIGRATING', c.n2:call('CLUSTER', 'MYID')) "
                  "wait '1s'",
          "finished",
@@ -263,7 +263,7 @@ static void the_end_card_gives_extent_and_results(void)
         {"local c = cluster { primaries = 3, replicas = 1, keys = 20000, formed = true } wait '1s' "
          "c.n2:kill() c.n2:restart { delete_data = true } wait '10s'",
          "Lost writes",
-         {"6,667 keys", "last copy on n"}},
+         {"6,667 keys", "Lost data"}},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(cases); i++) {
         open_run(cases[i].script);
@@ -278,10 +278,22 @@ static void the_end_card_gives_extent_and_results(void)
     }
 }
 
+static void the_why_tab_gives_no_time_that_it_has_not_simulated(void)
+{
+    bench_open_at(&bench, CLUSTER "c.n1:kill() wait '9s'", 9 * SIM_SEC);
+    go(&bench, 2500 * SIM_MS);
+    run_show_panel(app, DOCK_WHY);
+    tab_why_work(app);
+    CU_ASSERT(bench_says(&bench, "by itself, after a replica has replaced"));
+    CU_ASSERT_FALSE(bench_says(&bench, "in about"));
+    bench_close(&bench);
+}
+
 static void a_first_owner_keeps_its_colour_on_the_end_card(void)
 {
     open_run(CLUSTER
-             "c.n5:failover() wait '2s' c.n1:call('CLUSTER', 'REPLICATE', c.n2:id()) wait '9s'");
+             "c.n5:failover() wait '2s' c.n1:call('CLUSTER', 'REPLICATE', c.n2:id()) wait '9s' "
+             "c:reshard { slots = 5, from = c.n2, to = c.n3 }");
     work();
     press(&bench, KEY_END);
     frame(&bench);
@@ -716,6 +728,7 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, a_turn_works_for_its_spare_time);
     CU_ADD_TEST(suite, a_long_start_is_loaded_past_its_peer_tables);
     CU_ADD_TEST(suite, the_end_card_gives_extent_and_results);
+    CU_ADD_TEST(suite, the_why_tab_gives_no_time_that_it_has_not_simulated);
     CU_ADD_TEST(suite, a_first_owner_keeps_its_colour_on_the_end_card);
     CU_ADD_TEST(suite, each_target_keeps_its_colour_on_the_end_card);
     CU_ADD_TEST(suite, the_legend_and_the_caption_count_the_same_waiting_requests);

@@ -9,6 +9,7 @@
 #include "viz/scene/markup.h"
 #include "viz/scene/real.h"
 #include "viz/ui/pasted.h"
+#include "viz/screens/run/control/end_trials.h"
 
 #include <math.h>
 #include <stdarg.h>
@@ -258,7 +259,8 @@ int app_work(void *self, Shell *shell)
     app->has_reported |= app->source.status == SCRIPT_FAILED;
     shell->is_heavy = run_is_shown(app) && app->model.hosts.count > HEAVY_HOSTS;
     if (!play_is_busy(app)) return SHELL_IDLE;
-    return tabs_are_busy(app) || (run_is_shown(app) && !lab_is_shown(app) && run_has_work(app))
+    return tabs_are_busy(app) || end_trials_have_work(app) ||
+                   (run_is_shown(app) && !lab_is_shown(app) && run_has_work(app))
                ? 0
                : FRAME_MS;
 }

@@ -54,8 +54,8 @@ void learner_take_run(App *app)
     Learner *self = app->learner;
     WorkRecord run;
     learner_init_record(&app->source, &run);
-    self->is_other_run =
-        !work_same_options(&run, &self->record) || app->source.options.spared.is_on;
+    self->is_other_run = !work_same_options(&run, &self->record) ||
+                         !script_variation_is_empty(&app->source.options.variation);
     work_deinit(&run);
     if (self->is_other_run && self->store.save)
         learner_notify(self, "Work in this branch is not saved.");

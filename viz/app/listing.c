@@ -331,9 +331,9 @@ void listing_update(App *app)
     const Source *source = &app->source;
     panel->has_script = source->script != NULL;
     panel->can_edit = app->file.is_watched;
-    /* No line of Lua can pause a lesson, leave out a fault, or stand for a real client. */
+    /* No line of Lua can pause a lesson, vary a branch, or stand for a real client. */
     panel->can_save = source->script && !lesson_is_available(app) && !app->ui.is_served &&
-                      !source->options.spared.is_on;
+                      script_variation_is_empty(&source->options.variation);
     bool is_open = app->ui.has_panel && app->ui.dock == DOCK_SOURCE;
     panel->is_naming &= is_open;
     if (source->by_hand.count != panel->saved_entries) text_clear(&panel->saved);

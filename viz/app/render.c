@@ -7,6 +7,7 @@
 #include "viz/app/warnings.h"
 #include "viz/os/report.h"
 #include "viz/sdl/painter.h"
+#include "viz/screens/run/control/end_trials.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -72,6 +73,7 @@ void render_frame(App *app, Painter *painter)
     do {
         app_frame(app, &metrics);
         tab_why_work(app);
+        end_trials_work(app, NULL);
     } while (tabs_are_busy(app) || tab_why_has_work(app) || app->dirty);
 }
 

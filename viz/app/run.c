@@ -8,6 +8,7 @@
 #include "viz/app/live_run.h"
 #include "viz/screens/run/control/terminal.h"
 #include "viz/terminal/terminal.h"
+#include "viz/screens/run/control/end_trials.h"
 
 #include <math.h>
 #include <stdarg.h>
@@ -311,6 +312,7 @@ void run_continue(App *app)
 void run_close(App *app)
 {
     run_forget_replaced(app);
+    end_trials_forget(app);
     run_screen_deinit(&app->run.screen);
     text_deinit(&app->run.lines);
     text_deinit(&app->run.shell_lines);

@@ -46,6 +46,8 @@ typedef enum Gesture { GESTURE_NONE, GESTURE_SCRUB, GESTURE_CUT, GESTURE_SLOTS }
 
 typedef struct RunPlayer {
     RunScreen screen;
+    struct EndTrials *trials; /* NULL until the end card is shown */
+
     Moment read;          /* the trace has been divided into episodes up to this moment */
     bool has_ended;       /* the episodes have been read up to the end of the run */
     bool opens_free_play; /* the run becomes endless when its script has ended */

@@ -5,6 +5,7 @@
 #include "sim/trace/record.h"
 #include "viz/app/learner.h"
 #include "viz/screens/run/control/terminal.h"
+#include "viz/screens/run/control/end_trials.h"
 
 #define WORK_MS        2U   /* the least wall time per frame for simulating ahead */
 #define HOSTS_PER_MS   600U /* a frame simulates for 1 ms longer per this many hosts */
@@ -24,6 +25,7 @@
 void run_forget(App *app)
 {
     RunPlayer *run = &app->run;
+    end_trials_forget(app);
     episodes_destroy(run->screen.episodes);
     run->screen.episodes = NULL;
     run->read = (Moment){0};

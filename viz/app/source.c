@@ -66,17 +66,18 @@ static bool start_script(Source *source, Error *err)
                              .real_ip = source->options.real_ip,
                              .real_port = source->options.real_port,
                              .unix_ms = source->options.unix_ms,
-                             .spared = source->options.spared,
+                             .variation = source->options.variation,
                              .pause = source->options.pause,
                              .watchdog = source->options.watchdog,
                              .dates_lines = true};
     Slice text = {source->text, (uint32_t)source->text_size};
-    Script *script = runner_open(source->name, text, RUN_RECORDED, options, err);
+    RunUse use = source->options.is_unseen ? RUN_STREAMED : RUN_RECORDED;
+    Script *script = runner_open(source->name, text, use, options, err);
     if (!script) return false;
     if (source->options.has_learner) script_attach_learner(script);
     warnings_check_source(script);
     script_destroy(source->script);
-    sim_log_bus(script_sim(script), HOST_NONE);
+    if (use == RUN_RECORDED) sim_log_bus(script_sim(script), HOST_NONE);
     source->script = script;
     source->trace = sim_trace(script_sim(script));
     source->status = SCRIPT_RUNNING;
@@ -227,6 +228,7 @@ static void run_script(Source *source, SimTime time, bool is_slice)
         (is_slice ? script_run_slice : script_run)(source->script, time, &failure);
     if (source->status == SCRIPT_RUNNING) {
         source->status = status;
+        source->script_end = source_end(source);
         if (status == SCRIPT_FAILED) source->failure = failure;
     }
 }
@@ -279,6 +281,7 @@ static void advance(Source *source, SimTime time)
     RunStatus status = runner_advance(source->script, &goal, &why);
     progress_clear(&reach.progress);
     source->has_begun = true;
+    source->script_end = source_end(source);
     if (status == RUN_LIMITED) source->limit = why;
     if (status == RUN_FINISHED) source->status = SCRIPT_FINISHED;
     if (status != RUN_FAILED) return;
@@ -416,14 +419,6 @@ static bool copy_hand(Source *copy, const HandCommand *hand, Error *err)
     return true;
 }
 
-/* A fault by hand that this future does not have is simply left out. */
-static bool is_spared(const Source *source, const HandCommand *hand)
-{
-    const ScriptSkippedFault *spared = &source->options.spared;
-    return spared->is_on && !hand->is_line && hand->command.kind == spared->kind &&
-           hand->time == spared->time && hand->command.host == spared->host;
-}
-
 bool source_copy(Source *copy, const Source *source, SimTime time, Error *err)
 {
     memset(copy, 0, sizeof(*copy));
@@ -444,7 +439,7 @@ bool source_copy(Source *copy, const Source *source, SimTime time, Error *err)
         return false;
     for (uint32_t i = 0; i < source->by_hand.count; i++) {
         const HandCommand *hand = &source->by_hand.items[i];
-        if (hand->time > time || is_spared(source, hand)) continue;
+        if (hand->time > time) continue;
         if (!copy_hand(copy, hand, err)) return false;
     }
     return true;

@@ -18,7 +18,8 @@ typedef struct SourceOptions {
     uint32_t real_ip; /* the IPv4 address at which real clients reach the nodes */
     uint16_t real_port;
     uint64_t unix_ms;
-    ScriptSkippedFault spared; /* a fault of the script that this branch omits */
+    ScriptVariation variation;
+    bool is_unseen; /* the run is only measured, so it needs no keyframes and no log of the bus */
     ScriptPause pause;
     ScriptWatchdog *watchdog;
     bool has_learner; /* a learner is present, so a lab waits until the user meets each goal */
@@ -43,7 +44,8 @@ typedef struct Source {
     const Trace *trace; /* the trace of the script or file; source_again replaces it */
     ReplayGuard *guard; /* for a trace file: tries replays in a child process, as they may crash */
     ScriptStatus status;
-    bool has_begun; /* the script has completed its work at time 0 */
+    SimTime script_end; /* the time up to which the script has run */
+    bool has_begun;     /* the script has completed its work at time 0 */
     /* A slice has ended within a user's kill, or among the events that follow the end of the script. */
     bool is_interrupted;
     Error failure; /* the script's error if status is SCRIPT_FAILED; the cluster keeps running */

@@ -3,6 +3,8 @@
  * A scenario is run up to that moment, and a trace is replayed, so that repairs can be tested on
  * branches. A trace that this version does not reproduce is diagnosed from its records. */
 #include "lua/run/replay.h"
+#include "lua/run/trials.h"
+#include "sim/analysis/episodes/episodes.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/origin.h"
 #include "viz/cli/twin/twin_input.h"
@@ -18,7 +20,9 @@
 typedef struct Subject {
     SimTime time; /* the time to diagnose; SIM_TIME_MAX stands for the end until that is known */
     Origin origin;
+    bool has_ended; /* `time` is the end of the run */
     Script *script;
+    Script *varied; /* the repetition with a change that is being tried */
     Trace *recorded;
     Sim *replayed;
     Sim *sim; /* the script's or the replay's simulator; NULL if there are only trace records */
@@ -53,6 +57,7 @@ static bool run_scenario(Subject *subject, Error *err)
     if (has_time) cli_warn_of_settings(subject->script, status);
     else if (!cli_check_settings(subject->script, status, err)) return false;
     subject->sim = script_sim(subject->script);
+    subject->has_ended = status == RUN_FINISHED;
     return settle_time(subject, sim_now(subject->sim), err);
 }
 
@@ -61,9 +66,59 @@ static bool replay_trace(Subject *subject, const CommandLine *line, const char *
     if (!unused_options_check(line, UNUSED_TRACE, path, err)) return false;
     const Trace *recorded = subject->recorded = file_read_trace(path, err);
     if (!recorded || !settle_time(subject, trace_end(recorded), err)) return false;
+    subject->has_ended = subject->time == trace_end(recorded);
     if (!cli_reproduces(recorded)) return true;
     subject->sim = subject->replayed = replay_with_decisions(recorded, subject->time, err);
     return subject->sim != NULL;
+}
+
+/* --- what would have helped --- */
+
+static Script *open_varied(void *state, const ScriptVariation *variation)
+{
+    Subject *subject = state;
+    Error err;
+    subject->varied = origin_begin_varied(&subject->origin, variation, &err);
+    return subject->varied;
+}
+
+static bool advance_varied(void *state, SimTime until, ScriptStatus *status)
+{
+    Error err;
+    *status = script_run(((Subject *)state)->varied, until, &err);
+    return true;
+}
+
+static void close_varied(void *state)
+{
+    script_destroy(((Subject *)state)->varied);
+}
+
+/* Adds the verdict of a finished run, and the results of the changes. */
+static void review_run(const CommandLine *line, Subject *subject, Explanation *explanation)
+{
+    const Trace *trace = subject->sim ? sim_trace(subject->sim) : subject->recorded;
+    Metrics *metrics = metrics_create_totals();
+    Episodes *episodes = episodes_create_with(trace, metrics);
+    Caption verdict = {0};
+    Trials trials;
+    episodes_update(episodes, (Moment){trace_count(trace), subject->time}, true);
+    episodes_verdict(episodes, &verdict);
+    text_append(&explanation->run_verdict, "%s%s%s", text_chars(&verdict.event),
+                verdict.effect.size > 0 ? " " : "", text_chars(&verdict.effect));
+    metrics_settle(metrics, trace);
+    TrialSubject original = {.script = subject->origin.is_retold ? NULL : subject->script,
+                             .metrics = metrics,
+                             .obstacles = episodes_obstacles(episodes)};
+    trials_init(&trials, &original, explanation->impact,
+                (TrialPlayer){open_varied, advance_varied, close_varied, subject});
+    if (line->values[OPTION_TRY_CHANGES].given) trials_request(&trials);
+    while (trials_work(&trials)) continue;
+    explanation->alternatives = trials.results;
+    trials_deinit(&trials);
+    caption_deinit(&verdict);
+    episodes_destroy(episodes);
+    metrics_destroy(metrics);
 }
 
 /* --- the diagnosis --- */
@@ -109,13 +164,17 @@ static int write_results(const CommandLine *line, const Diagnosis *diagnosis, Pr
     return wants_script || diagnosis_is_healthy(diagnosis) ? EXIT_FINE : EXIT_NOT_HELD;
 }
 
-static int explain(const CommandLine *line, const Subject *subject, OutFile *json)
+static int explain(const CommandLine *line, Subject *subject, OutFile *json)
 {
     Explanation explanation;
     Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
     Text document = {0};
     uint32_t first = 0; /* the first cluster that is not healthy, or else the last one */
     explanation_init(&explanation, subject->sim, subject->recorded, subject->time);
+    if (!subject->has_ended) unused_options_warn(line, UNUSED_BEFORE_END, NULL);
+    else if (impact_is_harmful(&explanation.impact) &&
+             (json->stream || !line->values[OPTION_SCRIPT].given))
+        review_run(line, subject, &explanation);
     explanation_print(&explanation, &printer);
     if (json->stream) explanation_write_json(&explanation, &document);
     const ExplainedCluster *clusters = explanation.clusters.items;

@@ -83,7 +83,8 @@ void origin_deinit(Origin *origin)
     bytes_deinit(&origin->source);
 }
 
-static Script *begin(const Origin *origin, RunUse use, uint8_t level, Error *err)
+static Script *begin(const Origin *origin, RunUse use, uint8_t level,
+                     const ScriptVariation *variation, Error *err)
 {
     ScriptOptions options = {.seed = origin->seed,
                              .has_level = level != ORIGIN_ALL,
@@ -91,15 +92,21 @@ static Script *begin(const Origin *origin, RunUse use, uint8_t level, Error *err
                              .settings = origin->settings,
                              .setting_count = origin->setting_count,
                              .reproduce = text_chars(&origin->reproduce)};
+    if (variation) options.variation = *variation;
     return cli_open_run(text_chars(&origin->path), &origin->source, use, options, err);
 }
 
 Script *origin_begin(const Origin *origin, uint8_t level, Error *err)
 {
-    return begin(origin, RUN_COMPARED, level, err);
+    return begin(origin, RUN_COMPARED, level, NULL, err);
+}
+
+Script *origin_begin_varied(const Origin *origin, const ScriptVariation *variation, Error *err)
+{
+    return begin(origin, RUN_STREAMED, ORIGIN_ALL, variation, err);
 }
 
 Script *origin_begin_search(const Origin *origin, Error *err)
 {
-    return begin(origin, RUN_MEASURED, 1, err);
+    return begin(origin, RUN_MEASURED, 1, NULL, err);
 }

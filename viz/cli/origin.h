@@ -27,6 +27,8 @@ void origin_deinit(Origin *origin);
 #define ORIGIN_ALL 3 /* the trace level that includes bus messages, unless the cluster is large */
 /* Creates a run at time 0, whose trace has this level of detail. Returns NULL and sets *err on a script error. */
 Script *origin_begin(const Origin *origin, uint8_t level, Error *err);
+/* Creates a run at time 0 as ORIGIN_ALL does, but with a variation, and without keyframes. */
+Script *origin_begin_varied(const Origin *origin, const ScriptVariation *variation, Error *err);
 /* Creates a run at time 0 whose trace is neither written nor shown, and so has detail level 1 and no keyframes. */
 Script *origin_begin_search(const Origin *origin, Error *err);
 

@@ -98,6 +98,7 @@ void explanation_deinit(Explanation *explanation)
     array_deinit(NULL, &explanation->names);
     defect_events_deinit(&explanation->defects);
     state_deinit(&explanation->state);
+    text_deinit(&explanation->run_verdict);
 }
 
 /* --- text --- */
@@ -171,12 +172,51 @@ static void print_impact(const ClientImpact *impact, Printer *printer)
     text_deinit(&text);
 }
 
+static void print_heading(const char *heading, Printer *printer)
+{
+    text_append(&printer->out, "\n");
+    printer_wrap(printer, "", STYLE_PLAIN, heading, STYLE_HEADING);
+}
+
+/* A caption has the markup of a lesson. */
+static void print_caption(const Text *caption, const char *margin, Printer *printer)
+{
+    printer->is_lesson = true;
+    printer_prose(printer, margin, STYLE_PLAIN, text_chars(caption), STYLE_PLAIN);
+    printer->is_lesson = false;
+}
+
+static void print_review(const Explanation *explanation, Printer *printer)
+{
+    const Alternatives *all = &explanation->alternatives;
+    Text text = {0};
+    if (all->status == ALTERNATIVES_NOT_NEEDED) return;
+    print_heading("What went wrong in this run", printer);
+    print_caption(&explanation->run_verdict, "  ", printer);
+    print_heading("What would have helped", printer);
+    alternatives_append_note(all, &text);
+    if (all->status == ALTERNATIVES_COSTLY)
+        text_append(&text, " To wait for it, add --try-changes.");
+    if (all->status == ALTERNATIVES_UNREPEATABLE) text_append(&text, " That needs its scenario.");
+    if (text.size == 0)
+        text_append(&text, "The same seed was played again, with one change at a time.");
+    printer_wrap(printer, "  ", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
+    for (const Alternative *change = all->items; change < all->items + all->count; change++) {
+        if (!change->is_shown) continue;
+        text_clear(&text);
+        text_append(&text, "%s (%s):\n", change->title, change->change);
+        impact_append(&change->impact, &text);
+        text_append(&text, ".");
+        printer_wrap(printer, "  - ", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
+    }
+    text_deinit(&text);
+}
+
 /* Lists the known server defects that occurred in the run. Their damage can remain when all causes are gone. */
 static void print_defects(const DefectEvents *events, Printer *printer)
 {
     if (events->count == 0) return;
-    text_append(&printer->out, "\n");
-    printer_wrap(printer, "", STYLE_PLAIN, "Known defects in this run", STYLE_HEADING);
+    print_heading("Known defects in this run", printer);
     for (uint32_t i = 0; i < events->count; i++) {
         const DefectEvent *event = &events->items[i];
         Text text = {0};
@@ -206,6 +246,7 @@ void explanation_print(const Explanation *explanation, Printer *printer)
         print_diagnosis(&cluster->diagnosis, explanation->names.items, printer);
     }
     print_defects(&explanation->defects, printer);
+    print_review(explanation, printer);
     if (!explanation->is_stored) return;
     text_append(&printer->out, "\n");
     printer_wrap(printer, "", STYLE_PLAIN,
@@ -344,6 +385,31 @@ static void add_defects(cJSON *object, const DefectEvents *events, const char *c
     }
 }
 
+static void add_review(cJSON *root, const Explanation *explanation)
+{
+    const Alternatives *all = &explanation->alternatives;
+    Printer plain = {.width = UINT16_MAX};
+    if (all->status == ALTERNATIVES_NOT_NEEDED) return;
+    print_caption(&explanation->run_verdict, "", &plain);
+    text_cut(&plain.out, plain.out.size - 1);
+    cJSON_AddStringToObject(root, "what_went_wrong", text_chars(&plain.out));
+    text_deinit(&plain.out);
+    if (all->status != ALTERNATIVES_DONE)
+        cJSON_AddStringToObject(root, "changes_not_tried",
+                                all->status == ALTERNATIVES_COSTLY ? "costly" : "unrepeatable");
+    cJSON *array = cJSON_AddArrayToObject(root, "changes");
+    for (const Alternative *change = all->items; change < all->items + all->count; change++) {
+        if (!change->is_measured) continue;
+        cJSON *element = add_element(array);
+        cJSON_AddStringToObject(element, "title", change->title);
+        cJSON_AddStringToObject(element, change->is_directive ? "directive" : "omitted",
+                                change->change);
+        if (!change->is_directive) add_seconds(element, "time_s", change->time);
+        cJSON_AddBoolToObject(element, "shown", change->is_shown);
+        impact_add_json(&change->impact, element);
+    }
+}
+
 cJSON *explanation_create_json(void)
 {
     cJSON *root = cJSON_CreateObject();
@@ -365,6 +431,7 @@ void explanation_write_json(const Explanation *explanation, Text *out)
     for (uint32_t i = 0; i < explanation->clusters.count; i++)
         add_cluster(add_element(clusters), &explanation->clusters.items[i],
                     explanation->names.items);
+    add_review(root, explanation);
     json_print(root, JSON_INDENTED, out);
     text_append(out, "\n");
     cJSON_Delete(root);

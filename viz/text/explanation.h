@@ -3,6 +3,7 @@
 #ifndef TEXT_EXPLANATION_H
 #define TEXT_EXPLANATION_H
 
+#include "sim/analysis/branch/alternatives.h"
 #include "sim/analysis/diagnosis/causes/defects.h"
 #include "sim/analysis/diagnosis/diagnosis_text.h"
 #include "sim/analysis/metrics/impact.h"
@@ -23,6 +24,9 @@ typedef struct Explanation {
     DefectEvents defects;         /* the known server defects that occurred up to `time` */
     ARRAY_OF(const char *) names; /* host names by HostId; the strings belong to `state` */
     ARRAY_OF(ExplainedCluster) clusters;
+    /* For a finished run that had harm, the caller adds the harm with its cause, and what would have helped. */
+    Text run_verdict;
+    Alternatives alternatives;
 } Explanation;
 
 /* Diagnoses a simulator that has run up to `time`, and tests repairs on it. If `sim` is NULL, it diagnoses the records

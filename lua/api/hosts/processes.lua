@@ -55,6 +55,7 @@ function node_methods.restart(self, options)
   options = options or {}
   check.options(options, { wipe = "boolean", delete_data = "boolean", conf = "string", ip = "any", port = "any", bus_port = "any", profile = "string" }, "restart")
   local place = addresses.from_options(self, options, "restart") -- validates the options before anything stops
+  if core.skips_restart(host) then return end
   local status = core.status(host)
   if status == "running" or status == "frozen" then processes.control("kill", host) end
   if options.wipe then processes.control("wipe", host) end

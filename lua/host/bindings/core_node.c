@@ -169,9 +169,9 @@ static int l_host_add(lua_State *L)
     AddrState machine = check_ip(L, 3);
     command.u.add.ip = machine.ip;
     command.u.add.ip_name = machine.name;
-    command.text = host_text(L, 5);
-    choose_ports(L, &command);
     choose_level(script, luaL_optinteger(L, 6, 1));
+    command.text = host_varied_conf(L, 5);
+    choose_ports(L, &command);
     script->has_hosts = true;
     host_note_profile(script, luaL_optstring(L, 8, script->profile));
     uint32_t number;
@@ -267,6 +267,13 @@ static int l_process(lua_State *L)
     return results > 0 ? results : host_return_costly(L, 0);
 }
 
+/* core.skips_restart(host) -> whether this branch omits the restart, because it is or undoes an omitted fault */
+static int l_skips_restart(lua_State *L)
+{
+    lua_pushboolean(L, host_skips_restart(host_of(L), host_check_host(L, 1)));
+    return 1;
+}
+
 /* core.form(plan) -> nil, or why not: new hosts start as one cluster (sim/world/form.c) */
 static int l_form(lua_State *L)
 {
@@ -282,7 +289,7 @@ static int l_write(lua_State *L)
     static const CommandKind kinds[] = {CMD_WRITE_NODES, CMD_WRITE_CONF};
     int what = luaL_checkoption(L, 1, NULL, words);
     Command command = {.kind = kinds[what], .host = host_check_host(L, 2)};
-    command.text = host_text(L, 3);
+    command.text = command.kind == CMD_WRITE_CONF ? host_varied_conf(L, 3) : host_text(L, 3);
     return submit_or_say(L, &command);
 }
 
@@ -688,6 +695,7 @@ const luaL_Reg core_node_functions[] = {
     {"directives", l_directives},
     {"conf_ports", l_conf_ports},
     {"host_add", l_host_add},
+    {"skips_restart", l_skips_restart},
     {"client_add", l_client_add},
     {"process", l_process},
     {"form", l_form},

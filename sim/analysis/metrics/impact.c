@@ -84,8 +84,14 @@ void impact_read_unserved(ClientImpact *impact, const Trace *trace, SimTime unti
 
 bool impact_exists(const ClientImpact *impact)
 {
-    return impact->has_requests || impact->unserved > 0 || impact->discarded > 0 ||
-           impact->at_risk > 0 || impact->lost_keys > 0 || impact->keys_at_risk > 0;
+    return impact->has_requests || impact_is_harmful(impact);
+}
+
+bool impact_is_harmful(const ClientImpact *impact)
+{
+    return impact->outage > 0 || impact->is_open || impact->failed > 0 || impact->unserved > 0 ||
+           impact->discarded > 0 || impact->at_risk > 0 || impact->lost_keys > 0 ||
+           impact->keys_at_risk > 0;
 }
 
 OutageText impact_seconds(SimSpan outage)

@@ -4,9 +4,6 @@
 #include "sim/analysis/metrics/metrics_internal.h"
 #include "sim/trace/record.h"
 
-#define EXTENT_BINS         256U
-#define EXTENT_BIN_REQUESTS 20U /* requests per time interval, for a stable share of failures */
-
 /* A request that ended without delay, as most do. It holds running totals, so a query need not visit each request. */
 typedef struct PromptRequest {
     SimTime sent, ended;
@@ -230,50 +227,4 @@ void requests_add_bins(const Metrics *metrics, uint32_t client, Stretch window, 
 SimSpan requests_longest_pause(const Metrics *metrics)
 {
     return metrics->requests->longest_pause;
-}
-
-static void add_extent(const ClientLog *client, const Stretches *outages, OutageExtent *extent)
-{
-    for (uint32_t i = 0; i < outages->count; i++) {
-        PromptRequest before =
-            sums_before(client, count_sent_before(client, outages->items[i].from));
-        PromptRequest after = sums_before(client, count_sent_before(client, outages->items[i].to));
-        extent->sent += after.served - before.served + after.failed - before.failed;
-        extent->affected += after.failed - before.failed;
-    }
-    for (uint32_t i = 0; i < client->slow.count; i++) {
-        const SlowRequest *request = &client->slow.items[i];
-        if (stretches_within(outages, request->sent, request->sent + 1) == 0) continue;
-        extent->sent += request->weight;
-        if (request->result <= REQUESTS_DELAYED) extent->affected += request->weight;
-    }
-}
-
-static bool is_partial(const Metrics *metrics, Stretch window, uint64_t sent)
-{
-    RequestBin bins[EXTENT_BINS] = {{{0}}};
-    uint64_t wanted = sent / EXTENT_BIN_REQUESTS;
-    uint32_t count = wanted < EXTENT_BINS ? (uint32_t)wanted + 1 : EXTENT_BINS;
-    requests_add_bins(metrics, ALL_CLIENTS, window, metrics->end, bins, count);
-    for (uint32_t i = 0; i < count; i++) {
-        const uint64_t *counts = bins[i].counts;
-        if (counts[REQUESTS_FAILED] + counts[REQUESTS_DELAYED] > 3 * counts[REQUESTS_SERVED])
-            return false;
-    }
-    return true;
-}
-
-OutageExtent requests_outage_extent(const Metrics *metrics)
-{
-    OutageExtent extent = {0};
-    Stretches outages = {0};
-    metrics_gaps(metrics, METRIC_ALL, 0, &outages);
-    for (uint32_t i = 0; i < requests_client_count(metrics); i++)
-        add_extent(&metrics->requests->clients.items[i], &outages, &extent);
-    if (outages.count > 0 && 4 * extent.affected <= 3 * extent.sent)
-        extent.is_partial = is_partial(
-            metrics, (Stretch){outages.items[0].from, outages.items[outages.count - 1].to},
-            extent.sent);
-    array_deinit(NULL, &outages);
-    return extent;
 }

@@ -44,14 +44,6 @@ RequestTotals requests_totals(const Metrics *metrics, uint32_t client, SimTime n
 void requests_add_bins(const Metrics *metrics, uint32_t client, Stretch window, SimTime now,
                        RequestBin *bins, uint32_t count);
 
-/* The requests of all clients that were sent during an outage. */
-typedef struct OutageExtent {
-    uint64_t sent, affected; /* affected: failed or delayed */
-    /* In every part of the outage, at least a quarter of the requests were served promptly. */
-    bool is_partial;
-} OutageExtent;
-
-OutageExtent requests_outage_extent(const Metrics *metrics);
 /* Returns the longest time for which a server paused writes or all commands. A pause still in force is ignored. */
 SimSpan requests_longest_pause(const Metrics *metrics);
 

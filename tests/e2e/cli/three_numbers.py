@@ -14,7 +14,7 @@ from pathlib import Path
 
 PROGRAM = Path(sys.argv[1]).resolve() / "slotscope"
 SENTENCE = re.compile(r"(?:no outage|outage ([\d.]+) s)(?:, still open)?; (\d+) of \d+ requests failed; (\d+) writes? discarded")
-END_CARD = re.compile(r"[Oo]utage.{0,50}? (?:none|([\d.]+) s) (\d+) of \d+ requests failed.*Lost writes (?:\d+ keys? lost )?(\d+)")
+END_CARD = re.compile(r"Outage (?:none|([\d.]+) s) .*?(\d+) of \d+ requests.*?Lost writes (\d+)")
 METRICS = re.compile(r"Outage ([\d.]+) ?s Failed requests (\d+) Discarded writes (\d+)")
 ALARM = re.compile(r"split-brain|both writable|election has failed|at risk|writes? lost|keys? lost|refuses|seen by \d", re.IGNORECASE)
 PLANNED = ("manual-failover", "rolling-restart", "scale")
@@ -67,7 +67,7 @@ def check(scenario: Path, work: Path) -> list[str]:
     found["view"] = numbers_in(text_of(pdf).replace(",", ""), METRICS)
     run("render", trace, "-o", pdf)
     slides = text_of(pdf).split("\f")[:-1]
-    found["end card"] = numbers_in(slides[-1].replace(",", "").replace("Lost writes\nnone", "Lost writes 0"), END_CARD)
+    found["end card"] = numbers_in(slides[-1].replace(",", ""), END_CARD)
 
     problems = [f"they disagree: {found}"] if len(set(found.values())) > 1 else []
     problems += compare_episodes(story, slides)

@@ -142,10 +142,13 @@ wants 1 explain cut.lua --json -
 json_holds out "any(0 < r['script'].find('n5 will copy n1') < r['script'].find('  ask_operator ') < r['script'].find('Step 1 of') for r in c['repairs'])"
 
 # A trace that is reproduced gives the same result, at any level. An old one has untested repairs.
+sed '/^What would have helped/q' down.txt >diagnosed.txt
 for level in 0 2; do
     wants 0 run down.lua --quiet --level $level --trace down.trace
     wants 1 explain down.trace
-    holds "a trace of level $level is explained differently" cmp out down.txt
+    holds "a trace does not say that no change was tried" grep -q 'Nothing was tried: this run cannot' out
+    sed '/^What would have helped/q' out >traced.txt
+    holds "a trace of level $level is explained differently" cmp traced.txt diagnosed.txt
 done
 wants 0 explain down.trace --at 1
 wants 1 explain "$old" --at 22 --json old.json

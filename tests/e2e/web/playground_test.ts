@@ -220,7 +220,7 @@ async function checkSteps(setup: Setup): Promise<void> {
   await page.locator(".panel").waitFor({ state: "detached" });
   assert.equal(await time(page), before);
   await page.keyboard.press("End");
-  await shows(page, ".content", "Slots with a new owner: 5,461");
+  await shows(page, ".content", "As it ran.");
   await tab.open("trace", "#beat=99");
   await shows(page, ".note", "There is no beat 99: this run has 2.");
   await tab.close();

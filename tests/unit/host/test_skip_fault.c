@@ -35,7 +35,7 @@ static const struct {
 static Script *start(const char *source, ScriptSkippedFault spared)
 {
     Error err = {{0}};
-    ScriptOptions options = {.seed = 1, .spared = spared};
+    ScriptOptions options = {.seed = 1, .variation = {.faults = {spared}, .fault_count = 1}};
     Script *script = script_create("spared.lua", source, strlen(source), &options, &err);
     if (!script) printf("\n  %s\n", err.text);
     CU_ASSERT_PTR_NOT_NULL_FATAL(script);

@@ -1,6 +1,7 @@
 /* controls.c -- lists the buttons of the run screen and the texts beside them, for the window and the browser. */
 #include "viz/screens/run/parts.h"
 
+#include "sim/analysis/branch/alternatives.h"
 #include "sim/trace/record.h"
 #include "viz/figures/cluster/figure.h"
 #include "viz/screens/run/menu.h"
@@ -155,6 +156,9 @@ void controls_add_actions(const RunScreen *screen, Content *content)
         content_add_button(content, user_action_label(action, model, HOST_NONE),
                            is_enabled ? (int)action : 0, 0);
     }
+    if (run_screen_is_end(screen) && screen->alternatives &&
+        screen->alternatives->status == ALTERNATIVES_COSTLY)
+        content_add_button(content, "Try changes", LESSON_CHOOSE, 1);
     if (run_screen_offers_next_lesson(screen))
         content_add_button(content, "Play with this cluster", LESSON_PLAY, 0);
     content_add_button(content, "Undo", screen->can_undo ? RUN_UNDO : 0, 0);

@@ -1,23 +1,46 @@
-/* end_card.c -- the result of a run: its outage, its lost writes and keys, and the slots with a new owner. */
+/* end_card.c -- the result of a run as a table: its outage, failed requests and lost data, and the same for each
+ * change that was tried (alternatives.h). */
 #include "viz/screens/run/parts.h"
 
+#include "sim/analysis/branch/alternatives.h"
 #include "sim/analysis/facts/availability.h"
 
-#define CARD_COUNT       3U
-#define WIDE_FRAME       1000.0F
-#define SUMMARY_HEIGHT   150.0F /* full height of a card's title, value and detail */
-#define CHART_HEIGHT_MIN 136.0F /* two rows of a chart, and its axis */
+#include <string.h>
 
-typedef struct ResultCard {
-    const char *title;
-    char value[48];
-    char aside[2][48]; /* two lines of text beside `value`, such as "120" and "served late" */
-    char detail[128];
-    bool is_harm;
-    void (*draw_details)(Diagram *diagram, const RunScreen *screen, Rect room);
-} ResultCard;
+#define ROWS_MAX      (1 + ALTERNATIVES_SHOWN)
+#define ROW_OBJECT    "change"
+#define WIDE_FRAME    1000.0F /* a narrower table has no charts */
+#define NARROW_FRAME  700.0F  /* in a narrower table, the figures stand below their row's title */
+#define ROW_HEIGHT    100.0F
+#define ROW_MIN       56.0F
+#define OWNERS_HEIGHT 150.0F
+#define SMALL_TEXT    18.0F
+#define SMALL_LINE    24.0F
 
 #define PRINT(field, ...) snprintf(field, sizeof(field), __VA_ARGS__)
+
+enum { CELL_OUTAGE, CELL_FAILED, CELL_LOST, CELL_COUNT };
+
+typedef struct ResultCell {
+    const char *heading;
+    char value[48];
+    char detail[96];
+    uint64_t harm; /* for the comparison of rows */
+} ResultCell;
+
+typedef struct ResultRow {
+    const Alternative *change; /* NULL for the run itself */
+    ResultCell cells[CELL_COUNT];
+} ResultRow;
+
+typedef struct ResultTable {
+    ResultRow rows[ROWS_MAX];
+    uint32_t count;
+    RunResult result;
+    char note[128];
+} ResultTable;
+
+/* --- the figures --- */
 
 /* Returns true if a client's requests are stuck without a reply, even if not yet long enough to count as an outage. */
 static bool has_hanging_requests(const MotionSource *source)
@@ -36,220 +59,307 @@ static bool has_hanging_requests(const MotionSource *source)
     return hangs;
 }
 
-static void describe_extent(ResultCard *card, const Metrics *metrics, bool is_open)
-{
-    OutageExtent extent = requests_outage_extent(metrics);
-    if (extent.affected == 0) return;
-    double percent = 100.0 * (double)extent.affected / (double)extent.sent;
-    if (extent.is_partial) card->title = is_open ? "Partial outage, not ended" : "Partial outage";
-    PRINT(card->aside[0], "for %s%.0f%%", percent < 1 ? "< " : "", fmax(percent, 1));
-    PRINT(card->aside[1], "of traffic, on average");
-}
-
 /* Describes the delays that clients have noticed in a run without an outage. */
-static void describe_delays(ResultCard *card, const MotionSource *source)
+static void describe_delays(ResultCell *cell, const MotionSource *source)
 {
     const Metrics *metrics = source->index->measure;
     SimTime now = source->model->time;
     SimSpan pause = requests_longest_pause(metrics);
     RequestBin all = {{0}};
     requests_add_bins(metrics, ALL_CLIENTS, (Stretch){0, now}, now, &all, 1);
-    PRINT(card->value, "none");
     if (has_hanging_requests(source)) {
-        card->is_harm = true;
-        PRINT(card->value, "not yet");
-        PRINT(card->aside[0], "%s",
+        cell->harm = 1;
+        PRINT(cell->value, "not yet");
+        PRINT(cell->detail, "%s unanswered",
               count_text(requests_totals(metrics, ALL_CLIENTS, now).waiting).chars);
-        PRINT(card->aside[1], "unanswered");
     } else if (all.counts[REQUESTS_DELAYED] > 0 && pause < WAITING_MIN) {
-        PRINT(card->aside[0], "%s", count_text(all.counts[REQUESTS_DELAYED]).chars);
-        PRINT(card->aside[1], "served late");
+        PRINT(cell->detail, "%s served late", count_text(all.counts[REQUESTS_DELAYED]).chars);
     } else if (pause > 0) {
-        PRINT(card->aside[0], "%s ms", count_text((pause + SIM_MS - 1) / SIM_MS).chars);
-        PRINT(card->aside[1], "longest write pause");
+        PRINT(cell->detail, "longest write pause: %s ms",
+              count_text((pause + SIM_MS - 1) / SIM_MS).chars);
     }
 }
 
-static ResultCard outage_card(const ClientImpact *impact, const MotionSource *source)
+/* A run without requests has no outage of clients. With `knows_slots`, its unserved slots take that place. */
+static ResultCell outage_cell(const ClientImpact *impact, bool knows_slots)
 {
-    ResultCard card = {.title = impact->is_open ? "Outage, not ended" : "Outage",
-                       .value = "unknown",
-                       .detail = "no workload was recorded",
-                       .is_harm = impact->outage > 0 || impact->is_open,
-                       .draw_details = end_draw_clients};
-    if (!impact->has_requests) return card;
-    PRINT(card.value, "%s s", impact_seconds(impact->outage).chars);
-    if (card.is_harm) describe_extent(&card, source->index->measure, impact->is_open);
-    else describe_delays(&card, source);
-    PRINT(card.detail, "%s of %s requests failed%s", count_text(impact->failed).chars,
-          count_text(impact->requests).chars,
-          impact->pending > 0                                ? " or hang"
-          : impact->failed > 0 && impact->requests < 1000000 ? " in the run"
-                                                             : "");
-    return card;
+    ResultCell cell = {knows_slots ? "Unserved" : "Outage", "none", "",
+                       impact->outage + impact->unserved + impact->is_open};
+    if (cell.harm > 0)
+        PRINT(cell.value, "%s s", impact_seconds(impact->outage + impact->unserved).chars);
+    else if (!impact->has_requests && !knows_slots) PRINT(cell.value, "unknown");
+    if (impact->is_open) PRINT(cell.detail, "not ended");
+    return cell;
 }
 
-static ResultCard loss_card(const ClientImpact *impact)
+static ResultCell failed_cell(const ClientImpact *impact, bool has_detail)
 {
-    ResultCard card = {
-        "Lost writes",         "unknown",      {""}, "this trace does not record them",
-        impact->discarded > 0, end_draw_losses};
-    if (!impact->knows_writes) return card;
-    PRINT(card.value, "%s",
-          card.is_harm          ? count_text(impact->discarded).chars
-          : impact->at_risk > 0 ? "none yet"
-                                : "none");
-    if (impact->at_risk > 0)
-        PRINT(card.detail, "%s%s still at risk", count_text(impact->at_risk).chars,
-              card.is_harm ? " more" : "");
-    else
-        PRINT(card.detail, "%s",
-              card.is_harm ? "acknowledged, then discarded"
-                           : "no acknowledged write was discarded");
-    return card;
+    ResultCell cell = {"Failed", "0%", "", impact->failed};
+    double percent = 100 * (double)impact->failed / fmax((double)impact->requests, 1);
+    if (!impact->has_requests) PRINT(cell.value, "-");
+    else if (percent > 0 && percent < 1) PRINT(cell.value, "< 1%%");
+    else PRINT(cell.value, "%.0f%%", percent < 100 ? fmin(percent, 99) : percent);
+    if (has_detail && !impact->has_requests) PRINT(cell.detail, "no workload was recorded");
+    else if (has_detail)
+        PRINT(cell.detail, "%s of %s requests%s", count_text(impact->failed).chars,
+              count_text(impact->requests).chars, impact->pending > 0 ? " failed or hang" : "");
+    return cell;
 }
 
-/* Adds the keys to the result card about lost writes. If more keys than writes are lost, they become the card's main
- * number, and the writes move to its second line. */
-static void add_lost_keys(ResultCard *card, const ClientImpact *impact, const MotionSource *source)
+/* Keys are given where they outnumber the writes, as when a node loses the data with which the run began. */
+static ResultCell loss_cell(const ClientImpact *impact)
 {
-    uint64_t keys = impact->lost_keys;
-    bool is_aside = keys > 0 && keys <= impact->discarded;
-    if (is_aside) {
-        PRINT(card->aside[0], "%s", count_text(keys).chars);
-        PRINT(card->aside[1], "key%s lost", keys == 1 ? "" : "s");
-    } else if (keys > 0) {
-        card->title = "Lost data";
-        card->is_harm = true;
-        PRINT(card->value, "%s key%s", count_text(keys).chars, keys == 1 ? "" : "s");
-        PRINT(card->detail, "and %s acknowledged write%s of this run",
-              count_text(impact->discarded).chars, impact->discarded == 1 ? "" : "s");
-        if (impact->discarded == 0)
-            PRINT(card->detail, "no copy of %s is left", keys == 1 ? "it" : "them");
+    uint64_t keys = impact->lost_keys, writes = impact->discarded;
+    bool are_keys = keys > writes;
+    ResultCell cell = {are_keys ? "Lost data" : "Lost writes", "unknown", "",
+                       are_keys ? keys : writes};
+    if (!impact->knows_writes) return cell;
+    PRINT(cell.value, "%s%s", count_text(cell.harm).chars,
+          !are_keys   ? ""
+          : keys == 1 ? " key"
+                      : " keys");
+    if (impact->keys_at_risk > impact->at_risk)
+        PRINT(cell.detail, "%s key%s at risk", count_text(impact->keys_at_risk).chars,
+              impact->keys_at_risk == 1 ? "" : "s");
+    else if (impact->at_risk > 0)
+        PRINT(cell.detail, "%s at risk", count_text(impact->at_risk).chars);
+    else if (are_keys && writes > 0)
+        PRINT(cell.detail, "and %s write%s", count_text(writes).chars, writes == 1 ? "" : "s");
+    else if (!impact->knows_keys) PRINT(cell.detail, "lost keys are unknown");
+    return cell;
+}
+
+static ResultTable read_table(const RunScreen *screen)
+{
+    const Alternatives *all = screen->ui->question_open ? NULL : screen->alternatives;
+    ResultTable table = {.count = 1, .result = episodes_result(screen->episodes)};
+    const ClientImpact *original = all ? &all->original : &table.result.impact;
+    while (all && table.count < ROWS_MAX && alternatives_shown(all, table.count - 1)) table.count++;
+    for (uint32_t i = 0; i < table.count; i++) {
+        const Alternative *change = i > 0 ? alternatives_shown(all, i - 1) : NULL;
+        const ClientImpact *impact = change ? &change->impact : original;
+        table.rows[i] = (ResultRow){change,
+                                    {outage_cell(impact, original->unserved > 0),
+                                     failed_cell(impact, table.count == 1), loss_cell(impact)}};
     }
-    if (impact->keys_at_risk > 0 && !is_aside) {
-        if (!card->is_harm) PRINT(card->value, "none yet");
-        PRINT(card->aside[0], "%s", count_text(impact->keys_at_risk).chars);
-        PRINT(card->aside[1], "key%s at risk", impact->keys_at_risk == 1 ? "" : "s");
-    }
-    if (impact->knows_keys || !impact->knows_writes) return;
-    const TraceState *state = &source->model->state;
-    const EmptyRestart *restart =
-        empty_restarts_last(&source->index->facts->empty_restarts, HOST_NONE, state->seq);
-    PRINT(card->aside[0], "unknown");
-    PRINT(card->aside[1], "lost keys");
-    if (!restart) return;
-    PRINT(card->detail, "%s restarted without its keys", state->hosts.items[restart->host].name);
-    card->is_harm = true;
+    ResultCell *outage = &table.rows[0].cells[CELL_OUTAGE];
+    if (original->has_requests && outage->harm == 0 && table.count == 1)
+        describe_delays(outage, &screen->lesson->source);
+    Text note = {0};
+    if (all) alternatives_append_note(all, &note);
+    PRINT(table.note, "%s", text_chars(&note));
+    text_deinit(&note);
+    return table;
 }
 
-static ResultCard owner_card(const RunResult *result)
-{
-    ResultCard card = {"Slots with a new owner",       "none", {""},
-                       "no failover and no migration", false,  end_draw_owners};
-    if (!result->knows_owners) {
-        card.draw_details = NULL;
-        PRINT(card.value, "unknown");
-        PRINT(card.detail, "this trace does not record them");
-        return card;
-    }
-    CountText migrated = count_text(result->migrated_slots);
-    if (result->new_owner_slots > 0)
-        PRINT(card.value, "%s", count_text(result->new_owner_slots).chars);
-    Text failovers = {0};
-    result_append_failovers(result, &failovers);
-    if (result->failovers > 0 && result->migrated_slots == 0)
-        PRINT(card.detail, "after %s", text_chars(&failovers));
-    else if (result->failovers > 0)
-        PRINT(card.detail, "%s; %s migrated", text_chars(&failovers), migrated.chars);
-    else if (result->migrated_slots > 0)
-        PRINT(card.detail, "%s migrated in %s s", migrated.chars,
-              impact_seconds(result->migration_time).chars);
-    text_deinit(&failovers);
-    return card;
-}
+/* --- drawing --- */
 
-static void read_cards(const RunScreen *screen, ResultCard cards[CARD_COUNT])
+/* Draws one line, which shrinks to fit the width of `rect`. */
+static void draw_line_of(Diagram *diagram, Rect rect, TextStyle style, const char *text)
 {
-    RunResult result = episodes_result(screen->episodes);
-    cards[0] = outage_card(&result.impact, &screen->lesson->source);
-    cards[1] = loss_card(&result.impact);
-    add_lost_keys(&cards[1], &result.impact, &screen->lesson->source);
-    cards[2] = owner_card(&result);
-}
-
-static void draw_line_of(Diagram *diagram, Rect row, TextStyle style, const char *text)
-{
-    while (style.size > TEXT_SIZE_DENSE && diagram_text_width(diagram, style, text) > row.w)
+    while (style.size > TEXT_SIZE_DENSE && diagram_text_width(diagram, style, text) > rect.w)
         style.size--;
-    diagram_label(diagram, (Point){row.x, rect_center(row).y}, style, "%s", text);
+    style.width = rect.w;
+    Point at = {style.align == ALIGN_RIGHT ? rect_right(rect) : rect.x, rect_center(rect).y};
+    if (text[0]) diagram_label(diagram, at, style, "%s", text);
 }
 
-/* Draws the two lines beside a card's value, and takes their room from the right of *row. */
-static void draw_aside(Diagram *diagram, const ResultCard *card, Rect *row, Color color)
+static TextStyle small_style(const Diagram *diagram, TextAlign align)
 {
-    TextStyle first = {row->h > 60 ? 28 : 18, WEIGHT_BOLD, .align = ALIGN_RIGHT, .color = color};
-    TextStyle second = {TEXT_SIZE_DENSE, .align = ALIGN_RIGHT};
-    Point at = {rect_right(*row), rect_center(*row).y};
-    if (!card->aside[0][0]) return;
-    diagram_label(diagram, (Point){at.x, at.y - 11}, first, "%s", card->aside[0]);
-    diagram_label(diagram, (Point){at.x, at.y + first.size * 0.6F}, second, "%s", card->aside[1]);
-    rect_take_right(row, 12 + fmaxf(diagram_text_width(diagram, first, card->aside[0]),
-                                    diagram_text_width(diagram, second, card->aside[1])));
+    return (TextStyle){SMALL_TEXT, .align = align, .color = diagram->colors.text2};
 }
 
-static void draw_card(Diagram *diagram, const RunScreen *screen, const ResultCard *card, Rect rect,
-                      bool is_wide)
+/* Draws a line, and a small one below it, in the middle of `rect`. Only the small one follows style.is_mono. */
+static void draw_pair(Diagram *diagram, Rect rect, TextStyle style, const char *text,
+                      const char *detail)
 {
-    const Theme *colors = &diagram->colors;
-    Rect room = is_wide ? rect_inset(rect, 24, 14) : rect_inset(rect, 12, 6);
-    float scale = fminf(room.h / SUMMARY_HEIGHT, 1);
-    bool has_chart = is_wide && room.h >= 0.7F * SUMMARY_HEIGHT + CHART_HEIGHT_MIN;
-    if (has_chart) scale = fminf((room.h - CHART_HEIGHT_MIN) / SUMMARY_HEIGHT, 1);
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, card->title);
-    draw_rect(&diagram->list, rect, 12, colors->panel, STROKE_NONE);
-    Color color = card->is_harm ? colors->danger_text : colors->text;
-    draw_line_of(
-        diagram, rect_take_top(&room, 40 * scale),
-        (TextStyle){.size = is_wide ? 22 : 18, .weight = WEIGHT_SEMIBOLD, .color = colors->text2},
-        card->title);
-    Rect row = rect_take_top(&room, 78 * scale);
-    draw_aside(diagram, card, &row, color);
-    draw_line_of(diagram, row,
-                 (TextStyle){.size = fmaxf(roundf(64 * scale), TEXT_SIZE_DENSE),
-                             .weight = WEIGHT_BOLD,
-                             .color = color},
-                 card->value);
-    draw_line_of(diagram, rect_take_top(&room, 32 * scale), (TextStyle){.size = 19}, card->detail);
-    rect_take_top(&room, room.h > 250 ? 20 : 0);
-    if (has_chart && card->draw_details) card->draw_details(diagram, screen, room);
+    TextStyle small = small_style(diagram, style.align);
+    float below = detail[0] ? fminf(SMALL_LINE, rect.h / 2) : 0;
+    small.is_mono = style.is_mono;
+    style.is_mono = false;
+    style.size = fmaxf(floorf(fminf(style.size, rect.h - below - 4)), SMALL_TEXT);
+    rect = rect_inset(rect, 0, fmaxf(rect.h - style.size - 6 - below, 0) / 2);
+    Rect lower = rect_take_bottom(&rect, below);
+    draw_line_of(diagram, rect, style, text);
+    draw_line_of(diagram, lower, small, detail);
+}
+
+static void draw_requests(Diagram *diagram, const RunScreen *screen, const Alternative *change,
+                          Rect rect)
+{
+    const MotionSource *source = &screen->lesson->source;
+    SimTime end = source->model->time;
+    RequestBin own[ALTERNATIVE_BINS] = {{{0}}};
+    if (!change)
+        requests_add_bins(source->index->measure, ALL_CLIENTS, (Stretch){0, end}, end, own,
+                          ALTERNATIVE_BINS);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "requests");
+    strip_draw_bins(diagram, change ? change->bins : own, ALTERNATIVE_BINS, rect);
+}
+
+typedef struct RowLayout {
+    Rect title, chart, cells[CELL_COUNT];
+} RowLayout;
+
+static RowLayout lay_out_row(Rect row, bool has_requests)
+{
+    RowLayout layout = {0};
+    bool is_narrow = row.w < NARROW_FRAME, has_chart = has_requests && row.w > WIDE_FRAME;
+    if (is_narrow) layout.title = rect_take_top(&row, fminf(row.h * 0.4F, 30));
+    float width = is_narrow ? row.w : fmaxf(row.w * 0.39F, 370);
+    layout.cells[CELL_LOST] = rect_take_right(&row, width * 0.42F);
+    layout.cells[CELL_FAILED] = rect_take_right(&row, width * 0.26F);
+    layout.cells[CELL_OUTAGE] = rect_take_right(&row, width * 0.32F);
+    for (uint32_t i = 0; i < CELL_COUNT; i++) rect_take_left(&layout.cells[i], is_narrow ? 4 : 14);
+    if (has_chart) layout.chart = rect_inset(rect_take_right(&row, 280), 12, roundf(row.h * 0.18F));
+    if (!is_narrow) layout.title = row;
+    return layout;
+}
+
+/* Orange marks the harm of the run itself, and the price of a change: a figure that is worse than the run's. */
+static Color color_of(const Diagram *diagram, const ResultCell *cell, const ResultCell *original)
+{
+    if (cell->harm == 0) return diagram->colors.text2;
+    bool is_worse = cell->harm > original->harm && strcmp(cell->value, original->value) != 0;
+    return cell == original || is_worse ? diagram->colors.danger_text : diagram->colors.text;
+}
+
+static void draw_result_row(Diagram *diagram, const RunScreen *screen, const ResultTable *table,
+                            const ResultRow *row, Rect rect)
+{
+    const Alternative *change = row->change;
+    RowLayout layout = lay_out_row(rect, table->result.impact.has_requests);
+    bool is_narrow = rect.w < NARROW_FRAME;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, change ? ROW_OBJECT : "original");
+    diagram->background = change ? diagram->colors.panel : diagram->colors.raised;
+    draw_rect(&diagram->list, rect_inset(rect, is_narrow ? -6 : -16, 1), 10, diagram->background,
+              STROKE_NONE);
+    draw_pair(diagram, layout.title,
+              (TextStyle){is_narrow ? SMALL_TEXT : 28, WEIGHT_SEMIBOLD,
+                          .is_mono = change && change->is_directive},
+              change ? change->title : "As it ran", change && !is_narrow ? change->change : "");
+    if (layout.chart.w > 0) draw_requests(diagram, screen, change, layout.chart);
+    for (uint32_t i = 0; i < CELL_COUNT; i++) {
+        const ResultCell *cell = &row->cells[i];
+        TextStyle style = {layout.chart.w > 0 ? 36 : 24, WEIGHT_BOLD, .align = ALIGN_RIGHT,
+                           .color = color_of(diagram, cell, &table->rows[0].cells[i])};
+        draw_pair(diagram, layout.cells[i], style, cell->value, cell->detail);
+    }
+}
+
+static void draw_table(Diagram *diagram, const RunScreen *screen, const ResultTable *table,
+                       Rect room)
+{
+    bool is_narrow = room.w < NARROW_FRAME;
+    RowLayout head = lay_out_row(rect_take_top(&room, 50), table->result.impact.has_requests);
+    draw_line_of(diagram, head.title, (TextStyle){is_narrow ? 20 : 26, .weight = WEIGHT_BOLD},
+                 "The same run with one change");
+    if (head.chart.w > 0)
+        draw_line_of(diagram, head.chart, small_style(diagram, ALIGN_LEFT),
+                     "Failed requests over time");
+    for (uint32_t i = 0; i < CELL_COUNT; i++)
+        draw_line_of(diagram, head.cells[i], small_style(diagram, ALIGN_RIGHT),
+                     table->rows[0].cells[i].heading);
+    float height = floorf(fminf(room.h / (float)table->count, ROW_HEIGHT));
+    /* A very low frame, as on a phone that is held sideways, omits the last rows. */
+    height = fmaxf(height, is_narrow ? ROW_MIN : 2 * SMALL_TEXT + 4);
+    for (uint32_t i = 0; i < table->count && room.h >= height; i++)
+        draw_result_row(diagram, screen, table, &table->rows[i], rect_take_top(&room, height));
+}
+
+/* Draws the note at the bottom of *room. If it is too long for a line, it is divided after its colon or comma. */
+static void draw_note(Diagram *diagram, const char *note, Rect *room)
+{
+    TextStyle style = small_style(diagram, ALIGN_LEFT);
+    char first[128];
+    size_t size = strcspn(note, ":,");
+    bool is_divided = note[size] && diagram_text_width(diagram, style, note) > room->w;
+    PRINT(first, "%.*s", (int)(is_divided ? size + 1 : strlen(note)), note);
+    if (is_divided)
+        draw_line_of(diagram, rect_take_bottom(room, SMALL_LINE), style, note + size + 2);
+    draw_line_of(diagram, rect_take_bottom(room, SMALL_LINE), style, first);
+    rect_take_bottom(room, 8);
+}
+
+/* Draws the run's own figures larger, when there is no change to compare them with. */
+static void draw_single(Diagram *diagram, const RunScreen *screen, const ResultTable *table,
+                        Rect room)
+{
+    bool is_narrow = room.w < NARROW_FRAME;
+    float needed = is_narrow ? 270 : 170;
+    bool has_chart = table->result.impact.has_requests && room.h > needed + 70;
+    Rect figures = has_chart ? rect_take_top(&room, needed)
+                             : rect_inset(room, 0, fmaxf(room.h - needed, 0) / 2);
+    float height = figures.h / CELL_COUNT;
+    for (uint32_t i = 0; i < CELL_COUNT; i++) {
+        const ResultCell *cell = &table->rows[0].cells[i];
+        Rect rect =
+            is_narrow ? rect_take_top(&figures, height) : rect_column(figures, i, CELL_COUNT, 16);
+        TextStyle heading = {is_narrow ? SMALL_TEXT : 22, WEIGHT_SEMIBOLD,
+                             .color = diagram->colors.text2};
+        draw_line_of(diagram, rect_take_top(&rect, rect.h * 0.28F), heading, cell->heading);
+        if (!cell->detail[0]) rect_take_bottom(&rect, fminf(SMALL_LINE, rect.h / 2));
+        draw_pair(
+            diagram, rect,
+            (TextStyle){is_narrow ? 32 : 72, WEIGHT_BOLD, .color = color_of(diagram, cell, cell)},
+            cell->value, cell->detail);
+    }
+    if (!has_chart) return;
+    const MotionSource *source = &screen->lesson->source;
+    draw_line_of(diagram, rect_take_top(&room, 40), small_style(diagram, ALIGN_LEFT),
+                 "Failed requests over time");
+    rect_take_bottom(&room, 8);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "requests");
+    strip_draw(diagram, source, &(StripRow){.client = ALL_CLIENTS, .is_rest = true},
+               (Stretch){0, source->model->time}, room);
 }
 
 void run_end_draw(Diagram *diagram, const RunScreen *screen, Rect frame)
 {
-    ResultCard cards[CARD_COUNT];
+    ResultTable table = read_table(screen);
     bool is_wide = frame.w > WIDE_FRAME;
-    read_cards(screen, cards);
     diagram->is_dense = true;
     diagram->background = diagram->colors.panel;
     end_draw_operation(diagram, screen, &frame, is_wide);
-    float row = frame.h / CARD_COUNT;
-    for (uint32_t i = 0; i < CARD_COUNT; i++) {
-        Rect rect = is_wide ? rect_column(frame, i, CARD_COUNT, 16)
-                            : rect_inset(rect_take_top(&frame, row), 0, 3);
-        draw_card(diagram, screen, &cards[i], rect, is_wide);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "result");
+    draw_rect(&diagram->list, frame, 12, diagram->colors.panel, STROKE_NONE);
+    Rect room = is_wide ? rect_inset(frame, 28, 10) : rect_inset(frame, 12, 6);
+    if (table.note[0]) draw_note(diagram, table.note, &room);
+    if (is_wide && table.result.knows_owners && table.result.migrated_slots > 0 &&
+        room.h >= OWNERS_HEIGHT + ROW_MIN * (float)(table.count + 1))
+        end_draw_owners(diagram, screen,
+                        rect_take_bottom(&room, table.count > 1 ? OWNERS_HEIGHT : room.h * 0.56F));
+    if (table.count > 1) draw_table(diagram, screen, &table, room);
+    else draw_single(diagram, screen, &table, room);
+}
+
+void run_end_mark(DrawList *list, RunScreen *screen, Transform to_window)
+{
+    const Diagram *still = &screen->figure.still;
+    int64_t number = 0;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *row = &still->objects.items[i];
+        if (row->kind != OBJECT_SHAPE || strcmp(row->name, ROW_OBJECT) != 0) continue;
+        Rect rect = transform_rect(to_window, rect_inset(row->bounds, 0, 1));
+        hit_add(&screen->lesson->hits, rect, LESSON_CHOOSE, ++number);
+        draw_rect(list, rect, 10 * to_window.scale, COLOR_NONE,
+                  stroke_solid(still->colors.line, to_window.scale));
     }
 }
 
 void run_end_content(const RunScreen *screen, Content *content)
 {
-    ResultCard cards[CARD_COUNT];
-    read_cards(screen, cards);
+    ResultTable table = read_table(screen);
     end_operation_content(screen, content);
-    for (const ResultCard *card = cards; card < cards + CARD_COUNT; card++) {
+    for (uint32_t i = 0; i < table.count; i++) {
+        const ResultRow *row = &table.rows[i];
         Text *text = &content_add(content, CONTENT_ALTERNATIVE, trace_text(""))->text;
-        text_append(text, "%s: %s; ", card->title, card->value);
-        if (card->aside[0][0]) text_append(text, "%s %s; ", card->aside[0], card->aside[1]);
-        text_append(text, "%s.", card->detail);
+        if (!row->change) text_append(text, "As it ran.");
+        else text_append(text, "%s (%s).", row->change->title, row->change->change);
+        for (const ResultCell *cell = row->cells; cell < row->cells + CELL_COUNT; cell++)
+            text_append(text, " %s: %s%s%s.", cell->heading, cell->value,
+                        cell->detail[0] ? ", " : "", cell->detail);
+        if (row->change) text_append(text, " The key %u opens this branch.", i);
     }
+    if (table.note[0]) content_add(content, CONTENT_ALTERNATIVE, trace_text(table.note));
 }

@@ -74,18 +74,19 @@ typedef struct StripRow {
 uint32_t strip_rows(const Metrics *metrics, StripRow rows[STRIP_ROWS_MAX]);
 void strip_draw(Diagram *diagram, const MotionSource *source, const StripRow *row, Stretch span,
                 Rect rect);
+void strip_draw_bins(Diagram *diagram, const RequestBin *bins, uint32_t count, Rect rect);
 Color strip_served_color(const Diagram *diagram);
 
 void run_end_draw(Diagram *diagram, const RunScreen *screen, Rect frame);
+/* Outlines the rows of the changes that the figure has, and makes them clickable. */
+void run_end_mark(DrawList *list, RunScreen *screen, Transform to_window);
 void run_end_content(const RunScreen *screen, Content *content);
 
 /* Draws the results of planned operations, such as migrations, at the top of *frame, and removes that part from it. */
 void end_draw_operation(Diagram *diagram, const RunScreen *screen, Rect *frame, bool is_wide);
 void end_operation_content(const RunScreen *screen, Content *content);
 
-/* These draw the charts of the end card: the clients' requests, the lost data, and the slots' old and new owners. */
-void end_draw_clients(Diagram *diagram, const RunScreen *screen, Rect room);
-void end_draw_losses(Diagram *diagram, const RunScreen *screen, Rect room);
+/* Draws the slots' owners before and after the run. */
 void end_draw_owners(Diagram *diagram, const RunScreen *screen, Rect room);
 
 #endif

@@ -339,6 +339,7 @@ void run_screen_frame(DrawList *list, RunScreen *screen, float width, float heig
     draw_copy(list, &lesson->figure, 0, lesson->figure.items.count, figure, 1);
     if (!screen->is_frozen && !lesson->is_export)
         live_figure_mark(list, &lesson->hits, &screen->figure.still, screen->ui, figure);
+    if (!screen->is_frozen && !lesson->is_export) run_end_mark(list, screen, figure);
     if (!screen->is_frozen && screen->ui->paused && !lesson->is_export &&
         !cut_is_active(&screen->cut))
         mark_messages(list, screen, figure);

@@ -62,6 +62,8 @@ typedef struct RunScreen {
     bool is_carrying; /* the user is dragging the selected slots */
 
     Episodes *episodes; /* NULL in a lab */
+    /* The changes of the end card; NULL before it is shown, and where they are hidden. */
+    const struct Alternatives *alternatives;
     WalkSteps steps;
     uint32_t step;
     bool is_slide; /* the user jumped to this step, so the caption covers the whole episode */

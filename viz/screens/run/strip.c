@@ -75,6 +75,11 @@ void strip_draw(Diagram *diagram, const MotionSource *source, const StripRow *ro
         wanted = fminf(wanted, (float)(span.to - span.from) / 1.2e9F);
     uint32_t count = (uint32_t)fmaxf(wanted, 1);
     fill_bins(source, row, span, bins, count);
+    strip_draw_bins(diagram, bins, count, rect);
+}
+
+void strip_draw_bins(Diagram *diagram, const RequestBin *bins, uint32_t count, Rect rect)
+{
     draw_rect(&diagram->list, rect, 0, strip_served_color(diagram), STROKE_NONE);
     for (uint32_t left = count; left > 0; left--) /* even px widths stay sharp at scale 1.5 */
         draw_bin(diagram, &bins[count - left],

@@ -31,9 +31,12 @@ static void close_run(BranchRun *run)
 static bool open_run(const App *app, BranchRun *run, const FutureChange *change, Error *err)
 {
     Source origin = app->source;
-    if (change) origin.options.spared = change->spared;
     *run = (BranchRun){0};
-    return source_copy(&run->source, &origin, change ? change->at : SIM_TIME_MAX, err);
+    if (change &&
+        !script_variation_add(&origin.options.variation, change->spared, change->directive))
+        return error_set(err, "this run has too many changes; open its scenario again");
+    return source_copy(&run->source, &origin,
+                       change && !change->keeps_actions ? change->at : SIM_TIME_MAX, err);
 }
 
 static void name_sides(App *app)
@@ -43,7 +46,8 @@ static void name_sides(App *app)
     const FutureChange *change = &branches->change;
     Branch *sides = picture->sides;
     const Source *source = &app->source;
-    bool has_later_actions = source_has_action(source, change->at, SIM_TIME_MAX);
+    bool has_later_actions =
+        !change->keeps_actions && source_has_action(source, change->at, SIM_TIME_MAX);
     char time[40];
     snprintf(sides[0].title, sizeof(sides[0].title), "Original run");
     snprintf(sides[0].under, sizeof(sides[0].under), "%s",
@@ -52,7 +56,9 @@ static void name_sides(App *app)
                                : "as recorded");
     snprintf(sides[1].title, sizeof(sides[1].title), "%s", change->words);
     panel_time(change->at, 3, time, sizeof(time));
-    snprintf(sides[1].under, sizeof(sides[1].under), "changed at %s s", time);
+    if (change->directive[0])
+        snprintf(sides[1].under, sizeof(sides[1].under), "%s", change->directive);
+    else snprintf(sides[1].under, sizeof(sides[1].under), "changed at %s s", time);
     snprintf(picture->question, sizeof(picture->question), "What if %s?", change->words);
     for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS; i++) {
         uint32_t variant = i < branches->variant ? i : i + 1;
@@ -84,6 +90,13 @@ bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err
     name_sides(app);
     app->dirty = true;
     return true;
+}
+
+void branch_offer(App *app, const FutureChange variants[BRANCH_VARIANTS], uint32_t shown)
+{
+    memcpy(app->branches->variants, variants, sizeof(app->branches->variants));
+    app->branches->variant = shown;
+    name_sides(app);
 }
 
 static void forget_numbers(Branches *branches)

@@ -14,6 +14,8 @@ typedef struct FutureChange { /* the change that distinguishes the second branch
     char words[120];
     char label[40];            /* a short description of the change, for its button */
     ScriptSkippedFault spared; /* a fault of the original run that the branch omits */
+    char directive[64];        /* a line of redis.conf that all its nodes have, or "" */
+    bool keeps_actions;        /* it also has the user's actions after `at`; `lua` must be empty */
     /* If set, both branches stop when their scripts end, as in `slotscope fork`; otherwise they run at least 30 s. */
     bool ends_with_scripts;
 } FutureChange;
@@ -50,6 +52,8 @@ typedef struct WhatIf { /* the "What if?" dialog, and the meaning of each of its
 
 /* Starts comparing the run with a branch, which branch_turn simulates. Returns false and sets *err if it cannot. */
 bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err);
+/* Replaces the suggested branches. The open one is variants[shown], and one without a label is not offered. */
+void branch_offer(App *app, const FutureChange variants[BRANCH_VARIANTS], uint32_t shown);
 void branch_close(App *app);                           /* ends the comparison of branches */
 void branch_try(App *app, const FutureChange *change); /* replaces the second branch */
 void branch_keep(App *app, uint32_t side);             /* makes this branch the App's run */

@@ -39,6 +39,7 @@ static void try_other(App *app, uint32_t which)
 {
     Branches *branches = app->branches;
     uint32_t variant = which < branches->variant ? which : which + 1;
+    if (!branches->variants[variant].label[0]) return;
     branches->variant = variant;
     branch_try(app, &branches->variants[variant]);
 }

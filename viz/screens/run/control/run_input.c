@@ -1,6 +1,7 @@
 /* run_input.c -- the keys and the buttons of the run screen; see run.h. */
 #include "viz/app/app.h"
 
+#include "viz/screens/run/control/end_trials.h"
 #include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
 #include "viz/screens/run/control/terminal.h"
@@ -42,7 +43,7 @@ static const Binding keys[] = {
     {{'+', '='}, RUN_FASTER, 1, "Faster"},
     {{'-'}, RUN_FASTER, -1, "Slower"},
     {{KEY_RETURN}, RUN_CONFIRM, 0, "Replay the step; in a cut, add the node"},
-    {{KEY_DIGITS}, LESSON_CHOOSE, 0, "Answer the question"},
+    {{KEY_DIGITS}, LESSON_CHOOSE, 0, "Answer, or open a change"},
     {{'a'}, LESSON_HANDS, 0, "Enter a show of hands"},
     {{'n'}, RUN_TOGGLE_MESSAGES, 0, "Turn messages off or on"},
     {{'z'}, RUN_ZOOM, 0, "Zoom in or out"},
@@ -292,7 +293,9 @@ void run_perform(App *app, Hit hit)
     }
     if (use_panel(app, hit) || use_stage(app, hit) || lab_is_shown(app) || move_in_time(app, hit))
         return;
-    if (action == LESSON_CHOOSE) play_answer(app, (int)hit.argument);
+    if (action == LESSON_CHOOSE && !app->ui.question_open)
+        end_trials_choose(app, (uint32_t)hit.argument);
+    else if (action == LESSON_CHOOSE) play_answer(app, (int)hit.argument);
     else if (action == LESSON_HANDS) question_begin_tally(app);
     else if (action == LESSON_ALL_LESSONS) lesson_return(app);
     else if (action == LESSON_WORK) learner_act(app, (uint32_t)hit.argument);

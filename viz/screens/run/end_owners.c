@@ -1,5 +1,4 @@
-/* end_details.c -- the charts in the lower half of a walkthrough's end card: which clients had an outage, which nodes
- * lost data, and which slots changed their owner. */
+/* end_owners.c -- the two bars of the end card that show the slots' owners before and after a migration. */
 #include "viz/screens/run/parts.h"
 
 #include "viz/figures/input/targets.h"
@@ -10,7 +9,6 @@
 #define HUE_NEW_OWNER  2  /* index of green in Theme.shard */
 #define NAMED_SHARDS   8U /* with more shards, every cell of the owners shows "14" for "n14" */
 #define AXIS_HEIGHT    30.0F
-#define CROSS_PITCH    11.6F
 
 typedef struct DetailRow {
     Point left, right; /* the two ends of the row's heading */
@@ -37,134 +35,6 @@ static void draw_axis(Diagram *diagram, Rect room, const char *first, const char
     style.align = ALIGN_RIGHT;
     diagram_label(diagram, (Point){rect_right(room), rect_bottom(room) - 12}, style, "%s", last);
 }
-
-/* --- clients --- */
-
-static void draw_client(Diagram *diagram, const Metrics *metrics, const StripRow *client,
-                        DetailRow row)
-{
-    MetricsRow sums = metrics_row(
-        metrics, METRIC_CLIENT, requests_client(metrics, client->client).number, 0, SIM_TIME_NEVER);
-    char text[80];
-    if (client->is_rest)
-        sums.failed = metrics_row(metrics, METRIC_ALL, 0, 0, SIM_TIME_NEVER).failed - sums.failed;
-    if (client->is_rest || sums.outage == 0)
-        snprintf(text, sizeof(text), "%s failed", count_text(sums.failed).chars);
-    else
-        snprintf(text, sizeof(text), "%s s, %s failed", impact_seconds(sums.outage).chars,
-                 count_text(sums.failed).chars);
-    TextStyle style = heading_style;
-    style.width = row.body.w - diagram_text_width(diagram, value_style, text) - 12;
-    diagram_label(diagram, row.left, style, "%s", client->name);
-    diagram_label(diagram, row.right, value_style, "%s", text);
-}
-
-void end_draw_clients(Diagram *diagram, const RunScreen *screen, Rect room)
-{
-    const MotionSource *source = &screen->lesson->source;
-    StripRow clients[STRIP_ROWS_MAX];
-    uint32_t count = strip_rows(source->index->measure, clients);
-    char end[32];
-    for (uint32_t i = 0; i < count; i++) {
-        DetailRow row = row_of(room, i, count);
-        draw_client(diagram, source->index->measure, &clients[i], row);
-        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "requests");
-        strip_draw(diagram, source, &clients[i], (Stretch){0, source->model->time}, row.body);
-    }
-    snprintf(end, sizeof(end), "%s s", impact_seconds(source->model->time).chars);
-    if (count == 0) return;
-    draw_axis(diagram, room, "0 s", end);
-    diagram_label(
-        diagram, (Point){rect_center(room).x, rect_bottom(room) - 12},
-        (TextStyle){TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .color = diagram->colors.text3},
-        "requests by time sent");
-}
-
-/* --- lost writes --- */
-
-static uint32_t count_columns(Rect body)
-{
-    return (uint32_t)((body.w - 12) / CROSS_PITCH);
-}
-
-static void draw_loss(Diagram *diagram, DetailRow row, uint64_t lost, uint64_t unit,
-                      const char *noun)
-{
-    uint32_t columns = count_columns(row.body);
-    diagram_label(diagram, row.right, value_style, "%s %s%s", count_text(lost).chars, noun,
-                  lost == 1 ? "" : "s");
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "lost writes");
-    draw_rect(&diagram->list, row.body, 6, diagram->colors.danger_bg, STROKE_NONE);
-    for (uint32_t i = 0; i < (lost + unit - 1) / unit; i++) {
-        uint32_t line = i / columns;
-        Point center = {row.body.x + 13 + (float)(i % columns) * CROSS_PITCH,
-                        row.body.y + 13 + (float)line * CROSS_PITCH};
-        symbol_cross(diagram, center, 3, diagram->colors.danger_text, 1.8F);
-    }
-}
-
-static uint64_t writes_lost_by(const Discards *discards, HostId host)
-{
-    uint64_t count = 0;
-    for (uint32_t i = 0; i < discards->count; i++)
-        if (discards->items[i].holder == host) count += discards->items[i].count;
-    return count;
-}
-
-/* Draws a chart with one row for the node that has lost most data, and one for all other nodes. It counts keys if more
- * keys than writes were lost, and otherwise writes. */
-void end_draw_losses(Diagram *diagram, const RunScreen *screen, Rect room)
-{
-    const MotionSource *source = &screen->lesson->source;
-    const Discards *discards = &source->index->facts->discards;
-    const Discards *keys = &source->index->facts->lost_keys;
-    Stretch so_far = {0, source->model->time + 1};
-    bool are_keys =
-        discards_within(keys, HOST_NONE, so_far) > discards_within(discards, HOST_NONE, so_far);
-    const char *noun = are_keys ? "key" : "write";
-    uint64_t losses[2] = {0};
-    HostId hosts[2] = {0};
-    uint32_t nodes = 0;
-    for (uint32_t host = 0; host < source->model->hosts.count; host++) {
-        uint64_t lost = are_keys ? source->model->state.hosts.items[host].observed.lost_keys
-                                 : writes_lost_by(discards, (HostId)host);
-        if (lost == 0) continue;
-        nodes++;
-        hosts[1] = lost > losses[0] ? hosts[0] : (HostId)host;
-        losses[1] += lost > losses[0] ? losses[0] : lost;
-        if (lost <= losses[0]) continue;
-        hosts[0] = (HostId)host;
-        losses[0] = lost;
-    }
-    if (nodes == 0) {
-        if (trace_has_reasons(source->model->trace) &&
-            discards_at_risk(keys, source->model->time) == 0 &&
-            discards_at_risk(discards, source->model->time) == 0)
-            symbol_tick(diagram, rect_center(room), 44, diagram->colors.text3, 10);
-        return;
-    }
-    uint32_t count = nodes > 1 ? 2 : 1;
-    Rect body = row_of(room, 0, count).body;
-    uint64_t capacity = (uint64_t)count_columns(body) * (uint64_t)((body.h - 12) / CROSS_PITCH);
-    uint64_t unit = (losses[losses[1] > losses[0]] - 1) / capacity + 1;
-    char scale[64];
-    for (uint32_t i = 0; i < count; i++) {
-        DetailRow row = row_of(room, i, count);
-        TextStyle style = heading_style;
-        style.width = room.w * 0.55F;
-        if (i == 1 && nodes > 2)
-            diagram_label(diagram, row.left, style, "on %u other nodes", nodes - 1);
-        else
-            diagram_label(diagram, row.left, style, are_keys ? "last copy on %s" : "on %s",
-                          source->model->state.hosts.items[hosts[i]].name);
-        draw_loss(diagram, row, losses[i], unit, noun);
-    }
-    snprintf(scale, sizeof(scale), "one cross is %s %s%s", count_text(unit).chars, noun,
-             unit == 1 ? "" : "s");
-    draw_axis(diagram, room, scale, "");
-}
-
-/* --- owners --- */
 
 /* Returns the shard that a host has founded, although it may have joined another one since; else its present shard. */
 static uint16_t first_shard_of(const Model *model, HostId host)

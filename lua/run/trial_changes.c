@@ -1,0 +1,314 @@
+/* trial_changes.c -- chooses and names the changes to try: a fault to omit, or a directive that a cause suggests. */
+#include "lua/run/trials.h"
+
+#include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/analysis/facts/run_facts.h"
+#include "sim/trace/record.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#define OBSTACLE(name)      (UINT64_C(1) << RECORDED_##name)
+#define NODE_TIMEOUT_MIN_MS 500U
+#define RESTART_SPAN        (50 * SIM_MS) /* a crash that ends this soon is called a restart */
+#define FAULT_PLACES        4U /* directives leave at least this many of the trials to faults */
+
+/* Sets the title and the clause. `pattern` has "@" in the place of `names`, if it names hosts. */
+static void set_title(Alternative *change, const char *pattern, const char *names)
+{
+    int before = (int)strcspn(pattern, "@");
+    snprintf(change->clause, sizeof(change->clause), "%.*s%s%s", before, pattern,
+             pattern[before] ? names : "", pattern[before] ? pattern + before + 1 : "");
+    memcpy(change->title, change->clause, sizeof(change->title));
+    if (before > 0) change->title[0] = (char)toupper((unsigned char)change->title[0]);
+}
+
+/* --- directives --- */
+
+/* What the configuration files of the nodes have. A flag is set if it holds for any node. */
+typedef struct Configured {
+    uint32_t node_timeout_ms; /* the longest */
+    bool needs_coverage, checks_validity, forbids_failover, writes_alone, lacks_aof;
+} Configured;
+
+static Configured read_configured(const Sim *sim)
+{
+    Configured all = {0};
+    for (uint32_t host = 0; host < sim_host_count(sim); host++) {
+        if (sim_host_is_client(sim, (HostId)host)) continue;
+        const NodeConfig *config = sim_host_config(sim, (HostId)host);
+        if (config->node_timeout_ms > all.node_timeout_ms)
+            all.node_timeout_ms = config->node_timeout_ms;
+        all.needs_coverage |= config->require_full_coverage;
+        all.checks_validity |= config->replica_validity_factor > 0;
+        all.forbids_failover |= config->replica_no_failover;
+        all.writes_alone |= config->min_replicas_to_write == 0;
+        all.lacks_aof |= !config->appendonly;
+    }
+    return all;
+}
+
+/* Adds at most `most` directives to the results. The more specific causes come first. */
+static void add_directives(Trials *self, uint32_t most)
+{
+    Configured has = read_configured(script_sim(self->subject.script));
+    uint64_t obstacles = self->subject.obstacles;
+    bool loses_writes = self->results.original.discarded + self->results.original.at_risk > 0;
+    char timeout[48];
+    snprintf(timeout, sizeof(timeout), "cluster-node-timeout %u", has.node_timeout_ms / 2);
+    const struct {
+        bool applies;
+        const char *title, *directive;
+    } rows[] = {
+        {has.forbids_failover && (obstacles & OBSTACLE(NO_FAILOVER)), "replicas may take over",
+         "cluster-replica-no-failover no"},
+        {has.checks_validity && (obstacles & (OBSTACLE(NEVER_SYNCED) | OBSTACLE(STALE_DATA))),
+         "any replica may take over", "cluster-replica-validity-factor 0"},
+        {self->conditions & CONDITION_NOREPLICAS, "writes need no replica",
+         "min-replicas-to-write 0"},
+        {has.lacks_aof && (self->conditions & CONDITION_MISCONF), "writes ignore a failed save",
+         "stop-writes-on-bgsave-error no"},
+        {self->conditions & CONDITION_OOM, "full nodes evict keys", "maxmemory-policy allkeys-lru"},
+        {has.lacks_aof && metrics_facts(self->subject.metrics)->empty_restarts.count > 0,
+         "writes are logged to disk", "appendonly yes"},
+        {has.needs_coverage &&
+             (obstacles & (OBSTACLE(FAILED_OWNER) | OBSTACLE(UNCOVERED) | OBSTACLE(STILL_MARKED))),
+         "healthy shards keep serving", "cluster-require-full-coverage no"},
+        {has.writes_alone && loses_writes &&
+             (obstacles & (OBSTACLE(SPLIT_BRAIN) | OBSTACLE(UNREPLICATED))),
+         "writes need a replica", "min-replicas-to-write 1"},
+        {has.node_timeout_ms / 2 >= NODE_TIMEOUT_MIN_MS && (obstacles & OBSTACLE(UNSUSPECTED)),
+         "failures are detected sooner", timeout},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(rows) && self->results.count < most; i++) {
+        if (!rows[i].applies) continue;
+        Alternative *change = &self->results.items[self->results.count++];
+        *change = (Alternative){.is_directive = true, .stopped = HOST_NONE};
+        set_title(change, rows[i].title, "");
+        snprintf(change->change, sizeof(change->change), "%s", rows[i].directive);
+    }
+}
+
+/* --- the names of faults --- */
+
+typedef struct FaultWords {
+    const char *noun; /* precedes the hosts; NULL for an exit that no command has asked for */
+    const char *one, *several; /* the titles for one and for several hosts */
+} FaultWords;
+
+static ExitReason exit_reason(const Trace *trace, const Fault *fault)
+{
+    TraceRecord record;
+    if (fault->kind != FAULT_EXIT) return EXIT_COUNT;
+    trace_get(trace, fault->seq, &record);
+    return record.u.PROCESS_EXITED.reason;
+}
+
+static FaultWords words_of(const Trace *trace, const Fault *fault)
+{
+    static const char *const exits[EXIT_COUNT + 1] = {[EXIT_KILLED] = "crash of",
+                                                      [EXIT_POWER] = "power loss of",
+                                                      [EXIT_SHUTDOWN] = "shutdown of"};
+    static const FaultWords kinds[] = {
+        [FAULT_EXIT] = {"restart of", "@ keeps running", "@ keep running"},
+        [FAULT_FREEZE] = {"freeze of", "@ does not freeze", "@ do not freeze"},
+        [FAULT_SLOW] = {"slowdown of", "@ keeps its speed", "@ keep their speed"},
+        [FAULT_DISK_FULL] = {"full disk on", "@ has disk space", "@ have disk space"},
+        [FAULT_DISK_SLOW] = {"slow disk on", "the disk of @ stays fast", "the disks stay fast"},
+        [FAULT_CLOCK] = {"clock jump on", "the clock of @ is right", "the clocks are right"},
+        [FAULT_NETWORK] = {"cut between", "@ stays connected", "the network is not cut"},
+        [FAULT_MESSAGE] = {"lost or late message of", "the message arrives in time",
+                           "the messages arrive in time"}};
+    if (fault->rule && fault->rule->port != PORT_ANY)
+        return (FaultWords){"firewall for", "the port of @ stays open", "the ports stay open"};
+    if (fault->rule && !fault->rule->cut)
+        return (FaultWords){"bad link between", "the link of @ stays good", "the links stay good"};
+    FaultWords words = kinds[fault->kind];
+    ExitReason reason = exit_reason(trace, fault);
+    if (fault->kind == FAULT_EXIT &&
+        (reason != EXIT_KILLED || fault->to - fault->from > RESTART_SPAN))
+        words.noun = exits[reason];
+    return words;
+}
+
+/* A fault of the run, and the time of the command that caused it. */
+typedef struct Injection {
+    const Fault *fault;
+    FaultWords words;
+    SimTime time;
+} Injection;
+typedef ARRAY_OF(Injection) Injections;
+
+/* Names the faults of `first`'s kind and moment, as in "crash of n1 n2", and marks them as named. */
+static void name_similar(const TraceState *state, Injection *first, const Injection *end,
+                         Alternative *change, Text *out)
+{
+    uint64_t hosts[BITSET_WORDS_HOSTS] = {0}, others[BITSET_WORDS_HOSTS] = {0};
+    FaultWords words = first->words;
+    for (Injection *each = first; each < end; each++) {
+        const NetRuleState *rule = each->fault->rule;
+        if (each->time != first->time || strcmp(each->words.noun, words.noun) != 0) continue;
+        each->words.one = NULL;
+        if (!rule) bitset_add(hosts, each->fault->host);
+        for (uint32_t i = 0; rule && i < BITSET_WORDS_HOSTS; i++) {
+            hosts[i] |= rule->port == PORT_ANY ? rule->from[i] : rule->to[i];
+            others[i] |= rule->port == PORT_ANY ? rule->to[i] : 0;
+        }
+    }
+    uint32_t count = bitset_count(hosts, BITSET_WORDS_HOSTS);
+    uint32_t other_count = bitset_count(others, BITSET_WORDS_HOSTS);
+    bool is_isolation = first->fault->rule && count + other_count == state->hosts.count &&
+                        first->fault->rule->cut && !first->fault->rule->oneway && other_count > 0;
+    bool is_first = out->size == 0;
+    Text names = {0};
+    names_of_hosts(state, hosts,
+                   count <= 3 && (is_isolation || other_count == 0) ? NAMES_SENTENCE : NAMES_LABEL,
+                   &names);
+    text_append(out, "%s %s %s", is_first ? "no" : " or",
+                is_isolation ? "isolation of" : words.noun, text_chars(&names));
+    if (other_count > 0 && !is_isolation) {
+        text_append(out, " and ");
+        names_of_hosts(state, others, NAMES_LABEL, out);
+    }
+    if (count > 2) {
+        text_clear(&names);
+        text_append(&names, "%u nodes", count);
+    }
+    set_title(change,
+              !is_first    ? "these faults do not happen"
+              : count == 1 ? words.one
+                           : words.several,
+              text_chars(&names));
+    text_deinit(&names);
+}
+
+/* --- faults --- */
+
+/* Returns whether the process of this fault's host exits later than the command, and because of it. */
+static bool leads_to_exit(const Trace *trace, const FaultList *faults, const Fault *fault)
+{
+    const Fault *end = faults->all.items + faults->all.count;
+    for (const Fault *later = fault + 1;
+         fault->kind == FAULT_DISK_FULL && later < end && later->seq < fault->end_seq; later++) {
+        if (later->host == fault->host && exit_reason(trace, later) == EXIT_FAILED) return true;
+    }
+    return exit_reason(trace, fault) == EXIT_SHUTDOWN;
+}
+
+static void describe_omission(const Trials *self, const Injections *all, Alternative *change)
+{
+    const RunFacts *facts = metrics_facts(self->subject.metrics);
+    const Trace *trace = sim_trace(script_sim(self->subject.script));
+    Text text = {0};
+    for (uint32_t i = 0; i < all->count; i++) {
+        Injection *each = &all->items[i];
+        if (each->time != change->time) continue;
+        if (leads_to_exit(trace, &facts->faults, each->fault)) change->stopped = each->fault->host;
+        if (each->words.one)
+            name_similar(&facts->outline, each, all->items + all->count, change, &text);
+    }
+    snprintf(change->change, sizeof(change->change), "%.120s at %s s", text_chars(&text),
+             impact_seconds(change->time).chars);
+    text_deinit(&text);
+}
+
+/* A shutdown and the fault of a message begin some time after their commands. This finds the latest such command before
+ * each. A command on an open connection names no host. */
+static void date_delayed(const Trace *trace, const Injections *all)
+{
+    Text texts = {0};
+    for (uint32_t i = 0; i < trace_command_count(trace); i++) {
+        uint32_t size;
+        Error err;
+        Command command;
+        const uint8_t *bytes = trace_command(trace, i, &size);
+        text_clear(&texts);
+        if (!command_decode(bytes, size, &command, &texts, &err)) continue;
+        bool is_message = command.kind == CMD_MESSAGE_FAULT;
+        if (!is_message && !script_is_shutdown(&command)) continue;
+        for (uint32_t k = 0; k < all->count; k++) {
+            const Fault *fault = all->items[k].fault;
+            if (command.time <= fault->from &&
+                (command.host == fault->host || command.host == HOST_NONE) &&
+                (is_message ? fault->kind == FAULT_MESSAGE
+                            : exit_reason(trace, fault) == EXIT_SHUTDOWN))
+                all->items[k].time = command.time;
+        }
+    }
+    text_deinit(&texts);
+}
+
+static Injections list_injections(const Trials *self)
+{
+    const FaultList *faults = &metrics_facts(self->subject.metrics)->faults;
+    const Trace *trace = sim_trace(script_sim(self->subject.script));
+    Injections all = {0};
+    bool has_delayed = false;
+    for (uint32_t i = 0; i < faults->all.count; i++) {
+        const Fault *fault = &faults->all.items[i];
+        Injection injection = {fault, words_of(trace, fault), fault->from};
+        if (fault->planned != PLANNED_NONE || !injection.words.noun) continue;
+        has_delayed |= fault->kind == FAULT_MESSAGE || exit_reason(trace, fault) == EXIT_SHUTDOWN;
+        array_push(NULL, &all, injection);
+    }
+    if (has_delayed) date_delayed(trace, &all);
+    return all;
+}
+
+/* A moment at which faults were injected. Its weight is the outage during the worst of them. */
+typedef struct FaultMoment {
+    SimTime time;
+    SimSpan weight;
+} FaultMoment;
+typedef ARRAY_OF(FaultMoment) FaultMoments;
+
+static FaultMoments list_moments(const Trials *self, const Injections *all)
+{
+    FaultMoments moments = {0};
+    Stretches outages = {0};
+    /* A restart has no duration, but its consequences do. */
+    SimSpan least = read_configured(script_sim(self->subject.script)).node_timeout_ms * SIM_MS;
+    metrics_gaps(self->subject.metrics, METRIC_ALL, 0, &outages);
+    for (uint32_t i = 0; i < all->count; i++) {
+        const Fault *fault = all->items[i].fault;
+        SimTime to = fault->to > fault->from + least ? fault->to : fault->from + least;
+        FaultMoment moment = {all->items[i].time, stretches_within(&outages, fault->from, to)};
+        uint32_t at = 0;
+        while (at < moments.count && moments.items[at].time != moment.time) at++;
+        if (at == moments.count) array_push(NULL, &moments, moment);
+        else if (moment.weight > moments.items[at].weight) moments.items[at] = moment;
+    }
+    array_deinit(NULL, &outages);
+    return moments;
+}
+
+static void keep_heaviest(FaultMoments *moments, uint32_t most)
+{
+    while (moments->count > most) {
+        uint32_t lightest = 0;
+        for (uint32_t i = 1; i < moments->count; i++) {
+            if (moments->items[i].weight <= moments->items[lightest].weight) lightest = i;
+        }
+        array_remove(moments, lightest);
+    }
+}
+
+void trials_choose_changes(Trials *self)
+{
+    Alternatives *results = &self->results;
+    Injections injections = list_injections(self);
+    FaultMoments moments = list_moments(self, &injections);
+    if (moments.count == 1) array_clear(&moments); /* a run without its only fault shows nothing */
+    add_directives(self, ALTERNATIVES_MAX -
+                             (moments.count < FAULT_PLACES ? moments.count : FAULT_PLACES));
+    keep_heaviest(&moments, ALTERNATIVES_MAX - results->count);
+    memmove(results->items + moments.count, results->items, results->count * sizeof(Alternative));
+    results->count += moments.count;
+    for (uint32_t i = 0; i < moments.count; i++) {
+        results->items[i] = (Alternative){.time = moments.items[i].time, .stopped = HOST_NONE};
+        describe_omission(self, &injections, &results->items[i]);
+    }
+    array_deinit(NULL, &moments);
+    array_deinit(NULL, &injections);
+}

@@ -1,0 +1,161 @@
+#!/usr/bin/env python3
+"""A scenario that is written with a change of `slotscope explain` gives the figures that were printed for that change.
+
+Usage: tests/e2e/story/changes.py BUILD [FIRST_SEED]. THOROUGH=1 checks 100 generated runs that had harm.
+"""
+
+import itertools
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+from typing import Any
+
+from generate import Scenario, generate
+
+PROGRAM = Path(sys.argv[1]).resolve() / "slotscope"
+FIRST_SEED = int(sys.argv[2]) if len(sys.argv) > 2 else 1
+RUNS = 100 if os.environ.get("THOROUGH") else 5
+FIGURES = r"(?:no outage|outage [\d.]+ s).*?writes? discarded(?:, \d+ at risk)?(?:; \d+ keys? lost)?(?:; \d+ keys? at risk)?"
+
+
+def cluster(options: str = "", client: str = "c:client { rate = 20 }") -> str:
+    return f"local c = cluster {{ primaries = 3, replicas = 1, node_timeout = '1s', keys = 90, {options} }} {client} wait '1s'\n"
+
+
+class Changes(unittest.TestCase):
+    def setUp(self) -> None:
+        self.work = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def slotscope(self, *arguments: str) -> str:
+        done = subprocess.run([PROGRAM, *arguments], cwd=self.work, capture_output=True, text=True, check=False)
+        self.assertIn(done.returncode, (0, 1), done.stderr)
+        return " ".join(done.stdout.split())
+
+    def explain(self, script: str, *options: str) -> tuple[str, dict[str, Any]]:
+        (self.work / "s.lua").write_text(script)
+        text = self.slotscope("explain", "s.lua", "--json", "s.json", *options)
+        return text, json.loads((self.work / "s.json").read_text())
+
+    def changes(self, script: str) -> dict[str, dict[str, Any]]:
+        return {change.get("omitted") or change["directive"]: change for change in self.explain(script)[1]["changes"]}
+
+    def compare(self, change: dict[str, Any], rewritten: str) -> str:
+        """Compares a change with the run of a scenario that has it, and returns the figures of that run's summary."""
+        (self.work / "changed.lua").write_text(rewritten)
+        summary = self.slotscope("run", "changed.lua", "--measures", "m.json")
+        measured = json.loads((self.work / "m.json").read_text())["all"]
+        self.assertAlmostEqual(change["outage_s"], measured["outage_s"], places=5, msg=change)
+        self.assertEqual((change["operations_failed"], change["discarded"]), (measured["failed"], measured["discarded"]), change)
+        return str(re.findall(FIGURES, summary)[-1])
+
+    def rewrite(self, scenario: Scenario, change: dict[str, Any]) -> Scenario:
+        if "directive" in change:
+            return scenario.with_setting(*change["directive"].split())
+        omitted = [fault for fault in scenario.faults if abs(fault.start.time - change["time_s"]) < 1e-6]
+        self.assertTrue(omitted, change)
+        return scenario.without(*omitted)
+
+    def test_generated_runs(self) -> None:
+        runs = compared = printed = 0
+        for seed in itertools.islice(itertools.count(FIRST_SEED), 2 * RUNS):
+            scenario = generate(seed)
+            text, document = self.explain(scenario.script())
+            changes = document.get("changes", [])
+            self.assertLessEqual(len(changes), 8)
+            self.assertLessEqual(sum(change["shown"] for change in changes), 4)
+            for change in changes:
+                with self.subTest(seed=seed):
+                    figures = self.compare(change, self.rewrite(scenario, change).script())
+                    line = f"- {change['title']} ({change.get('omitted') or change['directive']}): {figures}."
+                    self.assertEqual(line in text, change["shown"], f"{line}\n{text}")
+                compared, printed = compared + 1, printed + change["shown"]
+            runs += bool(changes)
+            if runs == RUNS:
+                break
+        print(f"changes: {runs} runs, {compared} changes, {printed} printed")
+        self.assertEqual(runs, RUNS)
+        self.assertGreaterEqual(printed, RUNS)
+
+    def test_a_fault_is_omitted_with_what_undoes_it(self) -> None:
+        cases = [
+            ("shutdown of n1", "c.n1:terminate()", "c.n1:restart { delete_data = true }"),
+            ("shutdown of n1", "c.n1:call 'SHUTDOWN NOSAVE'", "c.n1:restart()"),
+            ("shutdown of n1", "terminal 'redis-cli -h 10.0.0.1 shutdown'", "c.n1:restart()"),
+            ("restart of n1", "c.n1:restart { delete_data = true }", ""),
+            ("power loss of n1 and n2", "c.n1:power_off() c.n2:power_off()", "c.n1:restart() c.n2:restart()"),
+            ("freeze of n1 or isolation of n2", "c.n1:freeze() isolate(c.n2)", "c.n1:thaw() heal()"),
+            ("full disk on n1", "c.n1:fill_disk() c.n1:call 'CLUSTER BUMPEPOCH'", "c.n1:free_disk() c.n1:restart()"),
+        ]
+        head = "profile 'valkey-9.1' " + cluster()  # this version exits whenever it cannot save nodes.conf
+        for name, fault, undo in cases:
+            with self.subTest(fault):
+                changes = self.changes(head + f"{fault} wait '4s' {undo} wait '3s' c.n4:slow(2) wait '1s'")
+                change = changes[f"no {name} at 1.0 s"]
+                self.assertEqual((change["outage_s"], change["operations_failed"], change["lost_keys"]), (0, 0, 0))
+                self.assertEqual(sum("omitted" in each for each in changes.values()), 2)
+
+    def test_the_faults_of_a_replay_block(self) -> None:
+        def saved(*actions: tuple[int, str]) -> str:
+            listed = ", ".join(f"{{ '{time}s', function(c) {code} end }}" for time, code in actions)
+            return f"replay {{ seed = 7, actions = {{ {listed} }}, ends = '14s' }}\n" + cluster()
+
+        first, second = [(2, "isolate(c.n2)"), (5, "heal()")], [(3, "c.n1:kill()"), (9, "c.n1:restart()")]
+        changes = self.changes(saved(*sorted(first + second)))
+        self.compare(changes["no isolation of n2 at 2.0 s"], saved(*second))
+        self.compare(changes["no crash of n1 at 3.0 s"], saved(*first))
+
+    def test_a_directive_survives_a_new_configuration_file(self) -> None:
+        def scenario(count: int) -> str:
+            conf = f"cluster-enabled yes\ncluster-node-timeout 1000\nmin-replicas-to-write {count}"
+            return cluster() + f"c.n1:restart {{ conf = [[{conf}]] }} wait '15s'"
+
+        self.compare(self.changes(scenario(2))["min-replicas-to-write 0"], scenario(0))
+
+    def test_server_conditions_suggest_directives(self) -> None:
+        large_writes = "c:client { rate = 50, value_size = 50000 }"
+        cases = [
+            ("appendonly yes", "lost_keys", cluster() + "c.n1:restart() wait '9s'"),
+            ("stop-writes-on-bgsave-error no", "outage_s", cluster() + "c.n1:fill_disk() c.n1:call 'BGSAVE' wait '5s'"),
+            ("maxmemory-policy allkeys-lru", "outage_s", cluster("maxmemory = '4mb'", large_writes) + "wait '6s'"),
+        ]
+        for directive, harm, script in cases:
+            with self.subTest(directive):
+                self.assertLess(self.changes(script)[directive][harm], self.explain(script)[1][harm] / 2)
+
+    def test_a_change_is_dropped_if_the_script_fails_or_hangs(self) -> None:
+        for check in ("assert(c.n1:status() == 'dead')", "while c.n1:status() ~= 'dead' do wait '1s' end"):
+            changes = self.changes(cluster() + f"c.n1:kill() wait '1s' c.n2:kill() {check} wait '3s'")
+            self.assertEqual([name for name in changes if name.startswith("no ")], ["no crash of n2 at 2.0 s"])
+
+    def test_among_many_faults_the_harmful_one_is_tried(self) -> None:
+        harmless = "for i = 1, 9 do c.n4:slow(2) wait '100ms' c.n4:slow(1) wait '100ms' end wait '1.2s' "
+        changes = self.changes(cluster() + harmless + "c.n1:kill() wait '4s' " + harmless)
+        self.assertEqual(len(changes), 8)
+        self.assertTrue(changes["no crash of n1 at 4.0 s"]["shown"])
+
+    def test_a_run_without_clients_compares_unserved_slots(self) -> None:
+        changes = self.changes(cluster(client="") + "c.n5:kill() wait '1s' c.n1:kill() wait '9s'")
+        self.assertLess(changes["no crash of n5 at 1.0 s"]["unserved_s"], 4)
+
+    def test_where_nothing_is_tried(self) -> None:
+        crash = cluster() + "c.n1:kill() wait '5s' c.n1:restart() wait '9s'"
+        self.assertNotIn("changes", self.explain(cluster())[1])
+        self.assertNotIn("changes", self.explain(crash, "--at", "3s")[1])
+        self.slotscope("run", "s.lua", "--trace", "s.trace")
+        self.assertRegex(self.slotscope("explain", "s.trace"), "is healthy.*What went wrong.*Nothing was tried")
+
+    def test_a_costly_run_waits_for_the_option(self) -> None:
+        costly = cluster() + "c.n1:call 'SETRANGE b 140000000 x' c.n2:kill() wait '1s'"
+        text, document = self.explain(costly)
+        self.assertEqual((document["changes_not_tried"], document["changes"]), ("costly", []))
+        self.assertIn("--try-changes", text)
+        self.assertNotIn("changes_not_tried", self.explain(costly, "--try-changes")[1])
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
