@@ -126,7 +126,7 @@ static int l_replay_at(lua_State *L)
     return 0;
 }
 
-/* core.share_globals(fn, holder): the only upvalue of `holder` becomes the _ENV of `fn`, if the scenario defined that */
+/* core.share_globals(fn, holder): the upvalue of `holder` becomes the _ENV of `fn`, if the scenario defined that */
 static int l_share_globals(lua_State *L)
 {
     lua_Debug about;

@@ -332,12 +332,3 @@ RunResult episodes_result(Episodes *self)
     migration_progress_deinit(&progress);
     return result;
 }
-
-void result_append_failovers(const RunResult *result, Text *out)
-{
-    uint32_t unplanned = result->failovers - result->handovers;
-    if (unplanned > 0) text_append(out, "%u failover%s", unplanned, unplanned == 1 ? "" : "s");
-    if (result->handovers > 0)
-        text_append(out, "%s%u handover%s", unplanned > 0 ? ", " : "", result->handovers,
-                    result->handovers == 1 ? "" : "s");
-}

@@ -105,7 +105,6 @@ uint64_t episodes_obstacles(const Episodes *self);
 void caption_deinit(Caption *caption);
 
 RunResult episodes_result(Episodes *self);
-void result_append_failovers(const RunResult *result, Text *out); /* "1 failover, 12 handovers" */
 /* The first and the present owner of each slot, or HOST_NONE; each array has SLOT_COUNT entries. */
 void episodes_owners(const Episodes *self, HostId *before, HostId *after);
 

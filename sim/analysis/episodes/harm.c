@@ -91,6 +91,8 @@ static void assess_share(Assessment *self, Harm *harm)
     if (hosts_count(&harm->hosts) == clients) harm->hosts = (HostBits){{0}};
     if (harm->slots == 0) assess_other_clusters(self, harm);
     else if (harm->slots <= FEW_SLOTS) harm->share = SENTENCE_UNSERVED_FEW;
+    else if (self->slots.slots[SERVICE_DEGRADED] > 0) /* requests to these may fail too */
+        harm->share = SENTENCE_UNSERVED_LEAST;
     else if (has_reads || self->slots.serves_more_reads) harm->share = SENTENCE_UNWRITABLE;
     else harm->share = harm->slots == SLOT_COUNT ? SENTENCE_NONE_SERVED : SENTENCE_UNSERVED;
 }
