@@ -1,0 +1,214 @@
+"""The predicates of the clauses that say what has happened. In them, `c` is the clause."""
+
+from clauses import ROUNDING, Clause, event, state
+from timeline import PAUSED, Rule, bits_of
+
+
+def recorded(template: str, kinds: str, subject: str = "host", tag: str = "", **fields: object) -> None:
+    """Adds a form that needs a record of one of these types for each of its subjects."""
+    event(template, lambda c: c.each(lambda host: any(c.find(kind, **{subject: host}, **fields) for kind in kinds.split())), tag)
+
+
+def added(c: Clause, *kinds: str) -> list[Rule]:
+    return [rule for rule in c.run.rules if rule.kind in kinds and c.begin <= rule.begin <= c.end]
+
+
+def removed(c: Clause) -> list[Rule]:
+    return [rule for rule in c.run.rules if c.begin <= rule.end <= c.end]
+
+
+def restarts_empty(c: Clause) -> bool:
+    keys = sum(record["keys"] for record in c.find("RESTARTED_EMPTY") if record["host"] in c.names("who"))
+    return keys == c.number() and c.each(lambda node: c.find("RESTARTED_EMPTY", host=node))
+
+
+def has_loaded(c: Clause, node: str) -> bool:
+    return any("DB loaded" in line["text"] for line in c.run.find("LOGGED", c.begin, host=node))
+
+
+def exits_with_full_disk(c: Clause, node: str) -> bool:
+    exits = [record for record in c.find("PROCESS_EXITED", host=node) if record["reason_id"] in ("fatal-error", "start-refused")]
+    return any(c.run.last("DISK_FULL", record["time"], host=node).get("full") for record in exits)
+
+
+def degrades(c: Clause, rule: Rule) -> bool:
+    has_quality = int(rule.record["latency"]) == round(c.seconds * 1e9) if c["t"] else rule.record["loss_ppm"] == c.number() * 10000
+    return has_quality and c.pairs(rule.joins)
+
+
+def is_cut_off(c: Clause) -> bool:
+    """The subject must include all nodes of one side, and no host that the cuts leave alone."""
+    sides = [side for rule in added(c, "cut") for side in (rule.senders, rule.receivers)]
+    named = set(c.names("who")).intersection(c.run.nodes)
+    is_whole = not named or any(side.intersection(c.run.nodes) <= named for side in sides)
+    return is_whole and c.each(lambda host: any(host in side for side in sides))
+
+
+def count_sides(c: Clause, time: float) -> int:
+    return len({tuple(c.run.has_rule(a, b, time, "cut") for b in c.run.nodes) for a in c.run.nodes})
+
+
+def replaces(c: Clause) -> bool:
+    replaced = {node: c.run.replaced_by(node, c.begin, c.end) for node in c.names("who") or c.run.nodes}
+    return c.each(replaced.get) and c.each(lambda old: any(old in each for each in replaced.values()), "other")
+
+
+def follows(c: Clause, node: str) -> bool:
+    return any(record["primary"] in (c.names("other") or c.run.nodes) for record in c.find("ROLE_CHANGED", host=node))
+
+
+def loses_election(c: Clause, node: str) -> bool:
+    return any(c.run.at(node, record["time"]).own.primary in c.names("other") for record in c.find("ELECTION_EXPIRED", host=node))
+
+
+def refuses_failover(c: Clause) -> bool:
+    return any(record["reply"].lower().startswith("-err " + c["text"]) for record in c.find("CALL_REPLIED", host=c["who"]))
+
+
+def is_planned(c: Clause) -> bool:
+    call = f"slots = {c['n']}, from = c.{c['who']}, to = c.{c['other']}" + ", atomic" * bool(c["atomic"])
+    return any(call in code and time <= c.end for time, code in c.run.scenario.operations)
+
+
+def has_received(c: Clause) -> bool:
+    moves = c.run.find("OPERATION_MOVED", to=c["who"])
+    took = [record["time"] - c.run.last("OPERATION_PLAN", c.end)["time"] for record in c.find("OPERATION_ENDED", done=True)]
+    keys = c.run.last("ATOMIC_MIGRATION", c.end, host=c["who"]).get("keys", sum(move["keys"] for move in moves))
+    has_counts = (len(moves), keys) == (c.number(), c.number("m"))
+    return has_counts and any(abs(span - c.seconds) <= ROUNDING for span in took)
+
+
+def has_failed(c: Clause, *words: str) -> bool:
+    errors = [record["why"].lower() for record in c.find("OPERATION_ENDED", done=False)]
+    return any(all(word in error for word in words) for error in errors)
+
+
+def has_stopped(c: Clause) -> bool:
+    """The target can own one more slot than the tool has finished."""
+    ranges, _, pair = c.run.last("OPERATION_PLAN", c.end).get("slots", "=0>0").partition("=")
+    planned, target = bits_of(ranges), c.run.nodes[int(pair.split(">")[1])]
+    moved = {len(c.run.records["OPERATION_MOVED"]), max((node.own.slots & planned).bit_count() for _, node in c.run.history[target])}
+    quoted = [word for word in c["text"].split() if word.strip('"') not in c.run.nodes]  # the story replaces node IDs by names
+    return has_failed(c, *quoted) and c.number() in moved and c.number("m") == planned.bit_count()
+
+
+def add_processes() -> None:
+    event(
+        "{n} primaries share all 16,384 slots, with {m} replicas",
+        lambda c: c.number() == len(c.run.voters("n1", 0)) == len(c.run.nodes) - c.number("m"),
+    )
+    recorded("{who} crash(es)?", "PROCESS_EXITED", reason_id="killed")
+    recorded("{who} loses? power", "PROCESS_EXITED", reason_id="power-lost")
+    recorded("{who} shuts? down", "PROCESS_EXITED", reason_id="shutdown")
+    recorded("{who} exits? with an error", "PROCESS_EXITED", reason_id="fatal-error")
+    recorded("{who} freezes?", "PROCESS_FROZEN")
+    recorded("{who} resumes?", "PROCESS_THAWED")
+    recorded("{who} restarts?", "PROCESS_STARTED")
+    recorded("{who} restarts? with an empty disk(, as (a new node|new nodes) outside the cluster)?", "PROCESS_STARTED", fresh=True)
+    event("{who} restarts? from disk", lambda c: c.each(lambda node: c.find("PROCESS_STARTED", host=node) and has_loaded(c, node)))
+    event("{who} restarts? without {its} {n} keys?(: none was on {its} disks?)?", restarts_empty)
+    event(
+        "{who} exits? (because {it} cannot write nodes.conf to|with) a full disk",
+        lambda c: c.each(lambda node: exits_with_full_disk(c, node)),
+    )
+    recorded("{who} {has} a full disk", "DISK_FULL", full=True)
+    recorded("{who} has free disk space again", "DISK_FULL", full=False)
+    recorded("{who} {has} (a slow disk|a disk that is 2,?000 times slower)", "DISK_SLOWED", factor=2000)
+    recorded("{who} has a disk of normal speed again", "DISK_SLOWED", factor=1)
+    event(
+        "the faults? of {who} ends?",
+        lambda c: c.each(lambda node: c.find("DISK_FULL", host=node, full=False) or c.find("DISK_SLOWED", host=node, factor=1)),
+    )
+
+
+def add_network() -> None:
+    state(
+        "(by {t}, )?{who} {is} cut off from {other}",
+        lambda c, time: added(c, "cut") and c.pairs(lambda a, b: c.run.has_rule(a, b, c.seconds + ROUNDING if c["t"] else time, "cut")),
+    )
+    event("{who} {is} cut off", is_cut_off)
+    event(
+        "no packet from {who} reaches {other}(; the cut is one-way)?",
+        lambda c: c.pairs(lambda a, b: any(rule.record["oneway"] and a in rule.senders and rule.joins(a, b) for rule in added(c, "cut"))),
+    )
+    event(
+        r"the link from {who} to {other} degrades: (latency \+{t}|loss {n}%)", lambda c: any(degrades(c, rule) for rule in added(c, "link"))
+    )
+    event("the link of {who} degrades", lambda c: c.each(lambda node: any(node in rule.senders for rule in added(c, "link"))))
+    event(
+        "a firewall closes the (?P<port>bus|client) port of {who}",
+        lambda c: c.each(lambda node: any(node in rule.receivers for rule in added(c, c["port"]))),
+    )
+    event(
+        "a firewall on the (?P<port>bus|client) port of {who} is removed",
+        lambda c: c.each(lambda node: any(rule.kind == c["port"] and node in rule.receivers for rule in removed(c))),
+    )
+    state("the network splits the nodes into {n} sides that cannot reach each other", lambda c, time: count_sides(c, time) == c.number())
+    event("{n} network faults follow each other", lambda c: len(added(c, "cut", "link", "bus", "client")) >= c.number())
+    event(
+        "{n} more such changes? affects? other links", lambda c: len(added(c, "cut", "link", "bus", "client") + removed(c)) > c.number()
+    )
+    event("the network heals", lambda c: any(not any(rule.begin < gone.end < rule.end for rule in c.run.rules) for gone in removed(c)))
+    event("part of the network heals|the network fault changes", removed)
+    event(
+        "the network heals between {who} and {other}",
+        lambda c: all(c.each(lambda host: any(host in r.senders | r.receivers for r in removed(c)), side) for side in ("who", "other")),
+    )
+
+
+def add_protocol() -> None:
+    recorded(r"{who} {is} suspected( \(PFAIL\))?", "SUSPECTED", "peer")
+    recorded("{who} {is} marked FAIL", "FAILED FAIL_HEARD", "peer")
+    state(
+        r"across a faulty link, {other} suspects? {who} \(PFAIL\)",
+        lambda c, time: c.pairs(lambda a, b: c.find("SUSPECTED", host=b, peer=a) and c.run.has_rule(a, b, time, "cut", "link", "bus")),
+    )
+    event(
+        r"across a faulty link, (?P<a>n\d+) and (?P<b>n\d+) suspect each other \(PFAIL\)",
+        lambda c: c.find("SUSPECTED", host=c["a"], peer=c["b"]) and c.find("SUSPECTED", host=c["b"], peer=c["a"]),
+    )
+    recorded("{who} refuses? requests with CLUSTERDOWN", "SELF_STATE", state="fail")
+    recorded("{who} accepts? requests again", "SELF_STATE", state="ok")
+    event("{who} (wins the election and |win their elections and )?replaces? {other}( by election)?", replaces)
+    event("{other} hands? ({its} slots )?over to {who}(, as planned)?", lambda c: replaces(c) and c.run.last("MANUAL_FAILOVER", c.end))
+    event(
+        "{who} asks? {other} to hand over {its} slots",
+        lambda c: c.each(lambda node: c.find("MANUAL_FAILOVER", host=node) and c.run.at(node, c.begin).own.primary in c.names("other")),
+    )
+    event(
+        "after {t}, {who} {has} not taken over from {other}: CLUSTER FAILOVER has timed out",
+        lambda c: c.run.find("MANUAL_FAILOVER", c.begin - c.seconds - ROUNDING, c.end - c.seconds + ROUNDING, host=c["who"])
+        and not c.run.replaced_by(c["who"], c.begin - c.seconds, c.begin),
+    )
+    state(
+        "the primary pauses writes until its replica has all of them and takes over",  # a rule, which must apply here
+        lambda c, time: c.find("MANUAL_FAILOVER") or any(c.run.at(node, time).condition & PAUSED for node in c.run.nodes),
+    )
+    event('{who} refuses CLUSTER FAILOVER(: "(?P<text>[^"]*)")?', refuses_failover)
+    event("{who} gets? too few votes to replace {other}", lambda c: c.each(lambda node: loses_election(c, node)), "obstacle")
+    for template in (
+        "{who} (becomes a replica|become replicas)( of {other})?",
+        "{who} {has} lost {its} slots and now replicates? {other}",
+        "{who} migrates? to {other}, for which {it} knew no working replica",
+    ):
+        event(template, lambda c: c.each(lambda node: follows(c, node)))
+
+
+def add_migrations() -> None:
+    error = r'(: (?P<text>([^".,;]|"[^"]*")+))?'
+    event("{who} gives {n} slots to {other}(?P<atomic> by atomic migration)?", is_planned)
+    event("{who} has received {n} slots with {m} keys? in {t}", has_received)
+    event("the migration is complete", lambda c: c.find("OPERATION_ENDED", done=True))
+    event("the migration stop(s|ped) after {n} of {m} slots" + error, has_stopped)
+    event("reshard fails" + error, lambda c: has_failed(c, c["text"]))
+    event("slots move one at a time, key by key, and clients follow ASK and MOVED", lambda c: c.find("SLOT_OPENED"))
+    event("the target copies a snapshot and the later writes, so writes pause only for the switch", lambda c: c.find("ATOMIC_MIGRATION"))
+    event("Valkey applies SETSLOT only after the replicas have confirmed it", lambda c: has_failed(c, "noreplicas"))
+    event("the tool informs every primary of each moved slot, and exits if one does not reply", lambda c: has_failed(c, "did not reply"))
+
+
+def add_forms() -> None:
+    add_processes()
+    add_network()
+    add_protocol()
+    add_migrations()

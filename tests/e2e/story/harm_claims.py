@@ -1,0 +1,154 @@
+"""The predicates of the clauses on what clients get, and on their data. In them, `c` is the clause."""
+
+from clauses import ROUNDING, Clause, event, state
+from conditions import is_unreachable, refuses
+from timeline import BLOCKED, MISCONF, NOREPLICAS, PAUSED, SLOTS, Request, slot_of
+
+SHARE_TOLERANCE = 10  # in percentage points
+PROMPT = 0.01  # a request that takes longer, in seconds, has waited or was sent again
+PARTS = 60  # equal ranges of slots, which the shards of three, four or five primaries do not split
+PROBE_KEYS = list({slot_of(key) * PARTS // SLOTS: key for key in (f"probe{i}" for i in range(1000))}.values())
+
+
+def sent(c: Clause, client: str) -> list[Request]:
+    return [request for request in c.run.requests if c.begin <= request.begin <= c.end and request.client == client]
+
+
+def is_served(c: Clause, request: Request) -> bool:
+    if not request.writer:
+        return False
+    return request.end - request.begin < PROMPT or c.run.has_rule(request.client, request.writer, request.begin, "link")
+
+
+def is_close(c: Clause, share: float, percent: float) -> bool:
+    return -SHARE_TOLERANCE <= 100 * share - percent <= (100 if c["least"] else SHARE_TOLERANCE)
+
+
+def workload_shows(c: Clause, client: str, percent: float) -> bool:
+    """Compares a share with the latest request to each of the initial shards, all through the step."""
+    shards, failing = c.run.scenario.primaries, {}
+    for request in sent(c, client):
+        failing[slot_of(request.key) * shards // SLOTS] = not is_served(c, request)
+        if len(failing) == shards and is_close(c, sum(failing.values()) / shards, percent):
+            return True
+    return False
+
+
+def probes_show(c: Clause, client: str, percent: float) -> bool:
+    """Repeats the run up to some moments of a step that is too short for the workload, and sends requests then."""
+    for fraction in (0.5, 0.7, 0.3, 0.9, 0.1, 0.6, 0.4, 0.8, 0.2):
+        time = c.begin + fraction * (c.end - c.begin)
+        accepted = c.run.simulator.accepted(c.run.scenario, time, PROBE_KEYS)
+        # A probe goes straight to the owner, but the client first asks the node in its map.
+        useless = [node for node in c.run.nodes if refuses(c.run, node, time) or is_unreachable(c.run, node, time, client)]
+        misdirected = sum(c.run.mapped_to(node, time, client) for node in useless)
+        if is_close(c, sum((client, key) not in accepted or misdirected >> slot_of(key) & 1 for key in PROBE_KEYS) / PARTS, percent):
+            return True
+    return False
+
+
+def has_share(c: Clause, percent: float) -> bool:
+    return all(workload_shows(c, client, percent) or probes_show(c, client, percent) for client in c.names("who") or c.run.scenario.clients)
+
+
+def is_served_again(c: Clause, client: str) -> bool:
+    had_outage = any(request.client == client and request.begin < c.end and c.run.is_affected(request) for request in c.run.requests)
+    return had_outage and (workload_shows(c, client, 0) or probes_show(c, client, 0))
+
+
+def is_affected(c: Clause, clients: list[str]) -> bool:
+    return any(each.client in clients and each.begin < c.end and c.begin < each.end and c.run.is_affected(each) for each in c.run.requests)
+
+
+def accepts_writes_again(c: Clause, node: str) -> bool:
+    return any(not record["flags"] & (PAUSED | BLOCKED | NOREPLICAS | MISCONF) for record in c.find("SERVER_CONDITION", host=node))
+
+
+def is_counted(c: Clause, kind: str) -> bool:
+    """Do consecutive records add up to the number? Because times are rounded, the outer ones may belong to another step."""
+    counts = [(each["time"], int(each["count"])) for each in c.find(kind) if each["host"] in (c.names("who") or c.run.nodes)]
+    sure = sum(count for time, count in counts if c.begin + 2 * ROUNDING < time < c.end - 2 * ROUNDING)
+    sums = {sum(count for _, count in counts[first:end]) for end in range(len(counts) + 1) for first in range(end)}
+    return c.number() in sums and c.number() >= sure
+
+
+def at_risk(c: Clause, kind: str, node: str, time: float) -> int:
+    return int(c.run.last(kind, time, host=node).get("count", 0))
+
+
+def has_working_replica(c: Clause, node: str, time: float) -> bool:
+    return any(c.run.at(replica, time).link == "connected" and c.run.reaches(replica, node, time) for replica in c.run.replicas(node, time))
+
+
+def has_split_brain(c: Clause, time: float) -> object:
+    old, new = c.run.at(c["who"], time), c.run.at(c["other"], time)
+    return old.status == "running" and old.state == "ok" and old.own.slots & new.own.slots and c.run.replaced_by(c["other"], 0, time)
+
+
+def has_copied(c: Clause) -> bool:
+    return any(c.run.last("SELF_REPL", time, host=c["who"], link="sync").get("primary") == c["other"] for time in c.moments)
+
+
+def lost_writes(c: Clause) -> list[Request]:
+    """Returns the writes that the subject has acknowledged so far, and that its successor lacks at the end."""
+    if c["who"] not in c.run.replaced_by(c["other"], 0, c.end):
+        return []
+    return [each for each in c.run.requests if each.writer == c["who"] and each.begin < c.end and each.key not in c.run.keys[c["other"]]]
+
+
+def add_service() -> None:
+    share = "(?P<least>at least )?{n}% of the slots (are not served|accept no writes)( for {who})?"
+    event(share, lambda c: has_share(c, c.number()), "share")
+    event("no slot is served( for {who})?", lambda c: has_share(c, 100), "share")
+    event("{n} slots? accepts? no new keys( for {who})?", lambda c: has_share(c, 100 * c.number() / SLOTS), "share")
+    event("{who} {is} served again", lambda c: c.each(lambda client: is_served_again(c, client)))
+    event("requests of {who} begin to fail or to take over 1 s", lambda c: c.each(lambda client: is_affected(c, [client])))
+    event("requests have failed or taken over 1 s", lambda c: any(begin < c.end for begin, _ in c.run.outages))
+    event("{who} accepts? writes again", lambda c: c.each(lambda node: accepts_writes_again(c, node)))
+
+
+def add_forms() -> None:
+    add_service()
+    state("{who} {has} no working replica", lambda c, time: c.each(lambda node: not has_working_replica(c, node, time)))
+    state("split-brain: {who} has not learned that {other} has replaced it, and still accepts writes", has_split_brain)
+    state(
+        "{who} {has} acknowledged writes that {its} replicas lack",
+        lambda c, time: c.each(lambda node: at_risk(c, "WRITES_AT_RISK", node, time)),
+    )
+    state(
+        "{who} still {has} (keys that clients do not see|writes that a new primary lacks)",
+        lambda c, time: c.each(lambda node: at_risk(c, "KEYS_AT_RISK", node, time)),
+    )
+    event("{n} keys? {is} lost", lambda c: is_counted(c, "KEYS_LOST"))
+    event("{n} (acknowledged writes?|writes? that {who} acknowledged) {is} lost", lambda c: is_counted(c, "WRITES_DISCARDED"))
+    event(
+        "{who} had acknowledged writes while it was cut off from {other}, which then replaced it",
+        lambda c: any(c.run.has_rule(c["who"], c["other"], write.end, "cut") for write in lost_writes(c)),
+    )
+    event(
+        "after its freeze, {who} acknowledged writes before it learned of the failover to {other}",
+        lambda c: any(c.run.find("PROCESS_THAWED", write.end - 1, write.end, host=c["who"]) for write in lost_writes(c)),
+    )
+    event("{who} has copied its new primary {other}, which had not received these writes", has_copied)
+    event("{who} has replaced its data with that of its primary {other}, which lacked these keys", has_copied)
+    event(
+        "{who} had the last copy, and has overwritten it because its primary {other} restarted empty",
+        lambda c: c.find("KEYS_LOST", host=c["who"], peer=c["other"]) and c.run.last("RESTARTED_EMPTY", c.end, host=c["other"]),
+    )
+    event(
+        "that data had reached no disk, and no replica that still runs",
+        lambda c: c.find("KEYS_LOST", reason_id="process-exit") or c.find("PROCESS_EXITED"),
+    )
+    event(
+        "the last copy was a file on the disk of {who}, and that file is gone or was not loaded",
+        lambda c: c.find("KEYS_LOST", host=c["who"]) and c.find("PROCESS_STARTED", host=c["who"]),
+    )
+    event("a node deletes its keys when they migrate, when it loses their slots, or when it is reset", lambda c: c.find("KEYS_LOST"))
+    event(
+        "with appendfsync everysec, a power loss drops the writes since the last fsync",
+        lambda c: "appendonly" in c.run.scenario.settings and c.run.last("PROCESS_EXITED", c.end, reason_id="power-lost"),
+    )
+    event(
+        "no running node has a copy in memory any more, and no stopped node has one on disk",
+        lambda c: c.find("KEYS_LOST") or c.find("WRITES_DISCARDED"),
+    )

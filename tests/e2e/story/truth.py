@@ -1,0 +1,96 @@
+#!/usr/bin/env python3
+"""Compares the stories of generated runs with their JSON traces, with real requests, and with runs that omit one fault.
+
+It shares no code and no text with the story. With THOROUGH=1, it checks 1,000 runs.
+"""
+
+import argparse
+import os
+import re
+import sys
+from collections import Counter
+from dataclasses import replace
+from itertools import count, islice
+from pathlib import Path
+from statistics import median
+
+from generate import Action, Fault, generate
+from review import Finding, check_tables, count_words, review, story_in
+from runs import Harm, Simulator, harm_in
+from timeline import Timeline
+
+# The share of the findings that must pass. For any other measure, all must.
+REQUIRED = {
+    "long outages name an obstacle": 0.95,
+    "verdicts name a decisive fault": 0.9,
+    "verdicts name all decisive faults, up to two": 0,
+    "omitting a named fault changes the harm by over 5%": 0,
+}
+CORRUPTIONS = [
+    ("n1 crashes", "n2 crashes"),
+    ("n1 crashes", "n1 explodes"),
+    ("Primary n1", "Replica n1"),
+    ("20% of", "35% of"),
+    (r"timeout,\s+3.0", "timeout, 5.0"),
+    ("replaces n1", "replaces n3"),
+    (r"lasted \d+", "lasted 12"),
+    (r"no\s+acknowledged\s+write\s+was", "7 acknowledged writes were"),
+    (r"crash\s+of\s+n1", "crash of n2"),
+    (r"a\s+failover\s+begins[^.]*", "no side had the majority for a failover"),
+]
+
+
+def check_corruptions(simulator: Simulator) -> list[Finding]:
+    """Shows that the checker accepts the story of a crash, and rejects it after each small change."""
+    scenario = replace(generate(5), faults=[Fault("kill", ("n1",), Action(2, "c.n1:kill()"))], operations=[], end=12)
+    run, story = Timeline(simulator, scenario), story_in(simulator.run(scenario.script(), "--story"))
+    findings = list(review(run, story, Harm(0, 0)))
+    for pattern, wrong in CORRUPTIONS:
+        is_rejected = not all(finding.passed for finding in review(run, re.sub(pattern, wrong, story), Harm(0, 0)))
+        findings.append(Finding("corrupted stories are rejected", is_rejected, wrong))
+    return findings
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("build", type=Path)
+    parser.add_argument("--first", type=int, default=1, help="the first seed; those with fewer than two faults are passed over")
+    parser.add_argument("--runs", type=int, default=1000 if os.environ.get("THOROUGH") else 16)
+    parser.add_argument("--cache", type=Path, help="a folder for the results that do not depend on the story")
+    parser.add_argument("--baseline", type=Path, help="another slotscope program, to compare the number of words")
+    return parser.parse_args()
+
+
+def main() -> int:
+    options = parse_arguments()
+    simulator = Simulator(options.build / "slotscope", options.cache)
+    checked, passed = Counter[str](), Counter[str]()
+    words, baseline_words = [], []
+
+    def tally(source: str, findings: list[Finding]) -> None:
+        for finding in findings:
+            checked[finding.measure] += 1
+            passed[finding.measure] += finding.passed
+            if not finding.passed:
+                print(f'{source}: against "{finding.measure}": {finding.detail}', flush=True)
+
+    tally("a crash", check_corruptions(simulator))
+    for scenario in islice((each for each in map(generate, count(options.first)) if len(each.faults) > 1), options.runs):
+        command = (scenario.script(), "--story", "--level", "1")
+        run, output = Timeline(simulator, scenario), simulator.run(*command)
+        # An operation that hangs prolongs the run beyond the probes.
+        is_on_time = f" {scenario.end:.3f} s of virtual time" in output
+        story = story_in(output if is_on_time else simulator.run(*command, "--until", str(scenario.end)))
+        tally(f"seed {scenario.seed}", [*check_tables(run), *review(run, story, harm_in(output))])
+        words.append(count_words(story_in(output)))
+        if options.baseline:
+            baseline_words.append(count_words(story_in(Simulator(options.baseline, options.cache).cached(*command))))
+    missed = [measure for measure in checked if passed[measure] < REQUIRED.get(measure, 1) * checked[measure]]
+    for measure, total in checked.items():
+        print(f"{'FAIL' if measure in missed else 'ok  '} {measure}: {passed[measure]} of {total} ({passed[measure] / total:.1%})")
+    print(f"The median story has {median(words)} words" + (f", and the baseline's {median(baseline_words)}." if baseline_words else "."))
+    return 1 if missed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
