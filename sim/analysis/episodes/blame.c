@@ -68,18 +68,47 @@ static void add(const Episodes *self, const Fault *fault, Blame *blame)
     blame->faults[blame->count++] = index;
 }
 
-/* Returns the last severe fault of these hosts that began up to record `seq`, or NULL. */
+/* Can the fault delay the messages of a host so much that it seems to have failed? */
+static bool is_slowdown(const Fault *fault)
+{
+    return fault->kind == FAULT_DISK_SLOW || fault->kind == FAULT_SLOW ||
+           (fault->rule && !fault_is_cut(fault));
+}
+
+static bool is_exit(const Fault *fault)
+{
+    return fault->kind == FAULT_EXIT;
+}
+
+static bool is_wipe(const Fault *fault)
+{
+    return fault->is_final;
+}
+
+/* Returns the last matching fault of these hosts that began up to record `seq`, or NULL. */
 static const Fault *last_fault(const Episodes *self, const HostBits *hosts, uint64_t seq,
-                               bool is_wipe)
+                               bool (*matches)(const Fault *))
 {
     const FaultList *faults = &self->facts->faults;
     uint32_t end = array_until(&faults->all, seq);
     for (uint32_t i = end; i-- > 0 && i + RECENT_FAULTS >= end;) {
         const Fault *fault = &faults->all.items[i];
-        if (is_severe(fault) && concerns(self, fault, hosts) && (!is_wipe || fault->is_final))
-            return fault;
+        if (matches(fault) && concerns(self, fault, hosts)) return fault;
     }
     return NULL;
+}
+
+/* Returns the fault that best explains why these hosts were out of contact at record `seq`, or NULL. */
+static const Fault *last_failure(const Episodes *self, const HostBits *hosts, uint64_t seq)
+{
+    const Fault *severe = last_fault(self, hosts, seq, is_severe);
+    return severe ? severe : last_fault(self, hosts, seq, is_slowdown);
+}
+
+static bool lacks_votes(CauseForm form)
+{
+    return form == RECORDED_AWAITING_VOTES || form == RECORDED_ELECTION_LOST ||
+           form == RECORDED_VOTE_REFUSED || form == RECORDED_ELECTION_MISSED;
 }
 
 static bool blocks_requests(const Assessment *self, const Fault *fault)
@@ -108,8 +137,33 @@ static bool is_behind(const Assessment *self, const Fault *fault, const HostBits
         return state->hosts.items[fault->host].observed.condition & CONDITION_MISCONF;
     if (fault->kind == FAULT_DISK_SLOW) return form == RECORDED_DISK_WAIT;
     if (form == RECORDED_NOREPLICAS) return !fault->rule || fault->rule->port != PORT_BUS;
+    if (is_slowdown(fault) && (lacks_votes(form) || form == RECORDED_MINORITY)) return true;
     return form == RECORDED_DEGRADED ? !is_severe(fault)
                                      : is_severe(fault) && form != RECORDED_MISCONF;
+}
+
+/* Returns the hosts whose faults can have a part in an obstacle. */
+static HostBits involved_hosts(const Assessment *self, const RecordedCause *obstacle)
+{
+    const Episodes *episodes = self->episodes;
+    const HostBits *who = &obstacle->data.who;
+    CauseForm form = obstacle->form;
+    HostBits hosts = self->roots;
+    bool needs_voters = form == RECORDED_NO_MAJORITY || lacks_votes(form);
+    hosts_add_all(&hosts, obstacle_culprits(obstacle)->words);
+    if (lacks_votes(form)) hosts_add_all(&hosts, who->words);
+    for (uint32_t i = 0; i < episodes->hosts.count; i++) {
+        const HostTrack *track = &episodes->hosts.items[i];
+        if (needs_voters && track->role == HOST_OWNER) bitset_add(hosts.words, i);
+        if (form != RECORDED_NOREPLICAS) continue;
+        /* A replaced primary is missing as a replica of its successor. */
+        HostId primary =
+            track->role == HOST_REPLACED
+                ? failovers_successor(&episodes->facts->failovers, (HostId)i, episodes->now.seq)
+                : track->primary;
+        if (hosts_has(who, primary)) bitset_add(hosts.words, i);
+    }
+    return hosts;
 }
 
 Blame blame_outage(const Assessment *self, const RecordedCause *obstacle)
@@ -117,41 +171,46 @@ Blame blame_outage(const Assessment *self, const RecordedCause *obstacle)
     const Episodes *episodes = self->episodes;
     const FaultList *faults = &episodes->facts->faults;
     const HostBits *culprits = obstacle_culprits(obstacle);
+    const Blame *before = &harm_at(episodes, episodes->now)->blame;
     CauseForm form = obstacle->form;
-    HostBits hosts = self->roots;
-    Blame blame = {.count = 0};
+    uint64_t now = episodes->now.seq;
+    HostBits hosts = involved_hosts(self, obstacle);
+    /* A failed election delays the next one, even if the faults that made it fail have ended. */
+    Blame blame = lacks_votes(form) ? *before : (Blame){.count = 0};
     bool has_culprit = false;
-    hosts_add_all(&hosts, culprits->words);
-    if (form == RECORDED_AWAITING_VOTES || form == RECORDED_ELECTION_LOST)
-        hosts_add_all(&hosts, obstacle->data.who.words);
-    for (uint32_t i = 0; i < episodes->hosts.count; i++) {
-        const HostTrack *track = &episodes->hosts.items[i];
-        if ((form == RECORDED_NO_MAJORITY && track->role == HOST_OWNER) ||
-            (form == RECORDED_NOREPLICAS && hosts_has(&obstacle->data.who, track->primary)))
-            bitset_add(hosts.words, i);
-    }
     for (uint32_t i = 0; i < faults->active.count && blame.count < BLAMED_MAX; i++) {
         const Fault *fault = &faults->all.items[faults->active.items[i]];
         if (!is_behind(self, fault, &hosts, form)) continue;
         add(episodes, fault, &blame);
         has_culprit |= concerns(episodes, fault, culprits);
     }
-    bool is_wipe = form == RECORDED_NEW_IDENTITY;
-    if (!has_culprit || is_wipe)
-        add(episodes, last_fault(episodes, culprits, episodes->now.seq, is_wipe), &blame);
+    if (form == RECORDED_NEW_IDENTITY)
+        add(episodes, last_fault(episodes, culprits, now, is_wipe), &blame);
+    else if (!has_culprit) add(episodes, last_failure(episodes, culprits, now), &blame);
     /* A delay after the end of a fault still belongs to that fault, unlike a limit that a server has reached. */
     bool is_own = form == RECORDED_OOM || form == RECORDED_PAUSED || form == RECORDED_SCRIPT ||
                   form == RECORDED_LONG_COMMAND;
-    return blame.count > 0 || is_own ? blame : harm_at(episodes, episodes->now)->blame;
+    if (blame.count > 0 || is_own) return blame;
+    if (before->count > 0) return *before;
+    add(episodes, last_failure(episodes, &hosts, now), &blame);
+    return blame;
 }
 
+/* A node that copies its primary loses what that lacks: because it has restarted, or else because it was promoted
+ * without that data. */
 const Fault *blame_loss(const Episodes *self, const RunEvent *loss)
 {
-    HostBits hosts = hosts_one(loss->rule == SENTENCE_EMPTIED ? loss->other : loss->host);
-    const Promotion *won =
-        loss->rule == SENTENCE_LOST_BY_CUT || loss->rule == SENTENCE_LOST_BY_FREEZE
-            ? failovers_last(&self->facts->failovers, loss->at.seq, loss->other)
-            : NULL;
-    const Fault *fault = last_fault(self, &hosts, won ? won->seq : loss->at.seq, false);
+    HostBits holder = hosts_one(loss->host), primary = hosts_one(loss->other);
+    const Promotion *won = loss->other == HOST_NONE
+                               ? NULL
+                               : failovers_last(&self->facts->failovers, loss->at.seq, loss->other);
+    const Fault *fault = last_fault(self, &primary, loss->at.seq, is_exit);
+    bool is_split = loss->rule == SENTENCE_LOST_BY_CUT || loss->rule == SENTENCE_LOST_BY_FREEZE;
+    if (won && (is_split || !fault || fault->seq < won->seq)) {
+        HostBits replaced = hosts_one(won->replaced);
+        fault = last_failure(self, &replaced, won->seq);
+    }
+    if (!fault) fault = last_fault(self, &holder, loss->at.seq, is_exit);
+    if (!fault) fault = last_failure(self, &holder, loss->at.seq);
     return fault && loss->rule != SENTENCE_DROPPED ? origin_of(self, fault) : NULL;
 }
