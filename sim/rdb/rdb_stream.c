@@ -85,8 +85,8 @@ static void put_consumer(const XGroup *group, const XConsumer *consumer, RdbType
     if (type >= RDB_STREAM_LISTPACKS_3) bytes_put_u64(out, (uint64_t)xconsumer_active_ms(consumer));
     rdb_put_length(out, consumer->pending);
     for (uint32_t i = 0; i < group->pending.count; i++)
-        if (group->pending.items[i].consumer == consumer->number)
-            put_raw_id(group->pending.items[i].id, out);
+        if (xgroup_pending_at(group, i)->consumer == consumer->number)
+            put_raw_id(xgroup_pending_at(group, i)->id, out);
 }
 
 static void put_group(const XGroup *group, RdbType type, ByteWriter *out)
@@ -96,7 +96,7 @@ static void put_group(const XGroup *group, RdbType type, ByteWriter *out)
     rdb_put_length(out, (uint64_t)group->read);
     rdb_put_length(out, group->pending.count);
     for (uint32_t i = 0; i < group->pending.count; i++) {
-        const XPending *pending = &group->pending.items[i];
+        const XPending *pending = xgroup_pending_at(group, i);
         put_raw_id(pending->id, out);
         bytes_put_u64(out, pending->given_ms);
         rdb_put_length(out, pending->times);
@@ -117,7 +117,7 @@ void rdb_put_stream(Stream *stream, RdbType type, ByteWriter *out)
 {
     const StreamEntry *first = xstream_first(stream);
     rdb_put_length(out, stream->nodes.count);
-    for (uint32_t i = 0; i < stream->nodes.count; i++) put_node(&stream->nodes.items[i], out);
+    for (uint32_t i = 0; i < stream->nodes.count; i++) put_node(xstream_node_at(stream, i), out);
     rdb_put_length(out, stream->count);
     put_id(stream->history.last, out);
     put_id(first ? first->id : (StreamId){0}, out);
@@ -221,7 +221,7 @@ static StreamId last_of(const Stream *stream)
 {
     uint32_t count = stream->nodes.count;
     if (count == 0) return (StreamId){0};
-    return stream->nodes.items[count - 1].last;
+    return xstream_node_at(stream, count - 1)->last;
 }
 
 static bool is_behind(const Stream *stream, StreamId id)
@@ -321,7 +321,7 @@ static void get_group(ByteReader *in, RdbType type, Stream *stream, Text *scratc
         get_consumer(in, type, group, scratch, mem);
     if (type == RDB_STREAM_LISTPACKS_5) get_released(in, group, mem);
     for (uint32_t i = 0; i < group->pending.count; i++)
-        if (group->pending.items[i].consumer == 0) in->failed = true;
+        if (xgroup_pending_at(group, i)->consumer == 0) in->failed = true;
 }
 
 /* What XADD IDMP remembers. Virtual nodes do not have that option. */

@@ -251,20 +251,21 @@ void cmd_lrem(Cmd *cmd)
     if (wrong) return;
     List *list = key ? key->value.u.list : NULL;
     uint64_t wanted = count < 0 ? 0 - (uint64_t)count : (uint64_t)count; /* 0: all */
-    uint32_t i = count < 0 && list ? list_count(list) : 0;
-    while (list && (count < 0 ? i > 0 : i < list_count(list))) {
-        uint32_t index = count < 0 ? i - 1 : i;
+    ListEnd end = count < 0 ? LIST_TAIL : LIST_HEAD;
+    uint32_t kept = 0; /* these wait at the other end, so that a removal shifts no elements */
+    while (list && kept < list_count(list)) {
         work_add(cmd_work(cmd), WORK_PASSED, 2); /* measured: twice as long as LPOS */
-        if (slice_equal(list_at(list, index), cmd->argv[3])) {
-            list_remove(list, index, cmd->mem);
+        if (slice_equal(list_at(list, count < 0 ? list_count(list) - 1 : 0), cmd->argv[3])) {
+            Blob element = list_pop(list, end);
+            blob_free(cmd->mem, &element);
             cmd_changed(cmd, key);
-            removed++;
-            if (count < 0) i--;
-            if (wanted && (uint64_t)removed == wanted) break;
+            if ((uint64_t)++removed == wanted) break;
         } else {
-            i = count < 0 ? i - 1 : i + 1;
+            list_rotate(list, end, 1);
+            kept++;
         }
     }
+    if (list) list_rotate(list, count < 0 ? LIST_HEAD : LIST_TAIL, kept);
     if (key) cmd_drop_if_empty(cmd, key);
     reply_integer(cmd->reply, removed);
 }

@@ -178,7 +178,7 @@ static void reply_history(Cmd *cmd, const Stream *stream, XGroup *group, uint32_
     uint32_t mark = reply_mark(cmd->reply), found = 0;
     for (uint32_t i = xgroup_seek(group, start);
          i < group->pending.count && (count == 0 || found < count); i++) {
-        XPending *pending = &group->pending.items[i];
+        XPending *pending = xgroup_pending_at(group, i);
         if (pending->consumer != consumer) continue;
         found++;
         StreamPlace place = xstream_seek(stream, pending->id);

@@ -30,7 +30,7 @@ static const StreamEntry *entry_with(Cmd *cmd, const Stream *stream, StreamId id
 static void forget(Cmd *cmd, XGroup *group, XPending *pending)
 {
     propagate_pending(cmd, cmd->argv[1], group, pending);
-    xgroup_remove_pending(group, pending);
+    xgroup_remove_pending(group, pending, cmd->mem);
     cmd->dirty++;
 }
 
@@ -157,7 +157,7 @@ static uint32_t claim_from(Cmd *cmd, XGroup *group, const Stream *stream, uint32
     uint32_t mark = reply_mark(cmd->reply), found = 0;
     for (int64_t tries = count * CLAIM_ATTEMPTS;
          tries > 0 && count > 0 && at < group->pending.count; tries--) {
-        XPending *pending = &group->pending.items[at];
+        XPending *pending = xgroup_pending_at(group, at);
         const StreamEntry *entry = entry_with(cmd, stream, pending->id);
         if (!entry) {
             reply_stream_id(gone, pending->id);
@@ -210,7 +210,7 @@ void cmd_xautoclaim(Cmd *cmd)
     reply->bulks = claimed.bulks;
     reply_array(reply, 3);
     reply_stream_id(reply,
-                    end < group->pending.count ? group->pending.items[end].id : (StreamId){0});
+                    end < group->pending.count ? xgroup_pending_at(group, end)->id : (StreamId){0});
     reply_raw(reply, (Slice){text_chars(&claimed.out), claimed.out.size});
     reply_array(reply, gone_count);
     reply_raw(reply, (Slice){text_chars(&gone.out), gone.out.size});

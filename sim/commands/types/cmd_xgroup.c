@@ -246,7 +246,7 @@ void cmd_xack(Cmd *cmd)
         XPending *pending =
             cmd_parse_stream_id(cmd->argv[i], &id) ? xgroup_pending(group, id) : NULL;
         if (!pending) continue;
-        xgroup_remove_pending(group, pending);
+        xgroup_remove_pending(group, pending, cmd->mem);
         gone++;
     }
     cmd->dirty += (uint64_t)gone;
@@ -267,8 +267,8 @@ static void reply_pending_summary(Cmd *cmd, const XGroup *group)
         reply_null_array(cmd->reply);
         return;
     }
-    reply_stream_id(cmd->reply, group->pending.items[0].id);
-    reply_stream_id(cmd->reply, group->pending.items[count - 1].id);
+    reply_stream_id(cmd->reply, xgroup_pending_at(group, 0)->id);
+    reply_stream_id(cmd->reply, xgroup_pending_at(group, count - 1)->id);
     uint32_t mark = reply_mark(cmd->reply);
     for (uint32_t i = 0; i < group->consumers.count; i++) {
         const XConsumer *consumer = &group->consumers.items[i];
@@ -313,7 +313,7 @@ static void reply_pending_range(Cmd *cmd, XGroup *group, const PendingRange *ran
         range->consumer ? xgroup_consumer(group, cmd->argv[range->consumer]) : NULL;
     bool nobody = range->consumer && !only;
     for (; !nobody && at < group->pending.count && found < range->count; at++) {
-        const XPending *pending = &group->pending.items[at];
+        const XPending *pending = xgroup_pending_at(group, at);
         int64_t idle = (int64_t)(cmd->now_ms - pending->given_ms);
         if (xstream_id_compare(pending->id, range->high) > 0) break;
         if ((only && pending->consumer != only->number) ||

@@ -99,7 +99,7 @@ static void reply_pending(Reply *reply, const XGroup *group, const XConsumer *on
     reply_bulk_text(reply, "pending");
     uint32_t mark = reply_mark(reply);
     for (uint32_t i = 0; i < group->pending.count && (most == 0 || found < most); i++) {
-        const XPending *pending = &group->pending.items[i];
+        const XPending *pending = xgroup_pending_at(group, i);
         if (only && pending->consumer != only->number) continue;
         reply_array(reply, only ? 3 : 4);
         reply_stream_id(reply, pending->id);

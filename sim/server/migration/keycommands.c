@@ -169,7 +169,7 @@ static void append_group(const Key *key, const XGroup *group, Text *out)
         put(out, blob_slice(group->consumers.items[i].name));
     }
     for (uint32_t i = 0; i < group->pending.count; i++)
-        append_pending(key, group, &group->pending.items[i], out);
+        append_pending(key, group, xgroup_pending_at(group, i), out);
 }
 
 static void append_entries(const Key *key, Text *out)

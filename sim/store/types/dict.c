@@ -18,9 +18,17 @@ struct Dict {
     uint32_t expiring; /* entries with an expiry */
     uint64_t due_ms;   /* a lower bound of their times */
     uint64_t bytes, field_bytes, packed_bytes;
+    /* A Fenwick tree with places / 2 counters, or NULL without gaps. gaps[n] counts the gaps among the k entries before
+     * entry n, where k is the lowest set bit of n. */
+    uint32_t *gaps;
     DictHistory history;
     HashOrder *order; /* NULL until a command needs it */
 };
+
+static size_t gaps_size(const Dict *dict)
+{
+    return dict->places / 2 * sizeof(*dict->gaps);
+}
 
 Dict *dict_create(Mem *mem)
 {
@@ -36,6 +44,7 @@ void dict_destroy(Dict *dict, Mem *mem)
     }
     hashorder_destroy(dict->order);
     array_deinit(mem, &dict->entries);
+    mem_free(mem, dict->gaps, gaps_size(dict));
     mem_free(mem, dict->index, dict->places * sizeof(*dict->index));
     mem_free(mem, dict, sizeof(*dict));
 }
@@ -77,10 +86,13 @@ void dict_set_history(Dict *dict, DictHistory history)
 
 /* --- the index --- */
 
+/* Reuses the place of a gap. Otherwise a field that is added and removed repeatedly would lengthen its own search. */
 static void index_put(Dict *dict, uint64_t hash, uint32_t number)
 {
     uint32_t mask = dict->places - 1, place = (uint32_t)hash & mask;
-    while (dict->index[place] != INDEX_EMPTY) place = (place + 1) & mask;
+    while (dict->index[place] != INDEX_EMPTY &&
+           (!dict->gaps || dict->entries.items[dict->index[place]].used))
+        place = (place + 1) & mask;
     dict->index[place] = number;
 }
 
@@ -94,7 +106,9 @@ static void rebuild(Dict *dict, uint32_t wanted, Mem *mem)
     SIM_ASSERT(kept == dict->used);
     dict->entries.count = kept;
     while (places < 2 * (wanted + 1)) places *= 2;
+    mem_free(mem, dict->gaps, gaps_size(dict));
     mem_free(mem, dict->index, dict->places * sizeof(*dict->index));
+    dict->gaps = NULL;
     dict->index = mem_alloc(mem, places * sizeof(*dict->index));
     dict->places = places;
     memset(dict->index, 0xFF, places * sizeof(*dict->index));
@@ -189,6 +203,8 @@ bool dict_remove(Dict *dict, Slice field, Mem *mem)
     blob_free(mem, &entry->value);
     entry->used = false;
     dict->used--;
+    if (!dict->gaps) dict->gaps = mem_alloc(mem, gaps_size(dict));
+    for (uint32_t n = dict->index[place] + 1; n < dict->places / 2; n += n & -n) dict->gaps[n]++;
     uint32_t gaps = dict->entries.count - dict->used;
     if (gaps > 8 && gaps * 3 > dict->entries.count) rebuild(dict, dict->used, mem);
     return true;
@@ -206,11 +222,14 @@ const DictEntry *dict_next(const Dict *dict, uint32_t *at)
 const DictEntry *dict_at(const Dict *dict, uint32_t index)
 {
     SIM_ASSERT(index < dict->used);
-    if (dict->used == dict->entries.count) return &dict->entries.items[index];
     uint32_t at = 0;
-    const DictEntry *entry = dict_next(dict, &at);
-    for (uint32_t i = 0; i < index; i++) entry = dict_next(dict, &at);
-    return entry;
+    for (uint32_t step = dict->places / 4; dict->gaps && step > 0; step /= 2) {
+        uint32_t used = step - dict->gaps[at + step];
+        if (used > index) continue;
+        index -= used;
+        at += step;
+    }
+    return &dict->entries.items[at + index];
 }
 
 const HashOrder *dict_order(Dict *dict, const ValueLimits *limits, Mem *mem)

@@ -143,24 +143,23 @@ void list_set(List *list, uint32_t index, Slice bytes, Mem *mem)
 void list_insert(List *list, uint32_t index, Slice bytes, Mem *mem)
 {
     SIM_ASSERT(index <= list->count);
-    list_push(list, LIST_TAIL, bytes, mem);
-    Blob added = list->items[place_of(list, list->count - 1)];
-    for (uint32_t i = list->count - 1; i > index; i--) {
-        list->items[place_of(list, i)] = list->items[place_of(list, i - 1)];
-    }
-    list->items[place_of(list, index)] = added;
+    list_rotate(list, LIST_HEAD, index);
+    list_push(list, LIST_HEAD, bytes, mem);
+    list_rotate(list, LIST_TAIL, index);
 }
 
-void list_remove(List *list, uint32_t index, Mem *mem)
+void list_rotate(List *list, ListEnd from, uint32_t count)
 {
-    SIM_ASSERT(index < list->count);
-    Blob removed = list->items[place_of(list, index)];
-    for (uint32_t i = index; i + 1 < list->count; i++) {
-        list->items[place_of(list, i)] = list->items[place_of(list, i + 1)];
+    SIM_ASSERT(count <= list->count);
+    for (uint32_t i = 0; i < count; i++) {
+        if (from == LIST_HEAD) {
+            list->items[place_of(list, list->count)] = list->items[list->head];
+            list->head = place_of(list, 1);
+        } else {
+            list->head = place_of(list, list->capacity - 1);
+            list->items[list->head] = list->items[place_of(list, list->count)];
+        }
     }
-    list->count--;
-    count_removed(list, removed);
-    blob_free(mem, &removed);
 }
 
 void list_trim(List *list, uint32_t first, uint32_t count, Mem *mem)

@@ -26,7 +26,8 @@ Blob list_pop(List *list, ListEnd end);
 void list_set(List *list, uint32_t index, Slice bytes, Mem *mem);
 /* Inserts an element before `index`. An index equal to the count appends it. */
 void list_insert(List *list, uint32_t index, Slice bytes, Mem *mem);
-void list_remove(List *list, uint32_t index, Mem *mem);
+/* Moves `count` elements, one by one, from this end to the other. */
+void list_rotate(List *list, ListEnd from, uint32_t count);
 void list_trim(List *list, uint32_t first, uint32_t count, Mem *mem); /* keeps only this range */
 
 #endif

@@ -34,7 +34,7 @@ static void free_group(XGroup *group, Mem *mem)
     for (uint32_t i = 0; i < group->consumers.count; i++)
         blob_free(mem, &group->consumers.items[i].name);
     array_deinit(mem, &group->consumers);
-    array_deinit(mem, &group->pending);
+    rank_tree_deinit(&group->pending, mem);
     blob_free(mem, &group->name);
 }
 
@@ -83,44 +83,40 @@ XConsumer *xgroup_add_consumer(XGroup *group, Slice name, Mem *mem)
 
 void xgroup_remove_consumer(XGroup *group, XConsumer *consumer, Mem *mem)
 {
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < group->pending.count; i++) {
-        if (group->pending.items[i].consumer != consumer->number)
-            group->pending.items[kept++] = group->pending.items[i];
+    for (uint32_t i = group->pending.count; i-- > 0;) {
+        if (xgroup_pending_at(group, i)->consumer == consumer->number)
+            rank_tree_remove(&group->pending, i, mem);
     }
-    group->pending.count = kept;
     blob_free(mem, &consumer->name);
     array_remove(&group->consumers, (uint32_t)(consumer - group->consumers.items));
 }
 
 /* --- pending entries --- */
 
+static bool is_pending_before(const void *pending, const void *id)
+{
+    return xstream_id_compare(((const XPending *)pending)->id, *(const StreamId *)id) < 0;
+}
+
 uint32_t xgroup_seek(const XGroup *group, StreamId id)
 {
-    uint32_t at = 0;
-    array_search(at, 0, group->pending.count,
-                 xstream_id_compare(group->pending.items[at].id, id) < 0);
-    return at;
+    return rank_tree_search(&group->pending, is_pending_before, &id);
 }
 
 XPending *xgroup_pending(const XGroup *group, StreamId id)
 {
     uint32_t at = xgroup_seek(group, id);
     if (at == group->pending.count) return NULL;
-    return xstream_id_compare(group->pending.items[at].id, id) == 0 ? &group->pending.items[at]
-                                                                    : NULL;
+    XPending *pending = xgroup_pending_at(group, at);
+    return xstream_id_compare(pending->id, id) == 0 ? pending : NULL;
 }
 
 XPending *xgroup_need_pending(XGroup *group, StreamId id, Mem *mem)
 {
     XPending *found = xgroup_pending(group, id);
-    uint32_t at = xgroup_seek(group, id);
     if (found) return found;
-    array_push(mem, &group->pending, (XPending){0});
-    for (uint32_t i = group->pending.count - 1; i > at; i--)
-        group->pending.items[i] = group->pending.items[i - 1];
-    group->pending.items[at] = (XPending){.id = id, .times = 1};
-    return &group->pending.items[at];
+    XPending added = {.id = id, .times = 1};
+    return rank_tree_insert(&group->pending, xgroup_seek(group, id), &added, sizeof(added), mem);
 }
 
 static XConsumer *by_number(const XGroup *group, uint32_t number)
@@ -145,11 +141,11 @@ void xgroup_give(XGroup *group, XPending *pending, XConsumer *consumer)
     pending->consumer = consumer->number;
 }
 
-void xgroup_remove_pending(XGroup *group, XPending *pending)
+void xgroup_remove_pending(XGroup *group, const XPending *pending, Mem *mem)
 {
     XConsumer *owner = by_number(group, pending->consumer);
     if (owner) owner->pending--;
-    array_remove(&group->pending, (uint32_t)(pending - group->pending.items));
+    rank_tree_remove(&group->pending, xgroup_seek(group, pending->id), mem);
 }
 
 /* --- copies --- */
@@ -175,7 +171,7 @@ void xgroups_write(const XGroups *groups, ByteWriter *out)
         }
         bytes_put_varint(out, group->pending.count);
         for (uint32_t k = 0; k < group->pending.count; k++) {
-            const XPending *pending = &group->pending.items[k];
+            const XPending *pending = xgroup_pending_at(group, k);
             xstream_id_write(pending->id, out);
             bytes_put_varint(out,
                              (uint64_t)(xgroup_owner(group, pending) - group->consumers.items));

@@ -3,6 +3,7 @@
 #ifndef STORE_XGROUP_H
 #define STORE_XGROUP_H
 
+#include "sim/store/types/rank_tree.h"
 #include "sim/store/types/xstream.h"
 
 #define XGROUP_READ_UNKNOWN (-1)
@@ -35,8 +36,13 @@ struct XGroup {
     int64_t read;  /* the entries-read counter, or XGROUP_READ_UNKNOWN */
     uint32_t numbers;
     ARRAY_OF(XConsumer) consumers;
-    ARRAY_OF(XPending) pending;
+    RankTree pending; /* of XPending */
 };
+
+static inline XPending *xgroup_pending_at(const XGroup *group, uint32_t index)
+{
+    return rank_tree_at(&group->pending, index);
+}
 
 XGroup *xgroup_find(const XGroups *groups, Slice name);    /* NULL if there is no such group */
 XGroup *xgroup_add(XGroups *groups, Slice name, Mem *mem); /* NULL if the name is taken */
@@ -54,7 +60,7 @@ XPending *xgroup_pending(const XGroup *group, StreamId id); /* NULL if the entry
 /* Returns the pending entry with this ID. A new one has no consumer, and a delivery count of 1. */
 XPending *xgroup_need_pending(XGroup *group, StreamId id, Mem *mem);
 void xgroup_give(XGroup *group, XPending *pending, XConsumer *consumer);
-void xgroup_remove_pending(XGroup *group, XPending *pending);
+void xgroup_remove_pending(XGroup *group, const XPending *pending, Mem *mem);
 const XConsumer *xgroup_owner(const XGroup *group, const XPending *pending);
 
 void xgroups_free(XGroups *groups, Mem *mem);

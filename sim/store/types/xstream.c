@@ -77,7 +77,7 @@ static void free_entry(StreamEntry *entry, Mem *mem)
 /* Takes the node out with the entries that are left in it. */
 static void remove_node(Stream *stream, uint32_t index, Mem *mem)
 {
-    StreamNode *node = &stream->nodes.items[index];
+    StreamNode *node = xstream_node_at(stream, index);
     for (uint32_t i = 0; i < node->entries.count; i++) free_entry(&node->entries.items[i], mem);
     for (uint32_t i = 0; i < node->gone.count; i++) free_entry(&node->gone.items[i], mem);
     stream->bytes -= node->bytes;
@@ -85,7 +85,7 @@ static void remove_node(Stream *stream, uint32_t index, Mem *mem)
     array_deinit(mem, &node->entries);
     array_deinit(mem, &node->gone);
     blob_free(mem, &node->names);
-    array_remove(&stream->nodes, index);
+    rank_tree_remove(&stream->nodes, index, mem);
 }
 
 /* The entry stays in the listpack, marked as gone. */
@@ -117,8 +117,7 @@ StreamNode *xstream_add_node(Stream *stream, StreamId id, const Slice *words, ui
         .first = id, .name_count = count / 2, .names = xstream_pack(words, count, 2, mem)};
     node.bytes = LISTPACK_FRAME + 3 * listpack_integer_size(0) + listpack_integer_size(count / 2);
     for (uint32_t i = 0; i < count; i += 2) node.bytes += listpack_word_size(words[i]);
-    array_push(mem, &stream->nodes, node);
-    return &stream->nodes.items[stream->nodes.count - 1];
+    return rank_tree_insert(&stream->nodes, stream->nodes.count, &node, sizeof(node), mem);
 }
 
 /* streamAppendItem: the last node, or a new one when it is full. */
@@ -126,7 +125,7 @@ static StreamNode *node_for(Stream *stream, StreamId id, const Slice *words, uin
                             Mem *mem)
 {
     if (stream->nodes.count == 0) return xstream_add_node(stream, id, words, count, mem);
-    StreamNode *node = &stream->nodes.items[stream->nodes.count - 1];
+    StreamNode *node = xstream_node_at(stream, stream->nodes.count - 1);
     uint64_t size = node->bytes;
     for (uint32_t i = 0; i < count; i++) size += words[i].size;
     bool full = size >= XSTREAM_NODE_BYTES ||
@@ -174,7 +173,6 @@ void xstream_destroy(Stream *stream, Mem *mem)
 {
     if (!stream) return;
     while (stream->nodes.count > 0) remove_node(stream, stream->nodes.count - 1, mem);
-    array_deinit(mem, &stream->nodes);
     xgroups_free(&stream->groups, mem);
     mem_free(mem, stream, sizeof(*stream));
 }
@@ -221,7 +219,7 @@ const StreamEntry *xstream_last(const Stream *stream)
 
 StreamId xstream_start(const Stream *stream)
 {
-    return stream->nodes.count > 0 ? stream->nodes.items[0].first : (StreamId){0};
+    return stream->nodes.count > 0 ? xstream_node_at(stream, 0)->first : (StreamId){0};
 }
 
 /* streamRangeHasTombstones: what is before the first entry makes no gap. */
@@ -250,13 +248,16 @@ int64_t xstream_ordinal(const Stream *stream, StreamId id)
 
 /* --- walking --- */
 
+static bool ends_before(const void *node, const void *id)
+{
+    return xstream_id_compare(((const StreamNode *)node)->last, *(const StreamId *)id) < 0;
+}
+
 StreamPlace xstream_seek(const Stream *stream, StreamId id)
 {
-    StreamPlace place = {0};
-    array_search(place.node, 0, stream->nodes.count,
-                 xstream_id_compare(stream->nodes.items[place.node].last, id) < 0);
+    StreamPlace place = {.node = rank_tree_search(&stream->nodes, ends_before, &id)};
     if (place.node == stream->nodes.count) return place;
-    const StreamNode *node = &stream->nodes.items[place.node];
+    const StreamNode *node = xstream_node_at(stream, place.node);
     array_search(place.entry, 0, node->entries.count,
                  xstream_id_compare(node->entries.items[place.entry].id, id) < 0);
     return place;
@@ -265,7 +266,7 @@ StreamPlace xstream_seek(const Stream *stream, StreamId id)
 const StreamEntry *xstream_next(const Stream *stream, StreamPlace *place)
 {
     for (; place->node < stream->nodes.count; *place = (StreamPlace){.node = place->node + 1}) {
-        const StreamNode *node = &stream->nodes.items[place->node];
+        const StreamNode *node = xstream_node_at(stream, place->node);
         if (place->entry < node->entries.count) return &node->entries.items[place->entry++];
     }
     return NULL;
@@ -276,9 +277,9 @@ const StreamEntry *xstream_previous(const Stream *stream, StreamPlace *place)
     while (place->entry == 0) {
         if (place->node == 0) return NULL;
         place->node--;
-        place->entry = stream->nodes.items[place->node].entries.count;
+        place->entry = xstream_node_at(stream, place->node)->entries.count;
     }
-    return &stream->nodes.items[place->node].entries.items[--place->entry];
+    return &xstream_node_at(stream, place->node)->entries.items[--place->entry];
 }
 
 /* --- the radix tree of a real server --- */
@@ -291,7 +292,7 @@ uint32_t xstream_nodes(const Stream *stream)
 /* A key is an ID, the highest byte first. */
 static uint8_t key_byte(const Stream *stream, uint32_t node, uint32_t at)
 {
-    StreamId id = stream->nodes.items[node].first;
+    StreamId id = xstream_node_at(stream, node)->first;
     return (uint8_t)((at < 8 ? id.ms : id.seq) >> (56 - at % 8 * 8));
 }
 
@@ -323,7 +324,7 @@ bool xstream_remove(Stream *stream, StreamId id, Mem *mem)
 {
     StreamPlace place = xstream_seek(stream, id);
     if (place.node == stream->nodes.count) return false;
-    StreamNode *node = &stream->nodes.items[place.node];
+    StreamNode *node = xstream_node_at(stream, place.node);
     if (place.entry == node->entries.count) return false;
     if (xstream_id_compare(node->entries.items[place.entry].id, id) != 0) return false;
     if (node->entries.count == 1) remove_node(stream, place.node, mem);
@@ -343,7 +344,7 @@ uint32_t xstream_trim(Stream *stream, const StreamTrim *trim, Mem *mem)
 {
     uint32_t before = stream->count;
     while (stream->nodes.count > 0 && (trim->by_id || stream->count > trim->count)) {
-        StreamNode *node = &stream->nodes.items[0];
+        StreamNode *node = xstream_node_at(stream, 0);
         if (trim->limit > 0 && before - stream->count + node->entries.count > trim->limit) break;
         if (is_beyond(stream, node, trim)) {
             remove_node(stream, 0, mem);

@@ -59,7 +59,7 @@ void xstream_write(const Stream *stream, ByteWriter *out)
     bytes_put_varint(out, stream->history.added);
     bytes_put_varint(out, stream->nodes.count);
     for (uint32_t i = 0; i < stream->nodes.count; i++) {
-        const StreamNode *node = &stream->nodes.items[i];
+        const StreamNode *node = xstream_node_at(stream, i);
         xstream_id_write(node->first, out);
         xstream_id_write(node->last, out);
         put_words(node->names, node->name_count, out);
@@ -92,7 +92,7 @@ static void read_node(ByteReader *in, Stream *stream, Mem *mem)
     StreamNode node = {.first = xstream_id_read(in)};
     node.last = xstream_id_read(in);
     if (stream->nodes.count > 0 &&
-        xstream_id_compare(node.first, stream->nodes.items[stream->nodes.count - 1].last) <= 0)
+        xstream_id_compare(node.first, xstream_node_at(stream, stream->nodes.count - 1)->last) <= 0)
         in->failed = true;
     if (xstream_id_compare(node.last, stream->history.last) > 0) in->failed = true;
     node.names = get_words(in, &node.name_count, mem);
@@ -103,7 +103,7 @@ static void read_node(ByteReader *in, Stream *stream, Mem *mem)
     if (!in->failed) read_entries(in, &node, &node.entries, mem);
     if (!in->failed) read_entries(in, &node, &node.gone, mem);
     stream->count += node.entries.count;
-    array_push(mem, &stream->nodes, node);
+    rank_tree_insert(&stream->nodes, stream->nodes.count, &node, sizeof(node), mem);
 }
 
 Stream *xstream_read(ByteReader *in, Mem *mem)

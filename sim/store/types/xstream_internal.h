@@ -18,12 +18,17 @@ typedef struct StreamNode {
 } StreamNode;
 
 struct Stream {
-    ARRAY_OF(StreamNode) nodes;
+    RankTree nodes; /* of StreamNode */
     StreamHistory history;
     XGroups groups;
     uint32_t count;
     uint64_t bytes; /* the total size of the stream's listpacks in a real server */
 };
+
+static inline StreamNode *xstream_node_at(const Stream *stream, uint32_t index)
+{
+    return rank_tree_at(&stream->nodes, index);
+}
 
 /* Packs every `step`th word into one block, each as a four-byte length followed by its bytes. */
 Blob xstream_pack(const Slice *words, uint32_t count, uint32_t step, Mem *mem);

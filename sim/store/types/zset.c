@@ -1,13 +1,11 @@
-/* zset.c -- a sorted set: an array in order beside a Dict from member to score. */
+/* zset.c -- a sorted set: a RankTree in order beside a Dict from member to score. */
 #include "sim/store/types/zset.h"
 
-#include "sim/base/assert.h"
-
-#include <string.h>
+#include "sim/store/types/rank_tree.h"
 
 struct Zset {
     Dict *members;
-    ARRAY_OF(ZsetItem) items;
+    RankTree items; /* of ZsetItem */
 };
 
 #define SKIPLIST       UINT32_MAX /* so many members, its history says */
@@ -25,7 +23,7 @@ void zset_destroy(Zset *zset, Mem *mem)
 {
     if (!zset) return;
     dict_destroy(zset->members, mem);
-    array_deinit(mem, &zset->items);
+    rank_tree_deinit(&zset->items, mem);
     mem_free(mem, zset, sizeof(*zset));
 }
 
@@ -61,28 +59,28 @@ bool zset_score(const Zset *zset, Slice member, double *score)
     return entry != NULL;
 }
 
-static bool is_before(const ZsetItem *item, double score, Slice member)
+static bool is_before(const void *first, const void *second)
 {
-    if (item->score < score) return true;
-    if (item->score > score) return false;
-    return slice_compare(item->member, member) < 0;
+    const ZsetItem *item = first, *other = second;
+    if (item->score != other->score) return item->score < other->score;
+    return slice_compare(item->member, other->member) < 0;
+}
+
+static bool has_score_at_most(const void *item, const void *score)
+{
+    return ((const ZsetItem *)item)->score <= *(const double *)score;
 }
 
 /* How many items stand before (score, member). */
 static uint32_t place_of(const Zset *zset, double score, Slice member)
 {
-    uint32_t at;
-    array_search(at, 0, zset->items.count, is_before(&zset->items.items[at], score, member));
-    return at;
+    return rank_tree_search(&zset->items, is_before, &(ZsetItem){score, member});
 }
 
 uint32_t zset_lower(const Zset *zset, double score, bool or_equal)
 {
-    uint32_t at;
-    array_search(at, 0, zset->items.count,
-                 zset->items.items[at].score < score ||
-                     (!or_equal && zset->items.items[at].score <= score));
-    return at;
+    return or_equal ? place_of(zset, score, slice_of(""))
+                    : rank_tree_search(&zset->items, has_score_at_most, &score);
 }
 
 bool zset_rank(const Zset *zset, Slice member, uint32_t *rank)
@@ -95,17 +93,7 @@ bool zset_rank(const Zset *zset, Slice member, uint32_t *rank)
 
 ZsetItem zset_at(const Zset *zset, uint32_t rank)
 {
-    SIM_ASSERT(rank < zset->items.count);
-    return zset->items.items[rank];
-}
-
-static void insert(Zset *zset, double score, Slice member, Mem *mem)
-{
-    uint32_t place = place_of(zset, score, member);
-    array_push(mem, &zset->items, (ZsetItem){0});
-    memmove(&zset->items.items[place + 1], &zset->items.items[place],
-            (zset->items.count - 1 - place) * sizeof(ZsetItem));
-    zset->items.items[place] = (ZsetItem){score, member};
+    return *(const ZsetItem *)rank_tree_at(&zset->items, rank);
 }
 
 bool zset_is_skiplist(const Zset *zset)
@@ -129,11 +117,11 @@ bool zset_put(Zset *zset, Slice member, double score, Mem *mem)
     Slice own = blob_slice(entry->field);                 /* its block stays where it is */
     if (!added) {
         if (entry->score == score) return false;
-        uint32_t place = place_of(zset, entry->score, own);
-        array_remove(&zset->items, place);
+        rank_tree_remove(&zset->items, place_of(zset, entry->score, own), mem);
     }
     entry->score = score;
-    insert(zset, score, own, mem);
+    ZsetItem item = {score, own};
+    rank_tree_insert(&zset->items, place_of(zset, score, own), &item, sizeof(item), mem);
     return added;
 }
 
@@ -141,7 +129,7 @@ bool zset_remove(Zset *zset, Slice member, Mem *mem)
 {
     uint32_t rank;
     if (!zset_rank(zset, member, &rank)) return false;
-    array_remove(&zset->items, rank);
+    rank_tree_remove(&zset->items, rank, mem);
     dict_remove(zset->members, member, mem);
     return true;
 }

@@ -1,8 +1,7 @@
 /* zset.h -- A Zset stores the value of a sorted set. Members are ordered by score and then by their bytes, and can be
  * found by name or by rank.
  *
- * It consists of a sorted array and a Dict from member to score. An insertion shifts the rest of the array, which is
- * fast up to many thousands of members. Scores are never NaN. */
+ * It consists of a RankTree of the members in order, and a Dict from member to score. Scores are never NaN. */
 #ifndef STORE_ZSET_H
 #define STORE_ZSET_H
 
