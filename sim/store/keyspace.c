@@ -248,6 +248,15 @@ static void touch_name(Keyspace *keyspace, Slice name)
 }
 
 /* A new key is touched once more when it has its value: only that is noted. */
+static void review_risk(const Keyspace *keyspace, Key *key)
+{
+    const DataOrigin *origin = &keyspace->shared->origin;
+    if (!origin->tracker || !origin->provenance->review.names) return;
+    settled_keys_remove(&origin->tracker->settled, key);
+    key_review_add(&origin->provenance->review, keyspace->number, key->slot,
+                   (Slice){key->name, key->size});
+}
+
 static void note_change(Keyspace *keyspace, const Key *key)
 {
     Slice name = {key->name, key->size};
@@ -524,6 +533,7 @@ Key *keyspace_add(Keyspace *keyspace, Slice name)
     keyspace->count++;
     keyspace->hidden_count += keyspace_is_hidden(keyspace, key->slot);
     touch_name(keyspace, name);
+    review_risk(keyspace, key);
     if (origin->is_recording) provenance_open(keyspace, key, OPEN_ADDED);
     if (origin->is_client_write && origin->tombstones)
         tombstones_on_create(origin->tombstones, id_of(keyspace, name_hash),
@@ -559,6 +569,7 @@ void keyspace_track(Keyspace *keyspace, Key *key, KeyTracking tracking)
     KeyTracker *tracker = keyspace->shared->origin.tracker;
     if (key->tracking >= tracking || !tracker) return;
     key->tracking = (uint8_t)tracking;
+    review_risk(keyspace, key);
     tracker->has_tracked = true;
     bitset_add(tracker->tracked_slots, key->slot);
 }
@@ -586,6 +597,7 @@ static void remove_key(Keyspace *keyspace, Key *key, bool leaves_tombstone)
         tombstones_on_delete(tombstones, keyspace_key_id(keyspace, key));
     touch_name(keyspace, name_of(key));
     note_change(keyspace, key);
+    review_risk(keyspace, key);
     if (keyspace->shared->origin.is_recording) provenance_open(keyspace, key, OPEN_REMOVED);
     unlink_key(keyspace, key);
     free_key(keyspace, key);
@@ -647,6 +659,7 @@ void keyspace_touch(Keyspace *keyspace, Key *key)
     else untrack_fields(keyspace, key);
     touch_name(keyspace, name_of(key));
     note_change(keyspace, key);
+    review_risk(keyspace, key);
     const DataOrigin *origin = &keyspace->shared->origin;
     if (origin->is_recording) provenance_open(keyspace, key, OPEN_CHANGED);
     if (origin->is_client_write) keyspace_track(keyspace, key, TRACKING_WRITTEN);

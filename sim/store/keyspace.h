@@ -42,6 +42,7 @@ typedef struct Key {
     uint16_t slot;
     uint8_t frequency;
     uint8_t tracking; /* a KeyTracking */
+    uint8_t risk;     /* how the key is counted in its host's totals (provenance/key_review.h) */
     char name[];
 } Key;
 

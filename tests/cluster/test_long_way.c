@@ -1,6 +1,8 @@
 /* test_long_way.c -- short cuts change nothing: whole runs with and without them give the same
  * trace. What the long way leaves out, NodeEnv.long_way and Sim.long_way say. */
 #include "sim/cluster/fast/large.h"
+#include "sim/store/types/dict.h"
+#include "sim/world/observe/copies.h"
 #include "sim/world/world.h"
 #include "tests/support/depth.h"
 #include "tests/support/fixture.h"
@@ -261,9 +263,79 @@ static void clients_by_the_long_way_give_the_same_trace(void)
     }
 }
 
+/* --- counts of writes and keys at risk (provenance_losses.c, key_review.h) --- */
+
+static void write_at_random(Fixture *fixture, HostId host, Rng *rng)
+{
+    static const struct {
+        const char *name, *arguments;
+    } writes[] = {{"SET", "1"},       {"INCR", ""},    {"DEL", ""},      {"SET", "2 PX 300"},
+                  {"SET", "3 EX 11"}, {"PERSIST", ""}, {"EXPIRE", "12"}, {"RENAME", "{b}1"}};
+    uint32_t kind = rng_below(rng, ARRAY_LENGTH(writes));
+    fixture_call(fixture, host, "%s {b}%u %s", writes[kind].name, rng_below(rng, 150),
+                 writes[kind].arguments);
+    fixture_run(fixture, rng_below64(rng, 80 * SIM_MS));
+}
+
+/* A primary is cut off from the other nodes, but not from its clients. It and its successor write the same keys. */
+static Outcome split_brain(uint64_t seed, bool long_way)
+{
+    FixtureConfig config = fixture_config(seed, 3, 1, 1000);
+    config.formed = true;
+    config.sim.trace_level = 1;
+    Fixture fixture = fixture_open(&config);
+    fixture.sim->long_way = long_way;
+    Rng rng = rng_derive(seed, "test", 0);
+    WorkloadConfig work = workload_config_default();
+    work.rate = 60;
+    fixture_workload(&fixture, fixture_client(&fixture, "shop"), "{b}{1..3000}", work);
+    fixture_workload(&fixture, fixture_client(&fixture, "old"), "{b}hot", work);
+    HostId successor = 3;
+    while (copies_primary_of(fixture.sim, world_host(fixture.sim, successor)) !=
+           world_host(fixture.sim, 0))
+        successor++;
+    fixture_run(&fixture, 3 * SIM_SEC);
+    fixture_call(&fixture, 0, "CONFIG SET cluster-node-timeout 100000000");
+    uint32_t cut = fixture_fault(&fixture, 0x01, 0x3E, (NetRule){.cut = true});
+    fixture_run(&fixture, 4 * SIM_SEC);
+    HostId rival = fixture_client(&fixture, "new");
+    fixture_fault(&fixture, 0x01, UINT64_C(1) << rival, (NetRule){.cut = true});
+    fixture_workload(&fixture, rival, "{b}hot", work);
+    for (uint32_t i = 0; i < 600; i++)
+        write_at_random(&fixture, rng_below(&rng, 3) > 0 ? 0 : successor, &rng);
+
+    const Provenance *provenance = fixture.sim->observer.provenance;
+    const KeyHistory *hot = provenance_find_name(provenance, HOST_NONE, 0, slice_of("{b}hot"));
+    uint64_t most_merged =
+        0; /* the old primary's writes stay apart while their messages are in transit */
+    for (uint32_t i = 0; i < hot->count; i++)
+        if (hot->runs[i].acked > most_merged) most_merged = hot->runs[i].acked;
+    CU_ASSERT_TRUE(most_merged > 1000);
+    CU_ASSERT_TRUE(world_host(fixture.sim, 0)->observed.keys_at_risk > 500);
+    CU_ASSERT_EQUAL(provenance->review.names && dict_count(provenance->review.names) < 100,
+                    !long_way);
+    CU_ASSERT_EQUAL(provenance->settled_count > 0 && provenance->unsettled.count < 200, !long_way);
+    if (seed % 3 == 0) fixture_call(&fixture, successor, "FLUSHALL");
+    if (seed % 3 == 1) fixture_kill(&fixture, successor, false);
+    for (uint32_t i = 0; i < 50; i++) write_at_random(&fixture, 0, &rng);
+    fixture_heal(&fixture, cut);
+    fixture_run(&fixture, 10 * SIM_SEC);
+    Outcome outcome = outcome_of(&fixture);
+    fixture_close(&fixture);
+    return outcome;
+}
+
+static void a_split_brain_by_the_long_way_gives_the_same_trace(void)
+{
+    for (uint64_t seed = 1; seed <= test_depth(3, 60); seed++)
+        expect_same(split_brain(seed, false), split_brain(seed, true));
+}
+
 void test_long_way_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the long way", NULL, NULL);
+    CU_add_test(suite, "a split brain without short cuts gives the same trace",
+                a_split_brain_by_the_long_way_gives_the_same_trace);
     CU_add_test(suite, "a run without short cuts gives the same trace",
                 a_run_by_the_long_way_gives_the_same_trace);
     CU_add_test(suite, "a crash with clients without short cuts gives the same trace",

@@ -8,7 +8,7 @@
 #define STORE_KEY_TRACKER_H
 
 #include "sim/base/bitset.h"
-#include "sim/store/keyspace.h"
+#include "sim/store/provenance/key_review.h"
 
 #define SLOT_WORDS_ALL BITSET_WORDS(SLOT_COUNT)
 
@@ -41,6 +41,7 @@ struct KeyTracker {
     bool has_transit; /* some of `pending` are in transit */
     uint64_t used_slots[SLOT_WORDS_ALL];    /* every slot in which the host has ever had a key */
     uint64_t tracked_slots[SLOT_WORDS_ALL]; /* at least the slots with tracked keys in memory */
+    SettledKeys settled;
 };
 
 #endif

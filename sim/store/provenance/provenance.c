@@ -16,7 +16,7 @@
 Provenance *provenance_create(Mem *mem, const SimTime *now)
 {
     Provenance *provenance = mem_alloc(mem, sizeof(*provenance));
-    provenance->mem = mem;
+    provenance->mem = provenance->review.mem = mem;
     provenance->now = now;
     provenance->places = PLACES_FIRST;
     provenance->table = mem_alloc(mem, PLACES_FIRST * sizeof(KeyHistory *));
@@ -154,6 +154,7 @@ static KeyHistory *add_key(Keyspace *keys, const Key *key)
 static WriteRun *add_run(DataOrigin *origin, KeyHistory *history, uint32_t flags)
 {
     Provenance *provenance = origin->provenance;
+    provenance_unsettle(provenance, history);
     if (history->count == history->capacity) {
         uint32_t capacity = history->capacity > 0 ? 2 * history->capacity : 1;
         history->runs =
@@ -281,6 +282,8 @@ void provenance_copy(Keyspace *keys, Slice name, uint64_t now_ms)
 static void note_deleted(Provenance *provenance, KeyHistory *history)
 {
     if (history->open == 0) history->replaced = ++provenance->write_count;
+    key_review_add(&provenance->review, history->database, history->slot,
+                   (Slice){history->name, history->size});
 }
 
 void provenance_delete(Keyspace *keys, Slice name)
@@ -313,9 +316,9 @@ static WriteRun *find_run(const KeyHistory *history, WriteRef ref)
     return NULL;
 }
 
-const KeyHistory *provenance_find_key(const Provenance *provenance, WriteRef ref)
+KeyHistory *provenance_find_key(const Provenance *provenance, WriteRef ref)
 {
-    const KeyHistory *history = *place_of(provenance, ref.hash);
+    KeyHistory *history = *place_of(provenance, ref.hash);
     while (history && history->id != ref.key) history = history->next;
     return history;
 }

@@ -14,6 +14,7 @@
 #define STORE_PROVENANCE_H
 
 #include "sim/store/keyspace.h"
+#include "sim/store/provenance/key_review.h"
 
 /* The ID of a write has its sequence number in this many low bits, and above them its branch in the tree of writes. */
 #define LINEAGE_WRITE_BITS 42
@@ -46,6 +47,7 @@ typedef struct WriteRun {
     uint8_t program, flags;
     /* These writes were absent from the data that clients see when losses were last counted, or never were in it. */
     bool is_missing;
+    bool is_at_risk; /* at the last count of losses, only outdated copies had these writes */
 } WriteRun;
 
 typedef struct KeyHistory {
@@ -59,6 +61,7 @@ typedef struct KeyHistory {
     uint32_t id, hash, database, size;
     /* 1 + the key's index in the list of keys that the current command has changed; 0 if it is not in that list. */
     uint32_t open;
+    uint32_t unsettled; /* 1 + the key's index in Provenance.unsettled; 0 if it is not there */
     uint16_t slot;
     HostId server;  /* the key's server if cluster mode is off; otherwise HOST_NONE */
     uint8_t rounds; /* how many more passes that merge old writes will visit this key */
@@ -67,7 +70,8 @@ typedef struct KeyHistory {
 
 typedef struct Branch {
     Lineage parent, tip;
-    Lineage dropped; /* the branch's last write that dropped a key (WRITE_DROPS), or 0 */
+    Lineage dropped;          /* the branch's last write that dropped a key (WRITE_DROPS), or 0 */
+    uint64_t settled_at_risk; /* the branch's writes at risk to settled keys */
     HostId host;
 } Branch;
 
@@ -86,6 +90,13 @@ struct Provenance {
     uint32_t places, key_count, last_id;
     ARRAY_OF(OpenWrite) open;
     ARRAY_OF(KeyHistory *) changed; /* recently written keys, whose writes await merging */
+    /* A key is *settled* if another count of losses would give the same result for it, unless a copy of the data gains
+     * or loses one of the first `settled_count` writes. If that number is 0, the next count visits all keys. */
+    uint64_t settled_count;
+    uint64_t counted_count;           /* the number of writes at the last count of losses */
+    uint64_t settled_hash;            /* which of the first `settled_count` writes the copies had */
+    ARRAY_OF(KeyHistory *) unsettled; /* an entry is NULL if its key was forgotten */
+    KeyReview review;
 };
 
 typedef struct WriteRef {
@@ -144,7 +155,7 @@ void provenance_delete(Keyspace *keys, Slice name);
 void provenance_flush(Keyspace *keys, const uint64_t *slots, bool all_databases);
 
 /* Returns the recorded writes of the key that `ref` wrote, or NULL if they were forgotten because none can be lost. */
-const KeyHistory *provenance_find_key(const Provenance *provenance, WriteRef ref);
+KeyHistory *provenance_find_key(const Provenance *provenance, WriteRef ref);
 /* The same for a key by its name. `server` is as in KeyHistory. */
 const KeyHistory *provenance_find_name(const Provenance *provenance, HostId server,
                                        uint32_t database, Slice name);
@@ -157,6 +168,11 @@ WriteRun *provenance_find_first_attempt(const Provenance *provenance, WriteRef r
  * acknowledged. Returns NULL if there is none. */
 WriteRun *provenance_find_unacked(const Provenance *provenance, Lineage copy, Slice name,
                                   uint8_t program);
+
+/* --- provenance_losses.c --- */
+
+/* Call before a key's writes are extended, merged or marked as missing, so that the next count visits the key. */
+void provenance_unsettle(Provenance *provenance, KeyHistory *history);
 
 /* --- provenance_compact.c --- */
 

@@ -213,6 +213,43 @@ static void merge_runs(const Compaction *compaction, KeyHistory *history)
     history->count = start + length;
 }
 
+/* Are these acknowledged changes of an existing key, whose order among each other no count depends on? The audit of
+ * real clients does depend on it. */
+static bool is_plain_update(const KeyHistory *history, const WriteRun *run)
+{
+    return (run->flags & ~WRITE_REPLACES) == 0 && run->program == PROGRAM_NONE && run->acked > 0 &&
+           run->unacked == 0 && run->expire_ms == 0 && run->first > history->replaced;
+}
+
+/* Returns the next entry of the same branch if only plain updates lead there, and otherwise NULL. */
+static WriteRun *next_of_branch(const KeyHistory *history, uint32_t index)
+{
+    for (uint32_t i = index; i < history->count && is_plain_update(history, &history->runs[i]); i++)
+        if (i > index &&
+            lineage_branch(history->runs[i].last) == lineage_branch(history->runs[index].last))
+            return &history->runs[i];
+    return NULL;
+}
+
+/* In a split brain, two primaries write a key alternately, so that no neighbouring entries can be merged. */
+static void merge_alternating(const Compaction *compaction, KeyHistory *history)
+{
+    uint32_t kept = 1;
+    for (uint32_t i = 1; i < history->count; i++) {
+        WriteRun run = history->runs[i];
+        WriteRun *next =
+            is_plain_update(history, &history->runs[kept - 1]) ? next_of_branch(history, i) : NULL;
+        if (next && next->is_missing == run.is_missing &&
+            share_fate(compaction, run.last, next->last)) {
+            join(&run, 1, *next);
+            *next = run;
+        } else {
+            history->runs[kept++] = run;
+        }
+    }
+    history->count = kept;
+}
+
 static void shrink(Mem *mem, KeyHistory *history)
 {
     uint32_t capacity = history->count + 1;
@@ -230,6 +267,7 @@ static void remove_key(Provenance *provenance, KeyHistory *history)
     while (*place != history) place = &(*place)->next;
     *place = history->next;
     provenance->key_count--;
+    if (history->unsettled > 0) provenance->unsettled.items[history->unsettled - 1] = NULL;
     mem_free(provenance->mem, history->runs, history->capacity * sizeof(WriteRun));
     mem_free(provenance->mem, history, sizeof(*history) + history->size);
 }
@@ -237,12 +275,14 @@ static void remove_key(Provenance *provenance, KeyHistory *history)
 /* Merges the writes in one key's history. Returns whether the next compaction must visit the key again. */
 static bool compact_key(Compaction *compaction, KeyHistory *history)
 {
+    provenance_unsettle(compaction->provenance, history);
     list_exports(compaction, history);
     merge_runs(compaction, history);
     if (history->count == 0) {
         remove_key(compaction->provenance, history);
         return false;
     }
+    merge_alternating(compaction, history);
     if (--history->rounds > 0) return true;
     shrink(compaction->provenance->mem, history);
     return false;

@@ -11,7 +11,7 @@ typedef struct BranchCopies {
 } BranchCopies;
 
 typedef struct LossCount {
-    const Provenance *provenance;
+    Provenance *provenance;
     const DataCopies *copies;
     /* For each chain of writes, the data copies that have part of it: those that clients will see, and stale ones. */
     BranchCopies *current, *outdated;
@@ -137,8 +137,11 @@ static bool has_survived_drop(const LossCount *count, const KeyHistory *history,
     return false;
 }
 
-static void count_key(LossCount *count, const KeyHistory *history, WriterLosses *losses)
+/* Returns false if the result can change while the key's writes, and the copies that have them, stay the same. That is
+ * so if it depends on the keys in memory or on a reply, or if keep_risks has yet to see a new value of `is_missing`. */
+static bool count_key(LossCount *count, const KeyHistory *history, WriterLosses *losses)
 {
+    bool is_stable = true, is_removed = false, has_changed = false;
     Holding holding = {&count->chosen, find_original(count, history), count->copies->now_ms};
     array_reserve(NULL, &count->fates, history->count);
     array_reserve(NULL, &count->fates_of_all, history->count);
@@ -150,18 +153,112 @@ static void count_key(LossCount *count, const KeyHistory *history, WriterLosses 
     keep_risks(count, history);
     for (uint32_t i = 0; i < history->count; i++) {
         WriteRun *run = &history->runs[i];
+        run->is_at_risk = false;
+        is_stable &= !(run->flags & WRITE_DROPS);
+        is_removed |= (run->flags & WRITE_REMOVES) != 0;
         if (run->flags & (WRITE_DROPS | WRITE_IMPORTS)) continue;
+        bool was_missing = run->is_missing;
         bool has_expired = run->expire_ms != 0 && run->expire_ms <= holding.now_ms;
         run->is_missing = count->fates.items[i] != FATE_KEPT && (run->is_missing || !has_expired);
+        has_changed |= run->is_missing != was_missing;
         if (!run->is_missing) continue;
+        is_stable &= run->unacked == 0;
         WriterLosses *writer = &losses[provenance_writer(count->provenance, run->last)];
         if (count->fates_of_all.items[i] == FATE_KEPT || has_survived_drop(count, history, i)) {
+            run->is_at_risk = true;
             writer->at_risk += run->acked - run->discarded;
             continue;
         }
         writer->discarded += run->acked - run->discarded;
         run->discarded = run->acked;
     }
+    return is_stable && (!is_removed || (!has_changed && history->runs[0].flags & WRITE_CREATES));
+}
+
+/* --- all keys --- */
+
+/* Adds the key's writes at risk to the totals of the settled keys if `sign` is 1, and subtracts them if it is -1. */
+static void add_settled(Provenance *provenance, const KeyHistory *history, int sign)
+{
+    for (uint32_t i = 0; i < history->count; i++) {
+        const WriteRun *run = &history->runs[i];
+        if (run->is_at_risk)
+            provenance->branches.items[lineage_branch(run->last)].settled_at_risk +=
+                (uint64_t)sign * (run->acked - run->discarded);
+    }
+}
+
+static void list_unsettled(Provenance *provenance, KeyHistory *history)
+{
+    array_push(provenance->mem, &provenance->unsettled, history);
+    history->unsettled = provenance->unsettled.count;
+}
+
+void provenance_unsettle(Provenance *provenance, KeyHistory *history)
+{
+    if (provenance->settled_count == 0 || history->unsettled > 0) return;
+    add_settled(provenance, history, -1);
+    list_unsettled(provenance, history);
+}
+
+/* Returns a hash of which of the first `number` writes each copy has. */
+static uint64_t hash_copies(const Provenance *provenance, const Lineages *copies, uint64_t number)
+{
+    uint64_t hash = HASH_START;
+    for (uint32_t i = 0; i < copies->count; i++) {
+        Lineage copy = copies->items[i];
+        bool has_all = lineage_write(copy) >= number ||
+                       copy == provenance->branches.items[lineage_branch(copy)].tip;
+        hash = hash_u64(hash, has_all ? lineage_branch(copy) : copy);
+    }
+    return hash;
+}
+
+static uint64_t hash_settled(const Provenance *provenance, const DataCopies *copies)
+{
+    return hash_u64(hash_copies(provenance, &copies->current, provenance->settled_count),
+                    hash_copies(provenance, &copies->outdated, provenance->settled_count));
+}
+
+static void visit_key(LossCount *count, KeyHistory *history, WriterLosses *losses)
+{
+    Provenance *provenance = count->provenance;
+    bool is_settled = true;
+    history->unsettled = 0;
+    if (history->count == 0) return;
+    if (!is_plainly_kept(count, history)) is_settled = count_key(count, history, losses);
+    else
+        for (uint32_t i = 0; i < history->count; i++)
+            history->runs[i].is_missing = history->runs[i].is_at_risk = false;
+    if (is_settled &&
+        lineage_write(history->runs[history->count - 1].last) <= provenance->settled_count)
+        add_settled(provenance, history, 1);
+    else list_unsettled(provenance, history);
+}
+
+/* Only the writes before the previous count can settle, because later ones may be on their way to replicas. */
+static void visit_keys(LossCount *count, WriterLosses *losses)
+{
+    Provenance *provenance = count->provenance;
+    uint32_t listed = provenance->unsettled.count;
+    bool visits_all = provenance->settled_count == 0 ||
+                      provenance->settled_hash != hash_settled(provenance, count->copies);
+    provenance->settled_count =
+        provenance->settled_count > 0 ? provenance->counted_count : provenance->write_count;
+    provenance->counted_count = provenance->write_count;
+    provenance->settled_hash = hash_settled(provenance, count->copies);
+    for (uint32_t i = 1; i < provenance->branches.count; i++) {
+        Branch *branch = &provenance->branches.items[i];
+        if (visits_all) branch->settled_at_risk = 0;
+        losses[branch->host].at_risk += branch->settled_at_risk;
+    }
+    array_clear(&provenance->unsettled); /* it is refilled in place */
+    for (uint32_t i = 0; !visits_all && i < listed; i++)
+        if (provenance->unsettled.items[i])
+            visit_key(count, provenance->unsettled.items[i], losses);
+    for (uint32_t i = 0; visits_all && i < provenance->places; i++)
+        for (KeyHistory *history = provenance->table[i]; history; history = history->next)
+            visit_key(count, history, losses);
 }
 
 void provenance_count_losses(Provenance *provenance, const DataCopies *copies, WriterLosses *losses)
@@ -170,13 +267,7 @@ void provenance_count_losses(Provenance *provenance, const DataCopies *copies, W
                        .copies = copies,
                        .current = index_copies(provenance, &copies->current),
                        .outdated = index_copies(provenance, &copies->outdated)};
-    for (uint32_t i = 0; i < provenance->places; i++) {
-        for (const KeyHistory *history = provenance->table[i]; history; history = history->next) {
-            if (!is_plainly_kept(&count, history)) count_key(&count, history, losses);
-            else
-                for (uint32_t k = 0; k < history->count; k++) history->runs[k].is_missing = false;
-        }
-    }
+    visit_keys(&count, losses);
     free_index(provenance, count.current);
     free_index(provenance, count.outdated);
     array_deinit(NULL, &count.chosen);

@@ -19,7 +19,8 @@ typedef struct WriterLosses {
 } WriterLosses;
 
 /* Adds to `losses`, which has an entry for each host. A write that is missing counts even if its key has been
- * overwritten since, but not if the key was deleted or had expired before the write went missing. */
+ * overwritten since, but not if the key was deleted or had expired before the write went missing. While writes are at
+ * risk, a count visits only the keys that are not settled (Provenance.settled_count). */
 void provenance_count_losses(Provenance *provenance, const DataCopies *copies,
                              WriterLosses *losses);
 

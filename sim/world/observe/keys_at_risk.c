@@ -2,21 +2,28 @@
  *
  * A host *serves* a slot if clients find the slot's keys there, or would after the failover or restart of a primary
  * that is down. A tracked key in a slot that its host does not serve is tracked on a serving host from then on, or is
- * at risk if none has it. */
+ * at risk if none has it. A periodic count visits only the keys that can have changed since the one before
+ * (sim/store/provenance/key_review.h), unless Sim.long_way is set. */
 #include "sim/world/observe/lost_keys.h"
 
 #include <string.h>
 
+#include "sim/base/hash/hash.h"
 #include "sim/cluster/table/openslots.h"
+#include "sim/store/types/dict.h"
 #include "sim/trace/record.h"
 #include "sim/world/observe/copies.h"
 #include "sim/world/world.h"
 
 /* To bound the cost of counts, each is paid for by virtual time: this much for each host, and PAUSE_PER_KEY for each
- * key that it visits. After a fault, counts may run ahead of that by CREDIT, and by CREDIT_COUNTS times the last. */
+ * key that it covers. After a fault, counts may run ahead of that by CREDIT, and by CREDIT_COUNTS times the last. */
 #define PAUSE_PER_HOST (200 * SIM_US)
 #define CREDIT         SIM_SEC
 #define CREDIT_COUNTS  4
+/* A key that expires within this time does not settle, because its expiry would make a count visit all keys. */
+#define SETTLED_TTL_MS 10000U
+
+typedef enum CountKind { COUNT_AFTER_EVENT, COUNT_PERIODIC } CountKind;
 
 typedef struct Claim {
     uint64_t epoch;
@@ -33,6 +40,8 @@ typedef struct RiskCount {
     Claim *claims; /* by host */
     uint64_t read_count;
     KeyIds counted;
+    KeyReview *review;
+    Dict *names; /* the keys to visit in memories; NULL for all */
     /* The host that is being counted, and the other memories that serve some of its slots. */
     HostId host;
     ARRAY_OF(HostId) servers;
@@ -199,39 +208,86 @@ static bool is_seen(RiskCount *count, const RemovedKey *key, bool is_stranded)
     return false;
 }
 
+static void count_key(RiskCount *count, const Keyspace *keys, Key *key)
+{
+    if (key->tracking == TRACKING_NONE) return;
+    const Claim *claim = &count->claims[count->host];
+    bool is_stranded = claim->is_running && !bitset_has(claim->claimed, key->slot);
+    uint64_t before = count->risk.count;
+    RemovedKey description = {.name = {key->name, key->size},
+                              .id = keyspace_key_id(keys, key),
+                              .expire_ms = key->expire_ms,
+                              .last_write = UINT64_MAX,
+                              .database = keyspace_number(keys),
+                              .slot = key->slot,
+                              .tracking = key->tracking};
+    key->risk = 0;
+    if (is_seen(count, &description, is_stranded)) key->tracking = TRACKING_NONE;
+    else if (count->review->names && count->risk.count > before &&
+             !key_is_expired(key, lost_keys_now_ms(count->sim, count->host) + SETTLED_TTL_MS) &&
+             lost_keys_stays_expected(count->sim, &description))
+        settled_keys_add(&keyspace_origin(keys)->tracker->settled, key, is_stranded);
+    else
+        key_review_add(count->review, description.database, key->slot,
+                       blob_slice(description.name));
+}
+
 static void count_slot(RiskCount *count, const Host *host, uint16_t slot)
 {
-    const Claim *claim = &count->claims[count->host];
-    bool is_stranded = claim->is_running && !bitset_has(claim->claimed, slot), has_tracked = false;
+    bool has_tracked = false;
     for (const Keyspace *keys = host->keys; keys; keys = keyspace_next_database(keys)) {
         for (Key *key = keyspace_first_of_slot(keys, slot); key; key = key->slot_next) {
-            if (key->tracking == TRACKING_NONE) continue;
-            RemovedKey description = {.name = {key->name, key->size},
-                                      .id = keyspace_key_id(keys, key),
-                                      .expire_ms = key->expire_ms,
-                                      .last_write = UINT64_MAX,
-                                      .database = keyspace_number(keys),
-                                      .slot = slot,
-                                      .tracking = key->tracking};
-            if (is_seen(count, &description, is_stranded)) key->tracking = TRACKING_NONE;
-            else has_tracked = true;
+            count_key(count, keys, key);
+            has_tracked |= key->tracking != TRACKING_NONE;
         }
     }
     if (!has_tracked) bitset_remove(host->tracker->tracked_slots, slot);
 }
 
-static void count_memory(RiskCount *count, const Host *host)
+/* Iterates over the host's keys that the review lists, in the slots that the host does not serve. */
+static Key *next_listed(const RiskCount *count, const Host *host, uint32_t *at)
 {
-    uint64_t slots[SLOT_WORDS_ALL], any = 0;
-    for (uint32_t i = 0; i < SLOT_WORDS_ALL; i++) {
+    for (const DictEntry *entry; host->keys && (entry = dict_next(count->names, at));) {
+        Key *key = keyspace_find(host->keys, blob_slice(entry->field));
+        if (key && bitset_has(host->tracker->settled.slots, key->slot)) return key;
+    }
+    return NULL;
+}
+
+static void count_listed(RiskCount *count, const Host *host)
+{
+    SettledKeys *settled = &host->tracker->settled;
+    Key *key;
+    for (uint32_t at = 0; (key = next_listed(count, host, &at));) settled_keys_remove(settled, key);
+    count->read_count += settled->count;
+    count->risk.count += settled->count;
+    count->risk.stranded += settled->stranded;
+    count->sim->observer.keys.is_volatile |= settled->count > 0;
+    count->sim->observer.keys.is_timed |= settled->expiring > 0;
+    for (uint32_t at = 0; (key = next_listed(count, host, &at));) count_key(count, host->keys, key);
+}
+
+/* Finds the slots in which the host can have keys at risk in memory, and their servers. False if there are none. */
+static bool find_unserved(RiskCount *count, const Host *host, uint64_t *slots)
+{
+    uint64_t any = 0;
+    for (uint32_t i = 0; host->tracker->has_tracked && i < SLOT_WORDS_ALL; i++) {
         slots[i] = host->tracker->tracked_slots[i] & ~count->claims[count->host].served[i];
         any |= slots[i];
     }
-    if (any == 0) return;
-    find_servers(count, slots);
-    for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
-         slot = bitset_next(slots, SLOT_COUNT, slot + 1))
-        count_slot(count, host, (uint16_t)slot);
+    if (any != 0) find_servers(count, slots);
+    return any != 0;
+}
+
+static void count_memory(RiskCount *count, const Host *host)
+{
+    uint64_t slots[SLOT_WORDS_ALL];
+    if (!find_unserved(count, host, slots)) return;
+    if (count->names) count_listed(count, host);
+    else
+        for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
+             slot = bitset_next(slots, SLOT_COUNT, slot + 1))
+            count_slot(count, host, (uint16_t)slot);
 }
 
 /* Counts the keys of a list, except those in the slots `served`, which may be NULL. */
@@ -257,7 +313,7 @@ static void count_host(RiskCount *count, HostId number)
     KeyTracker *tracker = host->tracker;
     count->host = number;
     count->risk = (TraceKEYS_AT_RISK){0};
-    if (tracker->has_tracked) count_memory(count, host);
+    count_memory(count, host);
     uint64_t in_memory = count->risk.count;
     count_list(count, &tracker->saved,
                copies_has_memory(host) ? NULL : count->claims[number].served);
@@ -279,12 +335,73 @@ static void count_host(RiskCount *count, HostId number)
                &(TraceRecord){.type = TRACE_KEYS_AT_RISK, .u.KEYS_AT_RISK = count->risk});
 }
 
+/* --- which keys to visit --- */
+
+/* Adds the slots in which keys are or can come to be at risk to `slots`, and returns a hash of who serves them. */
+static uint64_t hash_claims(RiskCount *count, uint64_t *slots)
+{
+    uint64_t hash = HASH_START, unserved[SLOT_WORDS_ALL];
+    for (count->host = 0; count->host < count->sim->hosts.count; count->host++) {
+        const Host *host = world_host(count->sim, count->host);
+        const Claim *claim = &count->claims[count->host];
+        if (!host->tracker || !find_unserved(count, host, unserved)) continue;
+        for (uint32_t i = 0; i < SLOT_WORDS_ALL; i++)
+            slots[i] |= unserved[i] | (claim->claimed[i] & ~claim->served[i]);
+        hash = hash_u64(hash_u64(hash, count->host), claim->is_running);
+        hash = hash_bytes(hash, claim->claimed, sizeof(claim->served));
+        array_push(NULL, &count->servers, count->host);
+        for (uint32_t i = 0; i < count->servers.count; i++) {
+            HostId server = count->servers.items[i];
+            hash = hash_bytes(hash_u64(hash, server), count->claims[server].served,
+                              sizeof(claim->served));
+        }
+    }
+    return hash_bytes(hash, slots, sizeof(unserved));
+}
+
+/* A key counts once, so its copies in memories must be visited together with those in files or in transit. */
+static void review_list(KeyReview *review, const RemovedKeys *keys)
+{
+    for (uint32_t i = 0; review->names && i < keys->count; i++)
+        key_review_add(review, keys->items[i].database, keys->items[i].slot,
+                       blob_slice(keys->items[i].name));
+}
+
+/* Takes the names that the review has listed, if it is still valid, and starts the list for the next count. */
+static void renew_review(RiskCount *count)
+{
+    Sim *sim = count->sim;
+    KeyReview *review = count->review;
+    memset(review->slots, 0, sizeof(review->slots));
+    uint64_t hash = hash_claims(count, review->slots);
+    if (hash != sim->observer.keys.claims_hash) key_review_stop(review);
+    sim->observer.keys.claims_hash = hash;
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        const KeyTracker *tracker = sim->hosts.items[i].tracker;
+        if (!tracker) continue;
+        if (tracker->settled.expiring > 0 &&
+            tracker->settled.expire_ms <= lost_keys_now_ms(sim, (HostId)i))
+            key_review_stop(review);
+        review_list(review, &tracker->saved);
+        review_list(review, &tracker->pending);
+    }
+    count->names = review->names;
+    review->names = dict_create(review->mem);
+    for (uint32_t i = 0; !count->names && i < sim->hosts.count; i++) {
+        KeyTracker *tracker = sim->hosts.items[i].tracker;
+        if (!tracker) continue;
+        tracker->settled = (SettledKeys){.expire_ms = UINT64_MAX};
+        for (uint32_t k = 0; k < SLOT_WORDS_ALL; k++)
+            tracker->settled.slots[k] = ~count->claims[i].served[k];
+    }
+}
+
 /* --- when to count --- */
 
-/* Returns the number of keys that it has read, without those that are now tracked on a serving host. */
-static uint64_t count_hosts(Sim *sim)
+/* Returns the number of keys that it covers, without those that are now tracked on a serving host. */
+static uint64_t count_hosts(Sim *sim, CountKind kind)
 {
-    RiskCount count = {.sim = sim};
+    RiskCount count = {.sim = sim, .review = &sim->observer.provenance->review};
     uint32_t host_count = sim->hosts.count;
     bool has_tracked = false;
     for (uint32_t i = 0; i < host_count; i++) {
@@ -301,24 +418,28 @@ static uint64_t count_hosts(Sim *sim)
     resolve_claims(&count);
     add_migration_targets(&count);
     prefer_replicas(&count);
+    if (kind == COUNT_PERIODIC && !sim->long_way) renew_review(&count);
     for (uint32_t i = 0; i < host_count; i++)
         if (sim->hosts.items[i].tracker) count_host(&count, (HostId)i);
     mem_free(NULL, count.claims, host_count * sizeof(Claim));
     array_deinit(NULL, &count.servers);
+    dict_destroy(count.names, count.review->mem);
     key_ids_deinit(&count.counted);
     return count.read_count;
 }
 
-static void count_now(Sim *sim)
+static void count_now(Sim *sim, CountKind kind)
 {
     KeyObserver *observer = &sim->observer.keys;
     observer->is_volatile = observer->is_timed = false;
-    observer->last_pause = count_hosts(sim) * PAUSE_PER_KEY + sim->hosts.count * PAUSE_PER_HOST;
+    observer->last_pause =
+        count_hosts(sim, kind) * PAUSE_PER_KEY + sim->hosts.count * PAUSE_PER_HOST;
     observer->paid_until =
         (observer->paid_until > sim->now ? observer->paid_until : sim->now) + observer->last_pause;
     observer->write_count = sim->observer.provenance->write_count;
     observer->has_changed = observer->is_urgent = observer->is_postponed = false;
     if (observer->is_volatile || observer->is_timed) observe_want_sample(sim);
+    else key_review_stop(&sim->observer.provenance->review);
 }
 
 void keys_at_risk_update(Sim *sim)
@@ -326,11 +447,12 @@ void keys_at_risk_update(Sim *sim)
     KeyObserver *observer = &sim->observer.keys;
     observer->has_changed = false;
     if (!sim->observer.provenance || !trace_has_observations(sim->trace)) return;
+    key_review_stop(&sim->observer.provenance->review);
     observer->is_postponed =
         !observer->is_urgent &&
         observer->paid_until > sim->now + CREDIT + CREDIT_COUNTS * observer->last_pause;
     if (observer->is_postponed) observe_want_sample(sim);
-    else count_now(sim);
+    else count_now(sim, COUNT_AFTER_EVENT);
 }
 
 void keys_at_risk_sample(Sim *sim)
@@ -342,5 +464,5 @@ void keys_at_risk_sample(Sim *sim)
     observe_want_sample(sim);
     if (sim->now >= observer->paid_until &&
         (observer->is_timed || observer->write_count != sim->observer.provenance->write_count))
-        count_now(sim);
+        count_now(sim, COUNT_PERIODIC);
 }

@@ -56,7 +56,7 @@ void key_ids_deinit(KeyIds *ids)
 
 typedef enum KeyStatus { STATUS_EXPECTED, STATUS_UNACKNOWLEDGED, STATUS_DELETED } KeyStatus;
 
-static uint64_t now_ms_on(const Sim *sim, HostId host)
+uint64_t lost_keys_now_ms(const Sim *sim, HostId host)
 {
     return server_unix_ms(clock_unix_base_ms(sim, &sim->hosts.items[host]), sim->now);
 }
@@ -85,7 +85,7 @@ static KeyStatus status_by_history(const KeyHistory *history, const RemovedKey *
 
 static KeyStatus status_of(const Sim *sim, HostId host, const RemovedKey *key)
 {
-    if (key->expire_ms != 0 && key->expire_ms <= now_ms_on(sim, host)) return STATUS_DELETED;
+    if (key->expire_ms != 0 && key->expire_ms <= lost_keys_now_ms(sim, host)) return STATUS_DELETED;
     HostId server = sim->hosts.items[host].config.cluster_enabled ? HOST_NONE : host;
     const KeyHistory *history = provenance_find_name(sim->observer.provenance, server,
                                                      key->database, blob_slice(key->name));
@@ -96,6 +96,15 @@ static KeyStatus status_of(const Sim *sim, HostId host, const RemovedKey *key)
 bool lost_keys_is_expected(const Sim *sim, HostId host, const RemovedKey *key)
 {
     return status_of(sim, host, key) == STATUS_EXPECTED;
+}
+
+bool lost_keys_stays_expected(const Sim *sim, const RemovedKey *key)
+{
+    const KeyHistory *history = provenance_find_name(sim->observer.provenance, HOST_NONE,
+                                                     key->database, blob_slice(key->name));
+    if (!history || history->count == 0) return true;
+    const WriteRun *last = &history->runs[history->count - 1];
+    return last->acked > 0 && !(last->flags & WRITE_REMOVES);
 }
 
 static Key *find_in(const Keyspace *keys, const RemovedKey *key)
@@ -190,7 +199,7 @@ static void remove_unexpected(KeySearch *search)
 /* Moves the keys that `names` has to the list `found`, and destroys `names`. */
 static void move_found(KeySearch *search, Keyspace *names, RemovedKeys *found)
 {
-    uint64_t now_ms = now_ms_on(search->sim, search->host);
+    uint64_t now_ms = lost_keys_now_ms(search->sim, search->host);
     uint32_t kept = 0;
     for (uint32_t i = 0; i < search->keys.count; i++) {
         const RemovedKey *key = &search->keys.items[i];

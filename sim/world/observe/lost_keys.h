@@ -31,6 +31,9 @@ Key *lost_keys_track_on(Sim *sim, HostId host, const RemovedKey *key);
 /* Would clients miss this key of the host? They would not if it was deleted or has expired, or if they were never told
  * that it exists. */
 bool lost_keys_is_expected(const Sim *sim, HostId host, const RemovedKey *key);
+/* Does an expected key in memory stay expected until it changes or expires, whatever replies arrive? */
+bool lost_keys_stays_expected(const Sim *sim, const RemovedKey *key);
+uint64_t lost_keys_now_ms(const Sim *sim, HostId host); /* the host's Unix time */
 
 /* A set of key IDs on the C heap, by which a key with several tracked copies counts once. */
 typedef struct KeyIds {

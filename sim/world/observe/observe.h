@@ -20,6 +20,7 @@ typedef struct KeyObserver {
     SimTime paid_until;   /* the end of the pause that the counts so far have caused */
     SimSpan last_pause;   /* the last count's share of that pause */
     uint64_t write_count; /* the number of writes in the run at the last count */
+    uint64_t claims_hash; /* who served which slots at the last periodic count */
     bool has_changed;     /* this event may have changed which keys are at risk */
     bool is_urgent;       /* keys that were at risk are lost, so the count must not be postponed */
     bool is_postponed;

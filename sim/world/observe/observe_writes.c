@@ -43,6 +43,8 @@ void observe_real_writes(Sim *sim, const WriteRefs *writes)
         WriteRun *run = provenance_find(sim->observer.provenance, writes->items[i]);
         if (!run) continue;
         if (!has_outdated_writer(sim, run)) return;
+        provenance_unsettle(sim->observer.provenance,
+                            provenance_find_key(sim->observer.provenance, writes->items[i]));
         run->is_missing = sim->observer.has_late_ack = true;
         observe_want_sample(sim);
     }
@@ -109,10 +111,11 @@ static void count_losses(Sim *sim, const DataCopies *copies)
         record_losses(sim, (HostId)i, &losses[i]);
         sim->observer.has_risk |= losses[i].at_risk > 0;
     }
+    if (!sim->observer.has_risk || sim->long_way) sim->observer.provenance->settled_count = 0;
     mem_free(NULL, losses, size);
 }
 
-/* Counting lost writes visits every key, so it is skipped unless the writes that some copy lacks can have changed. */
+/* Counting lost writes can visit every key, so it is skipped unless the writes that a copy lacks can have changed. */
 void observe_losses(Sim *sim)
 {
     Observer *observer = &sim->observer;
