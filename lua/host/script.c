@@ -396,6 +396,7 @@ static bool create_sim(Script *script)
     config.scripts = redis_script_engine();
     config.skips_keyframes = options->skips_keyframes;
     config.spill = options->spill;
+    config.pager = options->pager;
     if (options->has_level) config.trace_level = options->level;
     if (!choose_profile(script, &config, &script->error)) return false;
     snprintf(config.scenario, sizeof(config.scenario), "%s", text_file_name(script->name));

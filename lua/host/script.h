@@ -80,7 +80,8 @@ typedef struct ScriptOptions {
     ScriptWatchdog *watchdog; /* may end a script that takes too much real time; or NULL */
     bool skips_keyframes;     /* the trace keeps no keyframes, as in SimConfig */
     const SpillDevice *spill;
-    bool dates_lines; /* see script_lines.h */
+    const struct Pager *pager; /* as in SimConfig */
+    bool dates_lines;          /* see script_lines.h */
 } ScriptOptions;
 
 typedef struct Script Script;

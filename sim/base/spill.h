@@ -16,7 +16,7 @@ typedef struct SpillDevice {
     SpillFile *(*open)(void); /* creates the temporary file; returns NULL if it cannot */
     /* Appends at `offset`, the size of all successful writes so far. Returns false if nothing was stored. */
     bool (*write)(SpillFile *file, uint64_t offset, const void *bytes, size_t size);
-    /* Reads back the bytes of one write. On failure it ends the program. */
+    /* Reads back some or all bytes of one write. On failure it ends the program. */
     void (*read)(SpillFile *file, uint64_t offset, void *bytes, size_t size);
     void (*close)(SpillFile *file);
     size_t threshold; /* this many bytes stay in memory, so that a small run opens no file */
@@ -30,7 +30,7 @@ void spill_destroy(Spill *spill);
 /* Stores a copy of the bytes and sets *offset. Returns false if they were not stored, or if `spill` is NULL; the caller
  * must then keep them in memory. */
 bool spill_put(Spill *spill, const void *bytes, size_t size, uint64_t *offset);
-/* Reads back the bytes of one spill_put. */
+/* Reads back some or all bytes of one spill_put. */
 void spill_get(Spill *spill, uint64_t offset, void *bytes, size_t size);
 
 #endif

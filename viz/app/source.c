@@ -15,6 +15,7 @@
 #include "viz/os/files.h"
 #include "viz/os/progress.h"
 #include "viz/os/report.h"
+#include "viz/os/spill_file.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -69,6 +70,8 @@ static bool start_script(Source *source, Error *err)
                              .variation = source->options.variation,
                              .pause = source->options.pause,
                              .watchdog = source->options.watchdog,
+                             .spill = spill_file_device(),
+                             .pager = spill_file_pager(),
                              .dates_lines = true};
     Slice text = {source->text, (uint32_t)source->text_size};
     RunUse use = source->options.is_unseen ? RUN_STREAMED : RUN_RECORDED;

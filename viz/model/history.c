@@ -1,6 +1,7 @@
 /* history.c -- reads the records once and keeps journals of what the questions are about. */
 #include "sim/analysis/facts/outline.h"
 #include "sim/base/assert.h"
+#include "sim/trace/file/trace_spill.h"
 #include "sim/trace/state/peer_runs.h"
 #include "sim/trace/record.h"
 #include "viz/model/internal.h"
@@ -35,7 +36,7 @@ void history_deinit(History *history)
     array_deinit(NULL, &history->interesting);
     array_deinit(NULL, &history->changes);
     history_real_deinit(history);
-    for (int i = 0; i < MARK_KIND_COUNT; i++) array_deinit(NULL, &history->marks[i]);
+    for (int i = 0; i < MARK_KIND_COUNT; i++) paged_deinit(&history->marks[i]);
     state_deinit(&history->outline);
     migrations_deinit(&history->migrations);
     bitpool_destroy(history->accepted);
@@ -62,7 +63,7 @@ void history_mark(History *history, MarkKind kind, const TraceRecord *record, No
                  .value = value,
                  .host = record->host,
                  .other = other};
-    array_push(NULL, &history->marks[kind], mark);
+    paged_push(trace_pager(history->trace), &history->marks[kind], mark);
     array_push(NULL, &history->changes, record->seq);
 }
 
@@ -277,7 +278,7 @@ static void count_mark(History *history, MarkKind kind, const TraceRecord *recor
                  .value = value,
                  .host = record->host,
                  .other = NODE_NONE};
-    array_push(NULL, &history->marks[kind], mark);
+    paged_push(trace_pager(history->trace), &history->marks[kind], mark);
 }
 
 static void read_client(History *history, const TraceRecord *record)

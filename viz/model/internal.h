@@ -9,6 +9,7 @@
 
 #include "sim/analysis/facts/membership.h"
 #include "sim/base/bitset.h"
+#include "sim/base/pager.h"
 #include "sim/trace/client_end.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/narration/steps.h"
@@ -62,7 +63,7 @@ typedef struct Mark {
     NodeId other;
 } Mark;
 
-typedef ARRAY_OF(Mark) Marks;
+typedef PAGED_ARRAY_OF(Mark) Marks;
 
 /* Bit sets of the slots that one process has set to MIGRATING or IMPORTING, and of those in which it has keys. */
 typedef struct OpenTrack {

@@ -39,7 +39,7 @@ static int open_unlinked_in(const char *folder)
 }
 
 /* Opens an unlinked file in $TMPDIR if set; else in /var/tmp, and only then in /tmp, which is often kept in memory. */
-static int open_unlinked(void)
+int spill_file_open(void)
 {
     const char *chosen = getenv("TMPDIR");
     if (chosen && chosen[0] != '\0') return open_unlinked_in(chosen);
@@ -52,7 +52,7 @@ static const Segment *own_segment(SpillFile *file, uint64_t offset)
 {
     uint32_t count = file->segments.count;
     if (count == 0 || file->segments.items[count - 1].writer != getpid()) {
-        Segment segment = {.start = offset, .descriptor = open_unlinked(), .writer = getpid()};
+        Segment segment = {.start = offset, .descriptor = spill_file_open(), .writer = getpid()};
         if (segment.descriptor < 0) return NULL;
         array_push(NULL, &file->segments, segment);
     }
@@ -64,17 +64,21 @@ static SpillFile *file_open(void)
     return mem_alloc(NULL, sizeof(SpillFile));
 }
 
-static bool file_write(SpillFile *file, uint64_t offset, const void *bytes, size_t size)
+bool spill_file_write(int descriptor, uint64_t offset, const void *bytes, size_t size)
 {
-    const Segment *segment = own_segment(file, offset);
-    if (!segment) return false;
     for (size_t done = 0; done < size;) {
-        ssize_t part = pwrite(segment->descriptor, (const char *)bytes + done, size - done,
-                              (off_t)(offset - segment->start + done));
+        ssize_t part =
+            pwrite(descriptor, (const char *)bytes + done, size - done, (off_t)(offset + done));
         if (part > 0) done += (size_t)part;
         else if (part == 0 || errno != EINTR) return false;
     }
     return true;
+}
+
+static bool file_write(SpillFile *file, uint64_t offset, const void *bytes, size_t size)
+{
+    const Segment *segment = own_segment(file, offset);
+    return segment && spill_file_write(segment->descriptor, offset - segment->start, bytes, size);
 }
 
 static _Noreturn void fail_to_read(const char *reason)

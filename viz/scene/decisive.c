@@ -1,6 +1,7 @@
 /* decisive.c -- see decisive.h. */
 #include "viz/scene/decisive.h"
 
+#include "sim/trace/file/trace_spill.h"
 #include "sim/trace/record.h"
 #include "sim/trace/report_change.h"
 #include "viz/scene/message.h"
@@ -158,7 +159,7 @@ void decisive_add(DecisiveIndex *index, const Trace *trace, const TraceState *ou
         message = classify(trace, record);
         if (message.purpose != PURPOSE_ROUTINE) add_message(index, message, outline->hosts.count);
         else if (message.kind == MSG_PING || message.kind == MSG_PONG)
-            array_push(NULL, &index->heartbeats, record->seq);
+            paged_push(trace_pager(trace), &index->heartbeats, record->seq);
         return;
     }
     const Transit *known =
@@ -189,7 +190,7 @@ void decisive_deinit(DecisiveIndex *index)
 {
     array_deinit(NULL, &index->messages);
     array_deinit(NULL, &index->waves);
-    array_deinit(NULL, &index->heartbeats);
+    paged_deinit(&index->heartbeats);
     memset(index->failed, 0, sizeof(index->failed));
 }
 

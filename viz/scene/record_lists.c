@@ -1,6 +1,7 @@
 /* record_lists.c -- indexes the records of a trace by type; see record_lists.h. */
 #include "viz/scene/record_lists.h"
 
+#include "sim/trace/file/trace_spill.h"
 #include "sim/trace/record.h"
 
 static bool is_rare(MsgKind kind)
@@ -36,13 +37,12 @@ void record_lists_add(RecordLists *lists, const Trace *trace, const TraceRecord 
     if (!is_listed(record)) return;
     uint16_t type = list_of(record);
     while (lists->by_type.count <= type) array_push(NULL, &lists->by_type, (RecordNumbers){0});
-    array_push(NULL, &lists->by_type.items[type], record->seq);
+    paged_push(trace_pager(trace), &lists->by_type.items[type], record->seq);
 }
 
 void record_lists_deinit(RecordLists *lists)
 {
-    for (uint32_t i = 0; i < lists->by_type.count; i++)
-        array_deinit(NULL, &lists->by_type.items[i]);
+    for (uint32_t i = 0; i < lists->by_type.count; i++) paged_deinit(&lists->by_type.items[i]);
     array_deinit(NULL, &lists->by_type);
 }
 

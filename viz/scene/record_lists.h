@@ -8,10 +8,10 @@
 #ifndef SCENE_RECORD_LISTS_H
 #define SCENE_RECORD_LISTS_H
 
-#include "sim/base/array.h"
+#include "sim/base/pager.h"
 #include "sim/trace/trace.h"
 
-typedef ARRAY_OF(uint64_t) RecordNumbers;
+typedef PAGED_ARRAY_OF(uint64_t) RecordNumbers;
 
 typedef struct RecordLists {
     const Trace *trace;

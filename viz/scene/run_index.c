@@ -3,6 +3,7 @@
 
 #include "sim/analysis/metrics/metrics_peers.h"
 #include "sim/analysis/metrics/requests.h"
+#include "sim/trace/file/trace_spill.h"
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
 #include <string.h>
@@ -18,15 +19,15 @@ void run_index_deinit(RunIndex *index)
     array_deinit(NULL, &index->reasons);
     array_deinit(NULL, &index->calls);
     array_deinit(NULL, &index->orders);
-    array_deinit(NULL, &index->clients);
-    array_deinit(NULL, &index->redirects);
+    paged_deinit(&index->clients);
+    paged_deinit(&index->redirects);
     array_deinit(NULL, &index->rests);
     array_deinit(NULL, &index->paces);
     array_deinit(NULL, &index->pictures);
-    array_deinit(NULL, &index->acks);
+    paged_deinit(&index->acks);
     array_deinit(NULL, &index->acked_of);
     array_deinit(NULL, &index->moves);
-    array_deinit(NULL, &index->touches);
+    paged_deinit(&index->touches);
     array_deinit(NULL, &index->namers);
     array_deinit(NULL, &index->written.places);
     array_deinit(NULL, &index->ordered.places);
@@ -36,9 +37,9 @@ void run_index_deinit(RunIndex *index)
     index->facts = NULL;
     run_index_cool(index);
     run_index_drop(index);
-    array_deinit(NULL, &index->stream);
+    paged_deinit(&index->stream);
     array_deinit(NULL, &index->host_offset);
-    array_deinit(NULL, &index->traffic);
+    paged_deinit(&index->traffic);
     array_deinit(NULL, &index->alone);
     array_deinit(NULL, &index->questions);
     run_index_real_clear(index);
@@ -53,15 +54,15 @@ void run_index_clear(RunIndex *index)
     array_clear(&index->reasons);
     array_clear(&index->calls);
     array_clear(&index->orders);
-    array_clear(&index->clients);
-    array_clear(&index->redirects);
+    paged_deinit(&index->clients);
+    paged_deinit(&index->redirects);
     array_clear(&index->rests);
     array_clear(&index->paces);
     array_clear(&index->pictures);
-    array_clear(&index->acks);
+    paged_deinit(&index->acks);
     array_clear(&index->acked_of);
     array_clear(&index->moves);
-    array_clear(&index->touches);
+    paged_deinit(&index->touches);
     array_clear(&index->namers);
     array_clear(&index->written.places);
     index->written.count = 0;
@@ -71,9 +72,9 @@ void run_index_clear(RunIndex *index)
     if (index->measure) metrics_clear(index->measure);
     run_index_cool(index);
     run_index_drop(index);
-    array_clear(&index->stream);
+    paged_deinit(&index->stream);
     array_clear(&index->host_offset);
-    array_clear(&index->traffic);
+    paged_deinit(&index->traffic);
     array_clear(&index->alone);
     array_clear(&index->questions);
     run_index_real_clear(index);
@@ -93,7 +94,8 @@ static void add_traffic(RunIndex *index, const TraceRecord *record)
 {
     uint64_t bin = record->time / TRAFFIC_BIN;
     if (record->u.MSG_SENT.kind >= MSG_REPL) return; /* not the cluster bus */
-    while (index->traffic.count <= bin) array_push(NULL, &index->traffic, (TrafficBin){0});
+    while (index->traffic.count <= bin) paged_push(index->pager, &index->traffic, (TrafficBin){0});
+    paged_note_change(&index->traffic, bin);
     index->traffic.items[bin].messages++;
     index->traffic.items[bin].bytes += record->u.MSG_SENT.bytes;
 }
@@ -143,7 +145,7 @@ static void count_acked(RunIndex *index, const TraceRecord *record)
     if (end != WRITE_ACKED && end != WRITE_REPEATED) return;
     while (index->acked_of.count <= record->host) array_push(NULL, &index->acked_of, 0);
     ClientAck ack = {record->seq, record->host, ++index->acked_of.items[record->host]};
-    array_push(NULL, &index->acks, ack);
+    paged_push(index->pager, &index->acks, ack);
 }
 
 uint32_t run_index_acked(const RunIndex *index, uint64_t seq, HostId client)
@@ -158,7 +160,7 @@ static void add_client(RunIndex *index, const TraceRecord *record)
     ClientEvent event = {.seq = record->seq, .time = record->time, .client = record->host};
     if (record->type == TRACE_READ_ENDED && !index->first_read) index->first_read = record->seq;
     if (client_operation_ended(&index->parts, record, &event.operation))
-        array_push(NULL, &index->clients, event);
+        paged_push(index->pager, &index->clients, event);
 }
 
 uint32_t run_index_clients(const RunIndex *index, uint64_t seq, SimTime from, uint32_t *end)
@@ -179,7 +181,7 @@ static void add_redirect(RunIndex *index, const TraceRecord *record)
                          .ask = record->u.REDIRECTED.ask,
                          .to = record->u.REDIRECTED.to,
                          .slot = record->u.REDIRECTED.slot};
-    array_push(NULL, &index->redirects, redirect);
+    paged_push(index->pager, &index->redirects, redirect);
 }
 
 uint32_t run_index_redirects(const RunIndex *index, uint64_t seq, SimTime from, uint32_t *end)
@@ -205,7 +207,7 @@ static void add_stream(RunIndex *index, const TraceRecord *record)
                        .time = record->time,
                        .grown = grown > UINT32_MAX ? UINT32_MAX : (uint32_t)grown,
                        .host = record->host};
-    array_push(NULL, &index->stream, mark);
+    paged_push(index->pager, &index->stream, mark);
 }
 
 /* What people ask "why?" about: decisions, and what happens to processes. */
@@ -335,6 +337,7 @@ void run_index_update(RunIndex *index, const Trace *trace)
     TraceRecord record;
     if (trace_count(trace) < index->seq) run_index_clear(index);
     if (!index->measure) index->measure = metrics_create();
+    index->pager = trace_pager(trace);
     requests_enable(index->measure);
     index->facts = metrics_facts(index->measure);
     run_index_warm(index);

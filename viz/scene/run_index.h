@@ -7,7 +7,7 @@
 #define SCENE_RUN_INDEX_H
 
 #include "sim/analysis/facts/run_facts.h"
-#include "sim/base/array.h"
+#include "sim/base/pager.h"
 #include "sim/trace/client_end.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/trace.h"
@@ -122,6 +122,7 @@ typedef struct Measured Measured;
 typedef struct RunIndex {
     uint64_t seq;          /* the last record that has been indexed */
     uint64_t limit;        /* later records are not read yet; 0: no limit */
+    const Pager *pager;    /* that of the trace, for the lists that grow with every request */
     Metrics *measure;      /* the clients' metrics; NULL before the first update */
     const RunFacts *facts; /* the run's outages, faults and migrations; not owned */
     HeatCache *heat;       /* cached request counts for the heat map of the slots */
@@ -130,27 +131,27 @@ typedef struct RunIndex {
     IndexEntries reasons;  /* the nodes' decisions that the tab "Why?" can explain */
     IndexEntries calls;    /* the records of commands, and of single requests and their replies */
     IndexEntries orders;   /* the operator's CLUSTER and MIGRATE commands, and their replies */
-    ARRAY_OF(ClientEvent) clients;
+    PAGED_ARRAY_OF(ClientEvent) clients;
     /* The record at which a workload's first read ended; 0 if there is none. */
     uint64_t first_read;
     ClientParts parts;
-    ARRAY_OF(Redirect) redirects;
+    PAGED_ARRAY_OF(Redirect) redirects;
     IndexEntries rests;    /* when workloads became idle (is_end is set) or resumed */
     IndexEntries paces;    /* the PACE records, by which a script sets the playback speed */
     IndexEntries pictures; /* the PICTURE records: illustrations that a script displays */
 
-    ARRAY_OF(ClientAck) acks;
+    PAGED_ARRAY_OF(ClientAck) acks;
     ARRAY_OF(uint32_t) acked_of; /* by HostId: the number of acknowledged writes so far */
     ARRAY_OF(KeysMoved) moves;
-    ARRAY_OF(SlotTouch) touches;
+    PAGED_ARRAY_OF(SlotTouch) touches;
     /* The `touches` that may name a new key: those of single commands, and each key's first acked workload write. */
     ARRAY_OF(SlotTouch) namers;
     KeySet written;           /* keys that workloads have written */
     KeySet ordered;           /* keys written by individual commands, not by workloads */
     ARRAY_OF(SlotTouch) keys; /* the first write of each key */
-    ARRAY_OF(StreamMark) stream;
+    PAGED_ARRAY_OF(StreamMark) stream;
     ARRAY_OF(uint64_t) host_offset; /* by HostId: the last replication offset */
-    ARRAY_OF(TrafficBin) traffic;
+    PAGED_ARRAY_OF(TrafficBin) traffic;
 
     ARRAY_OF(HostId) alone; /* servers without cluster mode: their keys have no slots */
     ARRAY_OF(IndexQuestion) questions;

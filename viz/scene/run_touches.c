@@ -87,6 +87,6 @@ void run_index_touch(RunIndex *index, const TraceRecord *record)
                                                          : HOST_NONE;
     if (slot < 0 || is_alone(index, server)) return;
     SlotTouch touch = {.seq = record->seq, .time = record->time, .slot = (uint16_t)slot};
-    array_push(NULL, &index->touches, touch);
+    paged_push(index->pager, &index->touches, touch);
     if (may_name_key(index, record, touch)) array_push(NULL, &index->namers, touch);
 }

@@ -376,6 +376,7 @@ static void share_spill(Metrics *measure, const Trace *trace)
     tally_set_spill(&measure->by_slot, trace_spill(trace));
     tally_set_spill(&measure->slot_times, trace_spill(trace));
     tally_set_spill(&measure->lag, trace_spill(trace));
+    request_log_set_pager(measure->requests, trace_pager(trace));
 }
 
 void metrics_take(Metrics *measure, const Trace *trace, const TraceRecord *record)

@@ -8,6 +8,7 @@
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/analysis/facts/stretches.h"
 #include "sim/analysis/metrics/tally.h"
+#include "sim/base/pager.h"
 #include "sim/base/bins.h"
 #include "sim/base/ids.h"
 #include "sim/trace/client_end.h"
@@ -138,6 +139,7 @@ const Stretches *metrics_outages(const Metrics *measure, MetricKind kind, uint32
                                  SimTime *since);
 
 /* Frees the log of client requests. Like all request_log functions, it accepts NULL. */
+void request_log_set_pager(RequestLog *log, const Pager *pager);
 void request_log_destroy(RequestLog *log);
 /* Logs a request of the client `number`; `span` ends at SIM_TIME_NEVER while it is unanswered. `recovered` is when the
  * replying server last resumed service, or 0; a request that was sent before then counts as delayed. */

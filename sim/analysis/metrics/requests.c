@@ -4,6 +4,8 @@
 #include "sim/analysis/metrics/metrics_internal.h"
 #include "sim/trace/record.h"
 
+#define GROUP_REQUESTS 64U
+
 /* A request that ended without delay, as most do. It holds running totals, so a query need not visit each request. */
 typedef struct PromptRequest {
     SimTime sent, ended;
@@ -18,12 +20,14 @@ typedef struct SlowRequest {
 
 typedef struct ClientLog {
     uint32_t number;
-    ARRAY_OF(PromptRequest) prompt; /* sorted by sending time */
-    ARRAY_OF(SlowRequest) slow;     /* sorted by end time; unfinished requests are last */
+    PAGED_ARRAY_OF(PromptRequest) prompt; /* sorted by sending time */
+    ARRAY_OF(SimTime) groups;             /* the sending time of every GROUP_REQUESTS-th of those */
+    ARRAY_OF(SlowRequest) slow;           /* sorted by end time; unfinished requests are last */
     uint64_t affected;
 } ClientLog;
 
 struct RequestLog {
+    const Pager *pager;
     ARRAY_OF(ClientLog) clients;
     SimTime pause_end; /* when a server last stopped pausing its clients */
     SimSpan longest_pause;
@@ -37,11 +41,17 @@ void requests_enable(Metrics *metrics)
     if (!metrics->requests) metrics->requests = mem_alloc(NULL, sizeof(RequestLog));
 }
 
+void request_log_set_pager(RequestLog *log, const Pager *pager)
+{
+    if (log) log->pager = pager;
+}
+
 void request_log_destroy(RequestLog *log)
 {
     if (!log) return;
     for (uint32_t i = 0; i < log->clients.count; i++) {
-        array_deinit(NULL, &log->clients.items[i].prompt);
+        paged_deinit(&log->clients.items[i].prompt);
+        array_deinit(NULL, &log->clients.items[i].groups);
         array_deinit(NULL, &log->clients.items[i].slow);
     }
     array_deinit(NULL, &log->clients);
@@ -61,10 +71,10 @@ static PromptRequest sums_before(const ClientLog *client, uint32_t index)
     return index > 0 ? client->prompt.items[index - 1] : (PromptRequest){0};
 }
 
-static void insert_prompt(ClientLog *client, PromptRequest request)
+static void insert_prompt(ClientLog *client, const Pager *pager, PromptRequest request)
 {
     uint32_t at = client->prompt.count;
-    array_push(NULL, &client->prompt, request);
+    paged_push(pager, &client->prompt, request);
     PromptRequest *items = client->prompt.items;
     for (; at > 0 && items[at - 1].sent > request.sent; at--) {
         items[at] = items[at - 1];
@@ -74,6 +84,10 @@ static void insert_prompt(ClientLog *client, PromptRequest request)
     request.served += sums_before(client, at).served;
     request.failed += sums_before(client, at).failed;
     items[at] = request;
+    paged_note_change(&client->prompt, at);
+    client->groups.count = at / GROUP_REQUESTS;
+    for (uint32_t i = at - at % GROUP_REQUESTS; i < client->prompt.count; i += GROUP_REQUESTS)
+        array_push(NULL, &client->groups, items[i].sent);
 }
 
 static void drop_pending(ClientLog *client)
@@ -101,8 +115,9 @@ void request_log_add(RequestLog *log, uint32_t number, Stretch span, uint32_t wh
     if (is_delayed || result == REQUESTS_PAUSED)
         array_push(NULL, &client->slow, (SlowRequest){span.from, span.to, weight, result});
     else
-        insert_prompt(client, (PromptRequest){span.from, span.to, is_served ? weight : 0,
-                                              is_served ? 0 : weight});
+        insert_prompt(
+            client, log->pager,
+            (PromptRequest){span.from, span.to, is_served ? weight : 0, is_served ? 0 : weight});
 }
 
 void request_log_drop_pending(RequestLog *log)
@@ -158,6 +173,23 @@ static uint32_t count_sent_before(const ClientLog *client, SimTime time)
     return at;
 }
 
+/* Reads only one group of requests, so that a chart of the whole run does not bring them all back into memory. */
+static PromptRequest sums_sent_before(const ClientLog *client, SimTime time)
+{
+    uint32_t group, at;
+    array_search(group, 0, client->groups.count, client->groups.items[group] < time);
+    if (group == 0) return (PromptRequest){0};
+    uint32_t first = (group - 1) * GROUP_REQUESTS;
+    uint32_t count = group < client->groups.count ? GROUP_REQUESTS : client->prompt.count - first;
+    PromptRequest buffer[GROUP_REQUESTS];
+    const PromptRequest *items = client->prompt.items + first;
+    const PagedBlock *block = client->prompt.block;
+    if (block)
+        items = block->pager->peek(block, first * sizeof(*items), count * sizeof(*items), buffer);
+    array_search(at, 1, count, items[at].sent < time);
+    return items[at - 1];
+}
+
 static void add_totals(const ClientLog *client, SimTime now, RequestTotals *totals)
 {
     uint32_t settled = count_sent_before(client, now > WAITING_MIN ? now - WAITING_MIN : 0);
@@ -196,10 +228,10 @@ static void add_bins(const Metrics *metrics, const ClientLog *client, Stretch wi
                      RequestBin *bins, uint32_t count)
 {
     SimSpan span = window.to - window.from;
-    PromptRequest before = sums_before(client, count_sent_before(client, window.from));
+    PromptRequest before = sums_sent_before(client, window.from);
     for (uint32_t i = 0; i < count; i++) {
         SimTime end = window.from + span * (i + 1) / count;
-        PromptRequest sums = sums_before(client, count_sent_before(client, end));
+        PromptRequest sums = sums_sent_before(client, end);
         bins[i].counts[REQUESTS_SERVED] += sums.served - before.served;
         bins[i].counts[REQUESTS_FAILED] += sums.failed - before.failed;
         before = sums;

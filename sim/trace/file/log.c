@@ -6,6 +6,10 @@
 
 #include <string.h>
 
+/* With a pager, this many blocks at the start stay in memory, so that a short run needs no file. As many others can be
+ * read back before they are released. */
+#define KEPT_BLOCKS 16U
+
 void log_init(Log *log, Mem *mem)
 {
     *log = (Log){.mem = mem};
@@ -18,7 +22,8 @@ static void free_bytes(const Log *log, uint32_t number)
 {
     LogReading *reading = log->reading;
     LogBlock *block = &log->blocks.items[number];
-    mem_free(log->mem, block->bytes, block->capacity);
+    if (!block->region) mem_free(log->mem, block->bytes, block->capacity);
+    else if (block->bytes == block->region->bytes) log->pager->destroy(block->region);
     block->bytes = NULL;
     array_deinit(log->mem, &block->places);
     for (uint32_t i = 0; i < LOG_CURSORS; i++) {
@@ -47,6 +52,34 @@ static void evict_oldest(const Log *log)
     free_bytes(log, (uint32_t)(oldest - log->blocks.items));
 }
 
+static void note_change(const Log *log, const LogBlock *block)
+{
+    if (block->region)
+        log->pager->note_change(block->region, (size_t)(block->bytes - block->region->bytes));
+}
+
+/* Places a new block after the previous one. A region cannot move, so a full one is followed by a larger one. */
+static void place_in_region(const Log *log, LogBlock *block)
+{
+    const LogBlock *previous = block - 1;
+    PagedBlock *region = previous->region;
+    uint8_t *next = previous->bytes + previous->capacity;
+    bool fits = region && (size_t)(region->bytes + region->size - next) >= block->capacity;
+    block->region = fits ? region : log->pager->create((size_t)log->size + block->capacity);
+    block->bytes = fits ? next : block->region->bytes;
+    note_change(log, block);
+}
+
+static void release_regions(const Log *log)
+{
+    for (uint32_t i = KEPT_BLOCKS; i < log->blocks.count; i++) {
+        const LogBlock *block = &log->blocks.items[i];
+        if (block->bytes == block->region->bytes) log->pager->release(block->region);
+    }
+    log->reading->released_at = log->reading->count;
+    log->reading->paged_count = 0;
+}
+
 static void make_resident(const Log *log, uint32_t number)
 {
     LogReading *reading = log->reading;
@@ -55,7 +88,8 @@ static void make_resident(const Log *log, uint32_t number)
         if (reading->resident_count == LOG_RESIDENT) evict_oldest(log);
         reading->resident[reading->resident_count++] = number;
     }
-    block->bytes = mem_alloc(log->mem, block->capacity);
+    if (log->pager && number >= KEPT_BLOCKS) place_in_region(log, block);
+    else block->bytes = mem_alloc(log->mem, block->capacity);
     if (block->packed.size > 0) packed_unpack(&block->packed, log->spill, block->bytes);
     array_push(log->mem, &block->places, (LogPlace){0, block->before});
 }
@@ -64,6 +98,9 @@ static LogBlock *use_block(const Log *log, uint32_t number)
 {
     LogBlock *block = &log->blocks.items[number];
     if (!block->bytes) make_resident(log, number);
+    if (block->region && block->used <= log->reading->released_at &&
+        ++log->reading->paged_count == KEPT_BLOCKS)
+        release_regions(log);
     block->used = ++log->reading->count;
     return block;
 }
@@ -81,7 +118,7 @@ SimTime log_block_end(const Log *log, uint32_t number)
 
 static void drop_blocks(Log *log, uint32_t kept)
 {
-    for (uint32_t i = kept; i < log->blocks.count; i++) {
+    for (uint32_t i = log->blocks.count; i-- > kept;) {
         log->size -= log->blocks.items[i].size;
         free_bytes(log, i);
         packed_deinit(log->mem, &log->blocks.items[i].packed);
@@ -270,6 +307,7 @@ static void reopen(Log *log, uint64_t count)
     while (end.seq <= count) read_next(log, &end, &record);
 
     LogBlock *block = &log->blocks.items[end.block];
+    note_change(log, block);
     packed_deinit(log->mem, &block->packed);
     log->size -= block->size - end.place.offset;
     log->time = end.place.before;

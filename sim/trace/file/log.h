@@ -3,11 +3,13 @@
  *
  * Records lie in blocks, and never straddle two. A block indexes every LOG_INDEX_STEP-th record, so that a random read
  * decodes few others. A few cursors remember where reading stopped, so that sequential reads decode each record once. A
- * log with a spill keeps only the LOG_RESIDENT most recently used blocks in memory, and compresses the others. */
+ * log with a spill keeps only the LOG_RESIDENT most recently used blocks in memory, and compresses the others. In a
+ * log with a pager, all blocks keep their addresses. */
 #ifndef TRACE_LOG_H
 #define TRACE_LOG_H
 
 #include "sim/base/array.h"
+#include "sim/base/pager.h"
 #include "sim/trace/file/block.h"
 #include "sim/trace/file/codec.h"
 #include "sim/trace/state/peer_runs.h"
@@ -32,6 +34,8 @@ typedef struct LogBlock {
     ARRAY_OF(LogPlace) places; /* the start of every LOG_INDEX_STEP-th record, as far as known */
     PackedBlock packed;        /* the compressed form, made when the block first leaves the cache */
     uint64_t used; /* the log's read counter at the block's last use, for LRU eviction */
+    PagedBlock *
+        region; /* the memory that `bytes` shares with neighbouring blocks; NULL if it has its own */
 } LogBlock;
 
 /* A saved read position in the trace, just before record `seq`; it speeds up sequential reads. seq 0: unused. */
@@ -48,11 +52,14 @@ typedef struct LogReading {
     uint64_t count;                  /* reads so far; the clock for least-recently-used eviction */
     uint32_t resident[LOG_RESIDENT]; /* the blocks kept uncompressed, if the log has a spill file */
     uint32_t resident_count;
+    uint64_t released_at; /* the read counter when the pager last released the old blocks */
+    uint32_t paged_count; /* the blocks that have been used since then */
 } LogReading;
 
 typedef struct Log {
     Mem *mem;
-    Spill *spill; /* the temporary file for old blocks; borrowed, and may be NULL */
+    Spill *spill;       /* the temporary file for old blocks; borrowed, and may be NULL */
+    const Pager *pager; /* the alternative to `spill`; may be NULL */
     ARRAY_OF(LogBlock) blocks;
     uint64_t count;      /* the number of records */
     uint64_t size;       /* bytes of all records */
