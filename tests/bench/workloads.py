@@ -2,7 +2,8 @@
 """Measures the CPU time and peak memory of `slotscope` on whole workloads, and prints a Markdown table.
 
 With --base, the program of an older commit runs each workload in turn with the current one, and the table has ratios.
-Exit status: 1 if the current program fails a workload or exceeds the limit, 2 for invalid arguments.
+A second table compares jobs with the same jobs at ten times the size; `--only growth` selects all of these.
+Exit status: 1 if the current program fails a workload or exceeds a limit, 2 for invalid arguments.
 """
 
 import argparse
@@ -80,6 +81,29 @@ WORKLOADS = [
         is_long=True,
     ),
     Workload("day", "A day of 100 requests per second", "run requests.lua --story --set time=1d", is_long=True),
+]
+
+
+@dataclass(frozen=True)
+class Growth:
+    name: str
+    description: str  # in this and in the command, {} stands for the size
+    command: str
+    size: int
+    limits_memory: bool = False  # otherwise the limit applies to the CPU time
+
+
+CPU_GROWTH_MAX = 20  # for ten times the size; a quadratic cost would give 100
+MEMORY_GROWTH_MAX = 1.5
+GROWTHS = [
+    Growth("split-brain", "A split brain of {} s", "run split-brain.lua --quiet --set time={}s", 60),
+    Growth("rivals", "{} s, and both sides write", "run split-brain.lua --quiet --set rival=true --set time={}s", 60),
+    *(
+        Growth(kind, "{:,} members", f"run members.lua --quiet --set type={kind} --set members={{}}", 20_000)
+        for kind in ("string", "hash", "set", "intset", "list", "zset", "geo", "stream")
+    ),
+    Growth("story", "{} h of 20 clients", "run clients.lua --story --set time={}h", 1, limits_memory=True),
+    Growth("free-play", "{} h of idle free play", "render free-play --at {}h -o free.png", 1, limits_memory=True),
 ]
 
 
@@ -204,13 +228,40 @@ def run_all(programs: dict[Path, Path], workloads: list[Workload], rounds: int, 
     return has_passed
 
 
-def select(only: str, has_long: bool, parser: argparse.ArgumentParser) -> list[Workload]:
+def measure_growth(program: Path, growth: Growth, folder: Path, limit: int) -> bool:
+    small, large = (
+        measure(program, Workload(growth.name, "", growth.command.format(size)), folder, limit)
+        for size in (growth.size, 10 * growth.size)
+    )
+    unit, most = (" MiB", MEMORY_GROWTH_MAX) if growth.limits_memory else (" s", CPU_GROWTH_MAX)
+    first, second = (usage.mebibytes if growth.limits_memory else usage.seconds for usage in (small, large))
+    has_passed = large.is_complete and second <= most * first
+    figures = [figure(first, unit, small.is_complete), figure(second, unit, large.is_complete), ratio(second, first)]
+    verdict = f"{most}" if has_passed else f"{most}, FAILED"
+    print_row([f"`{growth.name}`", growth.description.format(growth.size), *figures, verdict])
+    return has_passed
+
+
+def run_growths(program: Path, growths: list[Growth], folder: Path, limit: int) -> bool:
+    print("\n| Workload | Size | Cost | At ten times the size | Ratio | Limit |\n|---|---|--:|--:|--:|--:|")
+    has_passed = True
+    for growth in growths:
+        try:
+            has_passed &= measure_growth(program, growth, folder, limit)
+        except WorkloadError as error:
+            print(f"slotscope: {error}", file=sys.stderr)
+            has_passed = False
+    return has_passed
+
+
+def select(only: str, has_long: bool, parser: argparse.ArgumentParser) -> tuple[list[Workload], list[Growth]]:
     names = set(only.replace(",", " ").split())
-    known = [workload.name for workload in WORKLOADS]
+    known = [*(each.name for each in WORKLOADS), "growth", *(each.name for each in GROWTHS)]
     for name in sorted(names - set(known)):
         parser.error(f"there is no workload {name}; choose from {', '.join(known)}")
     names |= {workload.needs for workload in WORKLOADS if workload.name in names}
-    return [each for each in WORKLOADS if (each.name in names if names else has_long or not each.is_long)]
+    workloads = [each for each in WORKLOADS if (each.name in names if names else has_long or not each.is_long)]
+    return workloads, [each for each in GROWTHS if not names or names & {"growth", each.name}]
 
 
 def main() -> int:
@@ -226,7 +277,7 @@ def main() -> int:
         parser.error("--rounds and --limit must be at least 1")
     inherited = resource.getrlimit(resource.RLIMIT_CPU)[1]
     limit = options.limit if inherited == resource.RLIM_INFINITY else min(options.limit, inherited)
-    workloads = select(options.only, options.long, parser)
+    workloads, growths = select(options.only, options.long, parser)
     paths = [Path(options.base[1]), options.program] if options.base else [options.program]
     with tempfile.TemporaryDirectory() as work:
         programs = {Path(work, str(i)): path.resolve() for i, path in enumerate(paths)}
@@ -234,8 +285,12 @@ def main() -> int:
             folder.mkdir()
         if any(workload.name == "rdb" for workload in workloads):
             write_rdb(Path(work, "dump.rdb"))
-        print_heading(options.base and options.base[0])
-        return 0 if run_all(programs, workloads, options.rounds, limit) else 1
+        if workloads:
+            print_heading(options.base and options.base[0])
+        has_passed = run_all(programs, workloads, options.rounds, limit)
+        if growths:
+            has_passed &= run_growths(options.program.resolve(), growths, Path(work), limit)
+        return 0 if has_passed else 1
 
 
 if __name__ == "__main__":
