@@ -49,6 +49,7 @@ WORKLOADS = [
     Workload("zone-loss", "300 nodes lose a zone for 30 s; with a trace", f"run zone-loss.lua --quiet --trace {TRACE}"),
     Workload("open", "The first picture of that trace", f"render {TRACE} --at 1 -o first.png", needs="zone-loss"),
     Workload("zone-cut", "A third of 300 nodes is cut off for 35 s", f"run {ZONE_CUT}"),
+    Workload("zone-story", "The story of that scenario", f"run {ZONE_CUT} --story"),
     Workload("slides", "The slides of that scenario", f"render {ZONE_CUT} -o slides.pdf"),
     Workload("pdf-30", "The PDF of a lesson of 30 beats", "render beats.lua --set beats=30 -o beats.pdf"),
     Workload("pdf-300", "The same with 300 beats", "render beats.lua --set beats=300 -o beats.pdf"),

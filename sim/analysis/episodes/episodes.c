@@ -310,25 +310,7 @@ RunResult episodes_result(Episodes *self)
     RunResult result = {.impact = impact_so_far(self),
                         .knows_owners = trace_header(self->trace)->level > 0,
                         .failovers = self->facts->failovers.promotions.count};
-    for (uint32_t i = 0; i < result.failovers; i++)
-        result.handovers += self->facts->failovers.promotions.items[i].kind == FAILOVER_MANUAL;
-    MigrationProgress progress = {0};
-    size_t size = sizeof(HostId) * 2 * SLOT_COUNT;
-    HostId *owners = mem_alloc(NULL, size);
-    episodes_owners(self, owners, owners + SLOT_COUNT);
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
-        result.new_owner_slots += owners[slot] != owners[SLOT_COUNT + slot];
-    mem_free(NULL, owners, size);
-    for (uint32_t i = 0; i < self->facts->migrations.list.count; i++) {
-        const SlotMigration *migration = &self->facts->migrations.list.items[i];
-        migration_progress(migration, self->now, &progress);
-        result.migrated_slots += progress.moved;
-        result.migrated_keys += progress.keys;
-        if (progress.moved == 0) continue;
-        SimTime end = migration->moves.items[progress.moved - 1].time;
-        if (progress.status == MIGRATION_FINISHED) end = migration->end.time;
-        result.migration_time += end - migration->begin.time;
-    }
-    migration_progress_deinit(&progress);
+    for (uint32_t i = 0; i < self->facts->migrations.list.count; i++)
+        result.migrated_slots += self->facts->migrations.list.items[i].moves.count;
     return result;
 }

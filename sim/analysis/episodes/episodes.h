@@ -53,14 +53,11 @@ typedef struct Caption {
     bool is_risk;        /* that cause puts data at risk, and is no obstacle */
 } Caption;
 
-/* A summary of the run so far. `new_owner_slots` counts the slots whose owner is not the first that served them. */
+/* A summary of the run so far. */
 typedef struct RunResult {
     ClientImpact impact;
-    uint32_t new_owner_slots, failovers, migrated_slots;
-    uint64_t migrated_keys;
-    SimSpan migration_time;
-    uint32_t handovers; /* how many of the failovers were planned */
-    bool knows_owners;  /* false for a trace of level 0, which records no failovers or owners */
+    uint32_t failovers, migrated_slots;
+    bool knows_owners; /* false for a trace of level 0, which records no failovers or owners */
 } RunResult;
 
 static inline bool moment_is_after(Moment a, Moment b)

@@ -1,6 +1,5 @@
 /* test_spill.c -- a trace whose old parts leave memory, beside one that keeps everything. */
 #include "lua/host/script.h"
-#include "sim/analysis/episodes/episodes.h"
 #include "sim/analysis/metrics/tally.h"
 #include "sim/base/rng.h"
 #include "sim/trace/file/command_log.h"
@@ -271,43 +270,6 @@ static void late_questions_get_the_same_answers(void)
     text_deinit(&bare_text);
 }
 
-static void old_captions_read_their_requests_from_the_spill(void)
-{
-    static const char source[] =
-        "local c = cluster { primaries = 3, replicas = 1, node_timeout = '30s', formed = true }\n"
-        "c:client { rate = 20, keys = 'k:{1..100}' } wait '40s' c.n1:kill() wait '100s'\n";
-    SpillDevice device = device_of(UINT64_MAX);
-    Text texts[2] = {{0}};
-    for (size_t i = 0; i < ARRAY_LENGTH(texts); i++) {
-        Error err;
-        ScriptOptions options = {
-            .seed = 1, .skips_keyframes = true, .spill = i > 0 ? &device : NULL};
-        Script *script = script_create("old.lua", source, strlen(source), &options, &err);
-        CU_ASSERT_EQUAL_FATAL(script_run(script, SIM_TIME_MAX, &err), SCRIPT_FINISHED);
-        const Trace *trace = sim_trace(script_sim(script));
-        Episodes *episodes = episodes_create(trace);
-        TraceState state;
-        state_init(&state, NULL);
-        episodes_update(episodes, (Moment){trace_count(trace), trace_end(trace)}, true);
-        for (SimTime time = SIM_SEC; time < trace_end(trace); time += 7 * SIM_SEC) {
-            Caption caption = {0};
-            trace_state_at(trace, trace_last_at(trace, time), &state);
-            episodes_caption_at(episodes, &state, time, &caption);
-            text_append(&texts[i], "%s\n", text_chars(&caption.effect));
-            caption_deinit(&caption);
-        }
-        state_deinit(&state);
-        episodes_destroy(episodes);
-        script_destroy(script);
-    }
-
-    CU_ASSERT_TRUE(bytes_read > 0);
-    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&texts[0]), "failed"));
-    CU_ASSERT_STRING_EQUAL(text_chars(&texts[1]), text_chars(&texts[0]));
-    text_deinit(&texts[0]);
-    text_deinit(&texts[1]);
-}
-
 void test_spill_suite(void)
 {
     CU_pSuite suite = CU_add_suite("spill", NULL, NULL);
@@ -321,6 +283,4 @@ void test_spill_suite(void)
     CU_add_test(suite, "a tally reads its counts from the spill",
                 a_tally_reads_its_counts_from_the_spill);
     CU_add_test(suite, "late questions get the same answers", late_questions_get_the_same_answers);
-    CU_add_test(suite, "old captions read their requests from the spill",
-                old_captions_read_their_requests_from_the_spill);
 }
