@@ -95,8 +95,6 @@ static const LabelPattern patterns[] = {
          0),
     NODE("F|FAIL|marked FAIL", is_flagged, FLAG_FAIL),
     NODE("?|PFAIL|suspected", is_flagged, FLAG_PFAIL),
-    NODE("suspected by # of #", is_suspected_by, 0),
-    NODE("not suspected yet", is_unsuspected, 0),
     NODE("reaches # of #|reaches # of # voters", reaches, 0),
     NODE("candidate|has # of # votes needed", is_candidate, 0),
     NODE("asks in # s|asks for votes in # s", waits_for_election, REASON_ELECTION_DELAY),

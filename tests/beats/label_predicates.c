@@ -277,16 +277,6 @@ bool counts_suspected(const Claim *claim)
            claim->numbers[0] <= count_hosts(claim, is_flagged);
 }
 
-bool is_unsuspected(const Claim *claim, HostId host)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < claim->state->hosts.count; i++)
-        count += is_voter(claim, (HostId)i) &&
-                 state_belief(claim->state, (HostId)i, process_of(claim, host)->node)->flags &
-                     (FLAG_PFAIL | FLAG_FAIL);
-    return count == 0;
-}
-
 /* Whether some running node counts this many primaries with slots. */
 static bool is_cluster_size(const Claim *claim, uint32_t index)
 {
@@ -298,18 +288,6 @@ static bool is_cluster_size(const Claim *claim, uint32_t index)
         if (is_number(claim, index, count)) return true;
     }
     return false;
-}
-
-bool is_suspected_by(const Claim *claim, HostId host)
-{
-    uint32_t least = 0;
-    for (uint32_t i = 0; i < claim->state->hosts.count; i++)
-        least += is_voter(claim, (HostId)i) &&
-                 state_belief(claim->state, (HostId)i, process_of(claim, host)->node)->flags &
-                     FLAG_PFAIL;
-    return claim->numbers[0] >= least &&
-           claim->numbers[0] <= truth_count_flags(claim->truth, host, FLAG_PFAIL, true) &&
-           is_cluster_size(claim, 1);
 }
 
 bool suspects_peer(const Claim *claim, HostId host)

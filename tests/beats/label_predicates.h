@@ -39,11 +39,11 @@ bool is_number(const Claim *claim, uint32_t index, uint64_t count);
 HostPredicate is_down, is_frozen, has_condition, is_silent, has_exited, has_restarted,
     has_full_disk, is_slowed, is_replaced, has_replaced, is_replaced_by, is_rival, replicates,
     is_voter, has_epoch, compares_epochs, has_link_state, has_new_id, has_primary_down,
-    has_primary_cut_off, has_no_replica, is_removed, is_flagged, is_unsuspected, is_suspected_by,
-    suspects_peer, refuses, refuses_reads, serves_reads, accepts_writes, fails_because, waits,
-    is_candidate, waits_for_election, has_voted, has_decided, was_refused, is_blocked_by, reaches,
-    cannot_replace, has_writes_at_risk, has_lost_writes, stores_keys, had_keys, has_open_slot,
-    is_bypassed, has_link_fault, is_in_zone, is_any, is_failed, is_down_and_flagged, is_member,
+    has_primary_cut_off, has_no_replica, is_removed, is_flagged, suspects_peer, refuses,
+    refuses_reads, serves_reads, accepts_writes, fails_because, waits, is_candidate,
+    waits_for_election, has_voted, has_decided, was_refused, is_blocked_by, reaches, cannot_replace,
+    has_writes_at_risk, has_lost_writes, stores_keys, had_keys, has_open_slot, is_bypassed,
+    has_link_fault, is_in_zone, is_any, is_failed, is_down_and_flagged, is_member,
     is_refusing_voter, is_replaced_claimant, is_replica, is_primary, is_promoted, is_demoted,
     reaches_no_majority, counts_no_majority;
 

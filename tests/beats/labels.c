@@ -278,6 +278,15 @@ static bool draws_text(const DrawList *list, const char *part)
     return false;
 }
 
+/* A comma ends a clause unless it continues a list of names, or precedes another event of the same subject. */
+static const char *end_of_clause(const char *at)
+{
+    while (*at && !strchr(".;", *at) &&
+           (*at != ',' || (at[-1] == '*' && at[2] == '*') || strncmp(at, ", then", 6) == 0))
+        at++;
+    return at;
+}
+
 /* A node that the first line calls suspected or FAIL has a mark, unless all nodes have cleared the flag. */
 static void check_marks_of_caption(LabelCheck *self, const char *event)
 {
@@ -288,7 +297,7 @@ static void check_marks_of_caption(LabelCheck *self, const char *event)
         snprintf(name, sizeof(name), "*%s*", node->name);
         uint32_t count = node->kind == OBJECT_NODE ? read_lines(self->still, node, lines) : 0;
         for (const char *at = strstr(event, name); at && count > 0; at = strstr(at + 1, name)) {
-            const char *stop = strchr(at, '.'), *failed = strstr(at, " marked FAIL"),
+            const char *stop = end_of_clause(at), *failed = strstr(at, " marked FAIL"),
                        *suspected = strstr(at, " suspected");
             bool says_fail = failed && failed < stop &&
                              truth_count_flags(&self->truth, node->host, FLAG_FAIL, true) > 0;
@@ -312,13 +321,13 @@ static void check_caption(LabelCheck *self, bool is_slide)
     if (lacks && draws_text(&self->still->list, ": a majority") &&
         !diagram_find(self->still, OBJECT_PARTITION, HOST_NONE, NULL))
         report(self->checker, "the voters are a majority, but \"%s\" \"%s\"", event,
-               text_chars(&caption->reason));
+               text_chars(&caption->effect));
     if (!is_slide) return;
-    const char *last_word = strrchr(text_chars(&caption->reason), ' ');
+    const char *last_word = strrchr(text_chars(&caption->effect), ' ');
     char word[16] = "";
     if (last_word) sscanf(last_word, " %15[a-z]", word);
     if (!draws_text(&app->lesson.screen.page.list, word))
-        report(self->checker, "the third line is missing");
+        report(self->checker, "the second sentence is missing");
     check_texts(self->checker, &app->list, LESSON_GRID,
                 TEXT_SIZE_DENSE * fminf(app->lesson.screen.to_room.scale, 1));
     if (app->lesson.screen.to_room.scale < 0.9F)

@@ -71,9 +71,6 @@ static void check_requests(Checker *checker, const App *truncated)
     if (totals.served + totals.waiting + totals.failed != sent || drawn != sent)
         report(checker, "%s requests were sent, but the totals or the strip (%s) differ",
                count_text(sent).chars, count_text(drawn).chars);
-    const char *effect = text_chars(&app->run.screen.caption.effect);
-    if (totals.hanging > 0 && strstr(effect, "none failed") && !strstr(effect, "waiting"))
-        report(checker, "the caption denies that requests hang");
 }
 
 static void check_moment(Checker *checker, App *truncated, uint32_t step)

@@ -279,22 +279,6 @@ static void a_selected_node_of_a_large_cluster_shows_its_unanswered_ping(void)
     bench_close(&bench);
 }
 
-static void the_totals_count_the_requests_of_the_first_caption(void)
-{
-    open_free_play();
-    for (uint32_t i = 0; i < 20; i++) {
-        char totals[64];
-        bench_play(&bench, 37);
-        const char *count = strstr(text_chars(&app->run.screen.caption.effect), ", ");
-        CU_ASSERT_PTR_NOT_NULL(count);
-        if (!count) break;
-        snprintf(totals, sizeof(totals), "Requests: %.*s served", (int)strcspn(count + 2, " "),
-                 count + 2);
-        CU_ASSERT(bench_says(&bench, totals));
-    }
-    bench_close(&bench);
-}
-
 void test_protocol_play_suite(void)
 {
     CU_pSuite suite = CU_add_suite("watching the protocol", NULL, NULL);
@@ -309,6 +293,5 @@ void test_protocol_play_suite(void)
     CU_ADD_TEST(suite, no_served_request_travels_to_a_node_that_refuses);
     CU_ADD_TEST(suite, the_meter_has_the_tally_of_a_split_vote);
     CU_ADD_TEST(suite, a_selected_node_of_a_large_cluster_shows_its_unanswered_ping);
-    CU_ADD_TEST(suite, the_totals_count_the_requests_of_the_first_caption);
     CU_ADD_TEST(suite, an_open_question_hides_the_protocol);
 }

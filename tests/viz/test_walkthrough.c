@@ -340,17 +340,17 @@ static void each_target_keeps_its_colour_on_the_end_card(void)
     bench_close(&bench);
 }
 
-static void the_legend_and_the_caption_count_the_same_waiting_requests(void)
+static void the_legend_counts_the_waiting_requests(void)
 {
     char text[48];
     open_run(crash);
     work();
     run_seek(app, 2950 * SIM_MS);
     frame(&bench);
-    const char *effect = text_chars(&screen->caption.effect),
-               *end = strstr(effect, " requests are waiting"), *number = end;
-    while (number && number[-1] >= '0' && number[-1] <= '9') number--;
-    snprintf(text, sizeof(text), "\"%.*s waiting\"", (int)(end - number), number ? number : "");
+    unsigned waiting = 0;
+    for (uint32_t i = 0; i < app->model.state.hosts.count; i++)
+        waiting += (unsigned)app->model.state.hosts.items[i].observed.waiting;
+    snprintf(text, sizeof(text), "\"%u waiting\"", waiting);
     CU_ASSERT(has_text(time_bar_draw_alone(screen, 1200), text));
     bench_close(&bench);
 }
@@ -731,7 +731,7 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, the_why_tab_gives_no_time_that_it_has_not_simulated);
     CU_ADD_TEST(suite, a_first_owner_keeps_its_colour_on_the_end_card);
     CU_ADD_TEST(suite, each_target_keeps_its_colour_on_the_end_card);
-    CU_ADD_TEST(suite, the_legend_and_the_caption_count_the_same_waiting_requests);
+    CU_ADD_TEST(suite, the_legend_counts_the_waiting_requests);
     CU_ADD_TEST(suite, the_strip_has_no_served_request_while_the_cluster_is_down);
     CU_ADD_TEST(suite, the_names_of_the_strip_are_beside_it);
     CU_ADD_TEST(suite, the_present_chapter_of_a_crowded_bar_has_its_label);

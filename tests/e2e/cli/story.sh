@@ -17,24 +17,25 @@ grep -qE "learns? that [0-9]+ slots|receives? CLUSTER" "$work/out" && fail "--st
 prints "The old primary comes back" "$work/out"
 prints "passed: the old primary is a replica now" "$work/out"
 prints "report  unserved" "$work/out"
-prints " s  Primary n1 crashes." "$work/out"
-prints "New owner  5,461 slots, after 1 failover" "$work/out"
-grep -q "crashes\.$\|^New owner" "$work/log" && fail "piped output has episodes"
-grep -vE '^ *[0-9]+\.[0-9] s  |^ {9}[^ ]|^New owner' "$work/out" >"$work/rest"
+prints " s  Primary n1 crashes" "$work/out"
+prints "To see what would have helped: slotscope explain " "$work/out"
+grep -q "Primary n1 crashes\|main cause" "$work/log" && fail "piped output has episodes"
+sed -E '/^The(re was an)? outage/,/^To see what/d' "$work/out" | grep -vE '^ *[0-9]+\.[0-9] s  |^ {9}[^ ]' >"$work/rest"
 while IFS= read -r line; do grep -qxF -- "$line" "$work/log" || fail "--story says more than the episodes and a run: $line"; done <"$work/rest"
 echo 'local c = cluster { replicas = 1, formed = true } wait "2s" c.n5:failover() wait "2s" c.n1:failover() wait "2s"' >"$work/back.lua"
 wants 0 run "$work/back.lua" --story
-prints "none: every slot is back with its first owner, after 2 handovers" "$work/out"
+prints "n5 hands its slots over to n1" "$work/out"
+grep -q "would have helped" "$work/out" && fail "a run without harm refers to explain"
 echo 'local c = cluster { replicas = 1, formed = true } c:client {} wait "1s" cut(c.n1, c.n5) wait "3s" c.n1:kill() wait "2s"' >"$work/counts.lua"
 wants 0 run "$work/counts.lua" --story
 tr -s '\n ' ' ' <"$work/out" >"$work/joined"
-prints "At 3.9 s: n1 has no working replica. Replication is asynchronous: n1 acknowledged 94 writes" "$work/joined"
-grep -qE "At 6.0 s: [0-9]+ requests are waiting for a reply. [0-9]+ acknowledged writes are at risk" "$work/joined" || fail "the writes at risk have no time"
+prints "n1 has acknowledged writes that its replicas lack." "$work/joined"
+grep -qE "The outage has not ended .* [0-9]+ acknowledged writes are at risk" "$work/joined" || fail "the verdict lacks the writes at risk"
 refused "cannot be combined" run "$story" --story --log
 if available script "output on a terminal"; then
     on_a_terminal run "$story"
     grep -q "learn that 5461 slots belong" "$work/out" && fail "a terminal gets the log of events"
-    prints "Primary n1 crashes." "$work/out"
+    prints "Primary n1 crashes" "$work/out"
     prints "--log also prints the events of the nodes" "$work/out"
     on_a_terminal run "$story" --log
     prints "learn that 5461 slots belong" "$work/out"
@@ -102,7 +103,7 @@ c.n1:restart()
 wait "30s"
 LUA
 wants 0 run "$work/outage.lua" --story
-sed '/--- summary/,$d' "$work/out" >"$work/streamed"
+sed '/^To see what/d; /--- summary/,$d' "$work/out" >"$work/streamed"
 prints "is served again" "$work/streamed"
 wants 0 run "$work/outage.lua" --story --trace "$work/told.trace"
 wants 0 run "$work/outage.lua" --quiet --trace "$work/quiet.trace"
@@ -119,8 +120,8 @@ wait "5s" isolate "east" wait "15s" heal() wait "20s"
 LUA
 wants 0 run "$work/late.lua" --story
 tr -s '\n ' ' ' <"$work/out" >"$work/joined"
-grep -qE "discards [0-9]+ acknowledged writes[^:]*: [0-9]+ requests of till are waiting" "$work/joined" || fail "the loss comes after the outage"
-grep -qE "1 acknowledged write is lost \([0-9]+ in all\). till is served again" "$work/joined" || fail "the late write has no sentence"
+grep -qE "[0-9]+ writes that .* acknowledged are lost.* till is served again" "$work/joined" || fail "the loss comes after the outage"
+grep -qE "1 acknowledged write is lost, and till is served again" "$work/joined" || fail "the late write has no sentence"
 
 group "explain and the story agree about a partial failover"
 cat >"$work/partial.lua" <<'LUA'
@@ -131,7 +132,8 @@ wait "150ms" cut(c.n3, c.n4) wait "1s" c.n3:power_off() heal()
 wait "8s" c.n3:restart() wait "8s"
 LUA
 wants 0 run "$work/partial.lua" --story
-prints "but clients do not see 99 keys" "$work/out"
+tr -s '\n ' ' ' <"$work/out" >"$work/joined"
+prints "clients do not see 99 keys" "$work/joined"
 wants 1 explain "$work/partial.lua"
 prints "is not healthy" "$work/out"
 prints "Cause: stranded-keys (n4)" "$work/out"

@@ -1,5 +1,5 @@
 /* band_cause.c -- shows what the caption of a walkthrough is about: it chooses the featured shards, and draws the
- * recorded cause of the third line as rings, notes and arrows; see bands.h. It derives no cause itself. */
+ * recorded cause of the caption as rings, notes and arrows; see bands.h. It derives no cause itself. */
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/analysis/episodes/episodes.h"
@@ -36,8 +36,8 @@ static const CauseLook cause_looks[RECORDED_COUNT] = {
     [RECORDED_STILL_MARKED] = {.blamed = PARTY_OTHER},
     [RECORDED_FAILED_OWNER] = {.blamed = PARTY_OTHER},
     [RECORDED_MINORITY] = {.sender = PARTY_WHO, .message = "suspects"},
-    [RECORDED_REPLICA_SUSPECTS] = {.sender = PARTY_OTHER, .message = "suspects"},
-    [RECORDED_UNSUSPECTED] = {.noted = PARTY_WHO, .note = "not suspected yet"},
+    [RECORDED_BUS_CLOSED] = {.blamed = PARTY_WHO},
+    [RECORDED_REPLICA_CLOSED] = {.blamed = PARTY_WHO},
     [RECORDED_VOTERS_STOPPED] = {PARTY_WHO, PARTY_WHO, .note = "cannot vote"},
     [RECORDED_LEFT_BEHIND] = {.blamed = PARTY_WHO},
     [RECORDED_NO_REPLICA] = {PARTY_WHO, PARTY_WHO, .note = "has no replica"},
@@ -52,7 +52,7 @@ static const CauseLook cause_looks[RECORDED_COUNT] = {
     [RECORDED_SPLIT_BRAIN] = {PARTY_WHO, PARTY_WHO, .note = "still accepts writes"},
     [RECORDED_UNREPLICATED] = {.blamed = PARTY_WHO},
     [RECORDED_MISSING_WRITES] = {.blamed = PARTY_WHO},
-    [RECORDED_UNSEEN_KEYS] = {.blamed = PARTY_WHO},
+    [RECORDED_HIDDEN_KEYS] = {.blamed = PARTY_WHO},
     [RECORDED_OPEN_SLOT] = {.sender = PARTY_WHO, .kind = PILL_ASK, .message = "ASK"},
     [RECORDED_STALE_MAP] = {.blamed = PARTY_OTHER},
     [RECORDED_IMPORT_BLOCKED] = {.blamed = PARTY_WHO},
@@ -138,23 +138,11 @@ void bands_find_featured(Bands *self)
     }
 }
 
-FigureText bands_suspicion_text(const Bands *self, const Member *member)
-{
-    const RecordedCause *cause = self->input->caption ? &self->input->caption->cause : NULL;
-    if (!cause || (cause->form != RECORDED_SUSPECTED && cause->form != RECORDED_LONGER_TIMEOUT) ||
-        !hosts_has(&cause->data.who, member->look.host))
-        return bands_text("suspected");
-    return bands_text("suspected by %s of %s", count_text(cause->data.n).chars,
-                      count_text(cause->data.m).chars);
-}
-
 FigureText bands_cause_text(const Bands *self, const Member *member)
 {
     if (!self->input->caption) return (FigureText){""};
     const RecordedCause *cause = &self->input->caption->cause;
     const CauseLook *look = &cause_looks[cause->form];
-    /* The cause counts only primaries, but the node's mark can come from a replica. */
-    if (cause->form == RECORDED_UNSUSPECTED && member->flag) return (FigureText){""};
     uint32_t voters = hosts_count(&cause->data.other);
     if (cause->form == RECORDED_VOTE_REFUSED && hosts_has(&cause->data.who, member->look.host)) {
         if (member->look.role == NODE_OWNS_SLOTS) return (FigureText){""}; /* it has won since */

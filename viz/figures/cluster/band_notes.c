@@ -235,8 +235,7 @@ static void add_details(const Bands *self, const Member *member, Remarks *remark
         remark_add(remarks, (Remark){TONE_MINOR, {{"marked FAIL"}}});
     /* Without any majority, all running nodes suspect each other, and their marks say enough. */
     else if (member->shows_flag && (!self->has_no_majority || member->is_silent))
-        remark_add(remarks,
-                   (Remark){TONE_MINOR, {bands_suspicion_text(self, member), {"suspected"}}});
+        remark_add(remarks, (Remark){TONE_MINOR, {{"suspected"}}});
     bool follows_successor =
         primary->predecessor != HOST_NONE && primary->predecessor != member->look.host;
     if (member->is_demoted && (!follows_successor || is_detailed(self, member)))

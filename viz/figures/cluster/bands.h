@@ -281,8 +281,6 @@ const char *bands_spare_word(const Bands *self);
 /* Finds the nodes that the caption names or blames. Call before bands_find_affected. */
 void bands_read_caption(Bands *self);
 void bands_find_featured(Bands *self);
-/* Returns "suspected", with the number of primaries that suspect the node if the caption's cause has it. */
-FigureText bands_suspicion_text(const Bands *self, const Member *member);
 /* Returns the node's part in the caption's cause, such as "cannot vote", or else "". */
 FigureText bands_cause_text(const Bands *self, const Member *member);
 /* Draws the arrows of the caption's cause, where the nodes and their notes have left room. */
