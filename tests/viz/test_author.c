@@ -369,6 +369,10 @@ static void undo_restores_the_actions_from_before_a_reload(void)
     perform(app, RUN_CRASH, 2, 0);
     save(CRASH("Second"));
     CU_ASSERT(crashed(app) == 0 && desktop_shows("Undo restores"));
+    desktop_give((Input){.kind = INPUT_TEXT, .text = "q"});
+    CU_ASSERT(!desktop.shell.wants_quit && desktop_shows("not saved"));
+    desktop_key(KEY_ESCAPE);
+    CU_ASSERT_FATAL(desktop.start.run == app && !desktop_shows("not saved"));
     save(CRASH("Third"));
     perform(app, RUN_CRASH, 3, 0);
 

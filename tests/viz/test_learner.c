@@ -1,4 +1,5 @@
 /* test_learner.c -- work is recorded, survives a restart, and is handed in. */
+#include "tests/support/script_run.h"
 #include "tests/viz/live_bench.h"
 
 #include "lua/classroom/work/hand_in.h"
@@ -8,6 +9,7 @@
 
 #include <CUnit/CUnit.h>
 
+#include <stdlib.h>
 #include <string.h>
 
 void test_learner_suite(void);
@@ -432,7 +434,11 @@ static void a_skipped_goal_can_be_finished_later(void)
 static uint32_t restart_free_play(const char *link)
 {
     uint32_t turns = 0;
-    attach(app, FREE_PLAY_FILE, CLUSTER, 1);
+    size_t size;
+    char *script = script_read_file("scenarios/drills/" FREE_PLAY_FILE, &size);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(script);
+    attach(app, FREE_PLAY_FILE, script, 1);
+    free(script);
     if (link) learner_read_link(app, link);
     app_present(app, 0);
     CU_ASSERT_TRUE_FATAL(app->run.screen.is_endless);
@@ -447,7 +453,7 @@ static void free_play_resumes_in_turns_and_starts_again(void)
     run_command(app, (RunCommand){RUN_ISOLATE, 0, 0});
     go(&bench, 120 * SIM_SEC);
     press(&bench, 't');
-    live_bench_enter(&bench, "redis-cli -p 7001 echo kept");
+    live_bench_enter(&bench, "redis-cli -h 10.0.0.2 echo kept");
     run_command(app, (RunCommand){RUN_CRASH, 2, 0});
     frame(&bench);
     act(&bench, RUN_UNDO, 0);

@@ -161,6 +161,7 @@ void run_carry_out(App *app); /* call when the replay has reached the pending co
 void run_forget_replaced(App *app);
 bool run_keep_for_undo(App *app); /* call before a new version of the file replaces the run */
 bool run_can_undo(const App *app);
+bool run_follows_reload(const App *app); /* Undo would restore the actions from before a reload */
 
 /* The actions on the cluster, in run_actions.c. */
 /* Keeps what the command needs of the present state, such as a repair. False, with a message, if it is impossible. */
@@ -187,6 +188,8 @@ bool run_screen_back(void *app);
 bool script_input_act(App *app, Hit hit);
 /* Says where a new scenario lies, and shows its script. `problem` is a further sentence, or "". */
 void script_input_introduce(App *app, const char *problem);
+/* Shows or cancels the warning about unsaved actions. Returns false if Esc may leave the screen. */
+bool script_input_takes_escape(App *app);
 bool script_input_may_leave(void *app); /* the ScreenKind.may_leave of the run screen */
 bool script_input_type(App *app, const Input *input);
 

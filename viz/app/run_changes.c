@@ -117,7 +117,7 @@ static const ReplacedRun *last_replaced(const App *app)
     return runs->count > 0 ? &runs->items[runs->count - 1] : NULL;
 }
 
-static bool follows_reload(const App *app)
+bool run_follows_reload(const App *app)
 {
     const ReplacedRun *last = last_replaced(app);
     return last && last->is_reloaded && app->source.by_hand.count == 0 && !lesson_is_available(app);
@@ -126,7 +126,7 @@ static bool follows_reload(const App *app)
 bool run_can_undo(const App *app)
 {
     return !app->ui.is_served && !app->lab &&
-           (app->source.by_hand.count > 0 || follows_reload(app) || learner_has_backup(app));
+           (app->source.by_hand.count > 0 || run_follows_reload(app) || learner_has_backup(app));
 }
 
 static bool rewind_run(App *app, SimTime time)
@@ -171,7 +171,7 @@ static bool undo(App *app, RunCommand *command, SimTime *until)
         return false;
     }
     const ReplacedRun *last = last_replaced(app);
-    run->undoes_reload = last && follows_reload(app);
+    run->undoes_reload = last && run_follows_reload(app);
     if (!run->undoes_reload &&
         (app->source.by_hand.count == 0 || command->argument == UNDO_TO_BACKUP)) {
         if (learner_has_backup(app)) learner_restore_backup(app);
@@ -186,7 +186,8 @@ static bool undo(App *app, RunCommand *command, SimTime *until)
     } else if (!copy_run(app, &copy, kept)) {
         return false;
     }
-    hand_log(app, time, "-- the last action was undone");
+    hand_log(app, time,
+             run->undoes_reload ? "-- the reload was undone" : "-- the last action was undone");
     command->argument = (int64_t)time;
     take_copy(app, &copy, time);
     return true;

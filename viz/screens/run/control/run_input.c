@@ -343,8 +343,7 @@ bool run_screen_back(void *self)
     else if (screen->is_zoomed || screen->followed.count > 0) toggle_zoom(app);
     else if (ui->has_panel && !has_own_panel) close_panel(app);
     else if (lab_is_shown(app)) return false;
-    else if (!screen->is_paused_lesson)
-        return shell_leads_back(app->shell) && !script_input_may_leave(app);
+    else if (!screen->is_paused_lesson) return script_input_takes_escape(app);
     else lesson_return(app);
     return true;
 }

@@ -11,8 +11,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#define UNSAVED                                                                                    \
-    "Your actions are not saved. Press Ctrl+S to save them, or leave again to discard them."
+#define UNSAVED   "Your actions are not saved. %s, %s"
+#define BY_ESCAPE "and another Esc discards them."
+#define BY_REPEAT "leaving again discards them, and Esc cancels."
 
 static void begin_naming(App *app)
 {
@@ -72,20 +73,37 @@ static void save(App *app)
     text_deinit(&path);
 }
 
-/* The user confirms by leaving again while the warning is shown. */
-bool script_input_may_leave(void *self)
+static bool shows_warning(const App *app, const char *choices)
 {
-    App *app = self;
+    return strstr(text_chars(&app->run.screen.event), choices) != NULL;
+}
+
+/* The user confirms by leaving again while the warning is shown. */
+static bool confirm_leaving(App *app, const char *choices)
+{
     const ScriptPanel *panel = &app->run.screen.script;
     uint32_t count = app->source.by_hand.count;
-    if (!panel->can_save || count == 0 ||
-        (panel->saved.size > 0 && count == panel->saved_entries) ||
-        learner_has_saved_actions(app) || strcmp(text_chars(&app->run.screen.event), UNSAVED) == 0)
+    bool is_saved = count == 0 || (panel->saved.size > 0 && count == panel->saved_entries) ||
+                    learner_has_saved_actions(app);
+    if (!panel->can_save || (is_saved && !run_follows_reload(app)) || shows_warning(app, choices))
         return true;
     while (shell_top(app->shell).kind->is_overlay) shell_pop(app->shell);
     if (app->branches) branch_close(app);
-    app_message(app, UNSAVED);
+    app_message(app, UNSAVED, count > 0 ? "Ctrl+S saves them" : "Undo restores them", choices);
     return false;
+}
+
+bool script_input_may_leave(void *app)
+{
+    return confirm_leaving(app, BY_REPEAT);
+}
+
+bool script_input_takes_escape(App *app)
+{
+    if (!shows_warning(app, BY_REPEAT))
+        return shell_leads_back(app->shell) && !confirm_leaving(app, BY_ESCAPE);
+    text_clear(&app->run.screen.event);
+    return true;
 }
 
 static void copy(App *app)
