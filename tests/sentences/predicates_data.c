@@ -302,6 +302,28 @@ SENTENCE_HOLDS(DROPPED)     { return has_loss(claim, is_lost_with_slots); }
 SENTENCE_HOLDS(EVERYSEC)    { return has_loss(claim, is_lost_before_fsync); }
 /* clang-format on */
 
+/* A verdict names no host, so each node is tried as {other}, over the whole run. */
+static bool has_loss_in_run(Claim *claim, LossTest *test)
+{
+    claim->first = (ClusterSample){.log = claim->log};
+    for (EACH_HOST(host, claim->now.nodes)) {
+        claim->text.other =
+            (PrintedHosts){.is_given = true, .named = mask_of(host), .order = {host}};
+        if (has_loss(claim, test)) return true;
+    }
+    return false;
+}
+
+SENTENCE_HOLDS(LOSS_BY_FAILOVER)
+{
+    return has_loss_in_run(claim, is_lost_by_cut) || has_loss_in_run(claim, is_lost_by_freeze);
+}
+
+SENTENCE_HOLDS(LOSS_BY_RESTART)
+{
+    return has_loss_in_run(claim, is_emptied);
+}
+
 SENTENCE_HOLDS(NO_COPY)
 {
     uint64_t lost = growth_of(claim, claim->now.nodes, COUNTER(discarded));

@@ -409,11 +409,11 @@ static void check_views_omit(const char *words, uint32_t primaries, const char *
         "local shop = c:client { rate = 200 } wait '2s' %s wait '20s'",
         primaries, fault);
     bench_open_at(&bench, scenario, at);
-    CU_ASSERT(draw_occurs(&bench.app.list, words) > 0);
+    CU_ASSERT(draw_occurs(&app_still(&bench.app)->list, words) > 0);
     for (uint32_t host = 0; host < 2 * primaries; host++) {
         bench_command(&bench, RUN_VIEW, (HostId)host);
         CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "sees it"), 1);
-        CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, words), 0);
+        CU_ASSERT_EQUAL(draw_occurs(&app_still(&bench.app)->list, words), 0);
     }
     bench_close(&bench);
 }

@@ -89,7 +89,7 @@ static void a_blocked_migrate_is_an_arrow_and_its_source_is_no_voter(void)
     CU_ASSERT(!still_has_text(shown_at(2500 * SIM_MS), "no progress"));
     CU_ASSERT(still_has_text(shown_at(6500 * SIM_MS), "no progress for 5 s"));
 
-    still = slide_with(RECORDED_MINORITY);
+    still = shown_at(6500 * SIM_MS);
     CU_ASSERT(still_has_text(still, "no majority") && !still_has_text(still, ": a majority"));
     bench_close(&bench);
 }

@@ -119,8 +119,8 @@ static bool start(Run *run, const CommandLine *line, Error *err)
         quote_shell_path(&run->reproduce, line->files.items[i]);
     }
     if (line->files.count == 0 && strcmp(run->path, "-") != 0 && !line->values[OPTION_UNTIL].given)
-        run_command_line(&run->explain, "explain", run->path, options.seed, options.settings,
-                         options.setting_count);
+        run_command_line(&run->explain, "explain", line->operands.items[0], options.seed,
+                         options.settings, options.setting_count);
     if (run->explain.size > 0 && options.setting_count == 0 && !line->values[OPTION_SEED].given)
         text_cut(&run->explain, (uint32_t)(strrchr(run->explain.chars, '-') - run->explain.chars) -
                                     2); /* before " --seed N" */

@@ -110,8 +110,9 @@ void effect_text(const Captioning *self)
     out->is_harmful = harm->share != SENTENCE_NONE || harm->is_felt ||
                       (harm->risk.form != RECORDED_NONE && harm->risk.form != RECORDED_EXPOSED);
     /* The last event may have outdated an assessment from before it. */
-    if (moment_is_after(episodes->events.items[self->events.end - 1].at, harm->at) &&
-        opener->verb != VERB_SAY)
+    const RunEvent *last = &episodes->events.items[self->events.end - 1];
+    bool has_handed_over = harm->at.seq < last->done && last->done <= self->at.seq;
+    if ((moment_is_after(last->at, harm->at) || has_handed_over) && opener->verb != VERB_SAY)
         harm = episodes->harms.items;
     say_second(self, harm);
     if (opener->verb == VERB_CAUSE) before = &episodes->harms.items[opener->number];

@@ -112,6 +112,15 @@ Stretch harm_period(const Episodes *self, const Harm *harm)
     return (Stretch){harm->since, is_last ? self->now.time : harm[1].since};
 }
 
+bool harm_is_aftermath(const Episodes *self)
+{
+    for (const Harm *harm = &self->harms.items[self->harms.count - 1];
+         harm > self->harms.items && harm_period(self, harm).to + AFTERMATH > self->now.time;
+         harm--)
+        if (harm->slots > 0) return true;
+    return false;
+}
+
 bool harm_has_same_share(const Harm *a, const Harm *b)
 {
     return (a->share == SENTENCE_NONE) == (b->share == SENTENCE_NONE) &&

@@ -27,6 +27,7 @@ const Harm *harm_at(const Episodes *self, Moment moment);
 /* Returns the assessment between two moments that has held longest, or NULL if there is none. */
 const Harm *harm_longest(const Episodes *self, Moment begin, Moment end);
 Stretch harm_period(const Episodes *self, const Harm *harm);
+bool harm_is_aftermath(const Episodes *self); /* requests may still suffer from a past outage */
 bool harm_has_same_share(const Harm *a, const Harm *b); /* within five points */
 bool harm_is_routine(CauseForm form);                   /* every failover has this obstacle */
 

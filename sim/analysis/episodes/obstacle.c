@@ -75,7 +75,11 @@ static Failures read_failures(Assessment *self)
             failures.working_slots += count;
             continue;
         }
-        bitset_add(failures.hosts[range->result].words, range->host);
+        /* A node that is loading has not yet left cluster_state:fail, so its error is CLUSTERDOWN. */
+        bool is_loading =
+            range->result == RESULT_CLUSTERDOWN &&
+            self->query.state->hosts.items[range->host].observed.condition & CONDITION_LOADING;
+        bitset_add(failures.hosts[is_loading ? RESULT_LOADING : range->result].words, range->host);
         HostId root = root_of(self, range);
         if (root != HOST_NONE) bitset_add(self->roots.words, root);
     }
@@ -142,7 +146,8 @@ static RecordedCause find_recorded_obstacle(Assessment *self)
     if (found.form == RECORDED_NONE && hosts_count(&failures.hosts[RESULT_UNREACHABLE]) > 0)
         found = (RecordedCause){RECORDED_UNREACHED,
                                 {.who = sender, .other = failures.hosts[RESULT_UNREACHABLE]}};
-    if (failures.slots == 0) offer(RECORDED_DEGRADED, &failures.degraded, &found);
+    if (failures.slots == 0 && !harm_is_aftermath(self->episodes))
+        offer(RECORDED_DEGRADED, &failures.degraded, &found);
     return found;
 }
 
@@ -169,7 +174,9 @@ static RecordedCause diagnose(const Assessment *self, CauseForm recorded)
             (cause->hosts.count < 2 || failovers_successor(&facts->failovers, cause->hosts.items[1],
                                                            episodes->now.seq) == HOST_NONE))
             continue;
-        if (cause->recorded.form >= RECORDED_IMPORT_BLOCKED) found = cause->recorded;
+        if (cause->recorded.form >= RECORDED_IMPORT_BLOCKED &&
+            state_runs_node(&self->query.state->hosts.items[cause->hosts.items[0]]))
+            found = cause->recorded;
         if (cause->kind == CAUSE_NEVER_SYNCED && is_successor && recorded == RECORDED_UNAWARE)
             found = (RecordedCause){RECORDED_NEVER_SYNCED, shard};
         if (cause->kind == CAUSE_BUS_PORT_CLOSED)
@@ -189,7 +196,7 @@ static bool may_have_deeper_cause(CauseForm form)
            form == RECORDED_AWAITING_VOTES || form == RECORDED_ELECTION_LOST ||
            form == RECORDED_MINORITY || form == RECORDED_STILL_MARKED ||
            form == RECORDED_FAILED_OWNER || form == RECORDED_UNCOVERED ||
-           form == RECORDED_NO_REPLICA;
+           form == RECORDED_NO_REPLICA || form == RECORDED_UNDETECTED;
 }
 
 RecordedCause obstacle_find(Assessment *self)

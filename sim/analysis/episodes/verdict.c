@@ -9,6 +9,7 @@ typedef struct Verdict {
     const Fault *faults[2]; /* NULL if there are fewer */
     const Harm *longest; /* one with the obstacle that has lasted longest; NULL without an outage */
     const Fault *loss;
+    Sentence loss_rule;
 } Verdict;
 
 /* --- selecting --- */
@@ -72,6 +73,7 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
     }
     const RunEvent *loss = event_text_loss(self, (IndexRange){0, self->events.count});
     verdict.loss = loss ? blame_loss(self, loss) : NULL;
+    verdict.loss_rule = loss ? loss->rule : SENTENCE_NONE;
     if (verdict.loss && verdict.loss != verdict.faults[0] && verdict.loss != verdict.faults[1])
         verdict.faults[1] = NULL;
     return verdict;
@@ -134,6 +136,11 @@ static void say_causes(const Captioning *self, const Verdict *verdict, bool has_
         append_fault(self->episodes, verdict->loss, &faults);
         captioning_say(self, SENTENCE_LOSS_CAUSED, (Clause){.text = faults.chars},
                        &self->out->effect);
+    } else if (verdict->loss_rule == SENTENCE_EMPTIED) {
+        captioning_say(self, SENTENCE_LOSS_BY_RESTART, clause, &self->out->effect);
+    } else if (verdict->loss_rule == SENTENCE_LOST_BY_CUT ||
+               verdict->loss_rule == SENTENCE_LOST_BY_FREEZE) {
+        captioning_say(self, SENTENCE_LOSS_BY_FAILOVER, clause, &self->out->effect);
     }
     text_deinit(&faults);
 }

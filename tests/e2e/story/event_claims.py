@@ -1,7 +1,7 @@
 """The predicates of the clauses that say what has happened. In them, `c` is the clause."""
 
 from clauses import ROUNDING, Clause, event, state
-from timeline import PAUSED, Rule, bits_of
+from timeline import DATA_ON_DISK, PAUSED, Rule, bits_of
 
 
 def recorded(template: str, kinds: str, subject: str = "host", tag: str = "", **fields: object) -> None:
@@ -22,8 +22,21 @@ def restarts_empty(c: Clause) -> bool:
     return keys == c.number() and c.each(lambda node: c.find("RESTARTED_EMPTY", host=node))
 
 
-def has_loaded(c: Clause, node: str) -> bool:
-    return any("DB loaded" in line["text"] for line in c.run.find("LOGGED", c.begin, host=node))
+def starts_with_data(c: Clause, node: str) -> bool:
+    """A server that stops again at once has not logged its load yet."""
+    starts = [record["time"] for record in c.find("PROCESS_STARTED", host=node)]
+    if starts and c.run.find("PROCESS_EXITED", starts[0] + 1e-9, starts[0] + ROUNDING, host=node):
+        return bool(c.run.at(node, starts[0] - 1e-9).condition & DATA_ON_DISK)
+    return any("DB loaded" in line["text"] for time in starts for line in c.run.find("LOGGED", time, host=node))
+
+
+def suspects_across_fault(c: Clause) -> bool:
+    """The link must have had a fault while the node waited for a reply."""
+    return any(
+        rule.joins(c["who"], c["other"]) and rule.begin < record["time"] < rule.end + int(record["silence"]) / 1e9
+        for record in c.find("SUSPECTED", host=c["other"], peer=c["who"])
+        for rule in c.run.rules
+    )
 
 
 def exits_with_full_disk(c: Clause, node: str) -> bool:
@@ -105,7 +118,7 @@ def add_processes() -> None:
     recorded("{who} resumes?", "PROCESS_THAWED")
     recorded("{who} restarts?", "PROCESS_STARTED")
     recorded("{who} restarts? with an empty disk(, as (a new node|new nodes) outside the cluster)?", "PROCESS_STARTED", fresh=True)
-    event("{who} restarts? from disk", lambda c: c.each(lambda node: c.find("PROCESS_STARTED", host=node) and has_loaded(c, node)))
+    event("{who} restarts? from disk", lambda c: c.each(lambda node: starts_with_data(c, node)))
     event("{who} restarts? without {its} {n} keys?(: none was on {its} disks?)?", restarts_empty)
     event(
         "{who} exits? (because {it} cannot write nodes.conf to|with) a full disk",
@@ -159,10 +172,7 @@ def add_network() -> None:
 def add_protocol() -> None:
     recorded(r"{who} {is} suspected( \(PFAIL\))?", "SUSPECTED", "peer")
     recorded("{who} {is} marked FAIL", "FAILED FAIL_HEARD", "peer")
-    state(
-        r"across a faulty link, {other} suspects? {who} \(PFAIL\)",
-        lambda c, time: c.pairs(lambda a, b: c.find("SUSPECTED", host=b, peer=a) and c.run.has_rule(a, b, time, "cut", "link", "bus")),
-    )
+    event(r"across a faulty link, {other} suspects? {who} \(PFAIL\)", suspects_across_fault)
     event(
         r"across a faulty link, (?P<a>n\d+) and (?P<b>n\d+) suspect each other \(PFAIL\)",
         lambda c: c.find("SUSPECTED", host=c["a"], peer=c["b"]) and c.find("SUSPECTED", host=c["b"], peer=c["a"]),

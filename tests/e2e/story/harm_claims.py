@@ -123,7 +123,7 @@ def add_forms() -> None:
     event("{n} (acknowledged writes?|writes? that {who} acknowledged) {is} lost", lambda c: is_counted(c, "WRITES_DISCARDED"))
     event(
         "{who} had acknowledged writes while it was cut off from {other}, which then replaced it",
-        lambda c: any(c.run.has_rule(c["who"], c["other"], write.end, "cut") for write in lost_writes(c)),
+        lambda c: any(c.run.has_rule(c["who"], c["other"], at, "cut") for each in lost_writes(c) for at in (each.begin + PROMPT, each.end)),
     )
     event(
         "after its freeze, {who} acknowledged writes before it learned of the failover to {other}",

@@ -25,6 +25,7 @@ STATES: dict[str, nodes.Condition] = {
     "cut off from the majority": lambda run, node, time: run.responds(node, time) and not run.reaches_majority(node, time),
     "unavailable": nodes.is_unavailable,
     "does not reply": nodes.is_silent,
+    "finds no owner of the slot": nodes.uncovered_slots,
     "replies clusterdown": nodes.refuses,
 }
 STATE = f"(?P<state>{'|'.join(STATES)})"

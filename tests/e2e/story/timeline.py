@@ -13,7 +13,7 @@ from generate import Scenario
 from runs import Simulator
 
 SLOTS = 16384
-PAUSED, LOADING, BLOCKED, NOREPLICAS, MISCONF = 3, 4, 16, 32, 128  # the flags of SERVER_CONDITION
+PAUSED, LOADING, BLOCKED, NOREPLICAS, MISCONF, DATA_ON_DISK = 3, 4, 16, 32, 128, 2048  # the flags of SERVER_CONDITION
 Record = dict[str, Any]
 
 

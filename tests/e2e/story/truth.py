@@ -23,7 +23,7 @@ from timeline import Timeline
 REQUIRED = {
     "long outages name an obstacle": 0.95,
     "verdicts name a decisive fault": 0.9,
-    "verdicts name all decisive faults, up to two": 0,
+    "verdicts name all decisive faults, up to two": 0.9 if os.environ.get("THOROUGH") else 0,
     "omitting a named fault changes the harm by over 5%": 0,
 }
 CORRUPTIONS = [
@@ -54,7 +54,7 @@ def check_corruptions(simulator: Simulator) -> list[Finding]:
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=Path)
-    parser.add_argument("--first", type=int, default=1, help="the first seed; those with fewer than two faults are passed over")
+    parser.add_argument("--first", type=int, default=10288, help="the first seed; those with fewer than two faults are passed over")
     parser.add_argument("--runs", type=int, default=1000 if os.environ.get("THOROUGH") else 16)
     parser.add_argument("--cache", type=Path, help="a folder for the results that do not depend on the story")
     parser.add_argument("--baseline", type=Path, help="another slotscope program, to compare the number of words")

@@ -136,6 +136,14 @@ def add_forms() -> None:
     event("{n} keys? {was} lost", has_lost_keys)
     event("{n} acknowledged writes? {is} at risk", lambda c: c.number() == total_at_risk(c, "WRITES_AT_RISK"))
     event("clients do not see {n} keys? that {who} still {has}", lambda c: c.number() == total_at_risk(c, "KEYS_AT_RISK"))
+    event(
+        "writes were lost because a new primary lacked them",
+        lambda c: c.run.last("WRITES_DISCARDED", c.end) and c.run.last("ROLE_CHANGED", c.end, reason_id="promoted"),
+    )
+    event(
+        "data was lost because a replica copied a primary that had restarted empty",
+        lambda c: any(c.run.last("RESTARTED_EMPTY", c.end, host=lost.get("peer")) for lost in c.run.find("KEYS_LOST", 0, c.end)),
+    )
     fault = "the (?P<kind>" + "|".join(FAULT_KINDS) + ") {who}( from {other})? at {t}"
     event("(the main causes? {was} |the loss goes back to )?" + fault, faults_named, "fault")
     for template, condition in REASONS.items():

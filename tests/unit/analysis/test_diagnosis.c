@@ -431,6 +431,7 @@ static void the_manual_lists_the_causes(void)
     const char *reasons = manual ? strstr(manual, "\n## Recorded reasons\n") : NULL;
     for (int form = RECORDED_NONE + 1; form < RECORDED_COUNT; form++) {
         char id[48];
+        if (!recorded_id((CauseForm)form)) continue; /* no diagnosis has this form */
         snprintf(id, sizeof(id), " `%s`", recorded_id((CauseForm)form));
         at = reasons ? strstr(reasons, id) : NULL;
         CU_ASSERT(at && at < strstr(reasons, "\n## Causes\n"));

@@ -392,6 +392,19 @@ static SimSpan quorum_timeout(const CauseQuery *query)
     return timeout_ms * SIM_MS;
 }
 
+/* Returns whether a quorum of responsive primaries has lost its contact with the node. */
+static bool can_be_marked(const CauseQuery *query, NodeId node)
+{
+    HostBits voters = {{0}};
+    if (!is_responsive(query, node)) return true;
+    for (uint32_t voter = 0; voter < query->state->nodes.count; voter++)
+        if (sides_is_voter(query_belief(query, (NodeId)voter)) && is_responsive(query, voter))
+            bitset_add(voters.words, host_of(query, voter));
+    return hosts_count(&voters) >=
+           sides_count_reached(query->state, host_of(query, node), voters.words) +
+               quorum_of(query).k;
+}
+
 void recorded_unreplaced(const CauseQuery *query, RecordedCause *best)
 {
     const TraceState *state = query->state;
@@ -405,7 +418,9 @@ void recorded_unreplaced(const CauseQuery *query, RecordedCause *best)
         HostId host = host_of(query, replica);
         HostBits failed = hosts_one(host_of(query, node));
         if (!(query_belief(query, node)->flags & FLAG_FAIL))
-            recorded_offer(best, RECORDED_DETECTING, &(Clause){.who = failed, .t = timeout});
+            recorded_offer(best,
+                           can_be_marked(query, node) ? RECORDED_DETECTING : RECORDED_UNDETECTED,
+                           &(Clause){.who = failed, .t = timeout});
         else if (!(state_belief(state, host, node)->flags & FLAG_FAIL))
             recorded_offer(best, RECORDED_UNAWARE,
                            &(Clause){.who = hosts_one(host), .other = failed});

@@ -260,8 +260,9 @@ void recorded_stale_map(const CauseQuery *query, RecordedCause *best)
             SlotResult current = service_of_slot(state, request);
             if (current.result != RESULT_SERVED || current.host == asked.host ||
                 !is_owner(query, current.host) ||
-                (is_owner(query, asked.host) && state_own_entry(state, asked.host)->epoch >
-                                                    state_own_entry(state, current.host)->epoch))
+                (sides_is_voter(state_own_entry(state, asked.host)) &&
+                 state_own_entry(state, asked.host)->epoch >=
+                     state_own_entry(state, current.host)->epoch))
                 continue;
             recorded_offer(best, RECORDED_STALE_MAP,
                            &(Clause){.who = hosts_one((HostId)i),
