@@ -64,6 +64,7 @@ typedef struct Task {
     bool by_hand;  /* the user started this coroutine, so it goes on after the script ends */
     /* The terminal's task is running a line that the scenario typed, so its commands are not the user's actions. */
     bool acts_for_script;
+    uint32_t exemptions; /* those of the action that started the task */
     /* How many administrative operations, such as redis-cli --cluster reshard, the task has in progress. */
     uint32_t operations;
     Poll poll;
@@ -178,9 +179,11 @@ struct Script {
     uint32_t current; /* index of the task that runs */
     bool by_hand;     /* the user, not the scenario, started the running Lua code */
     bool failed, has_hosts;
-    /* For each FaultKind of a host: the hosts on which such a fault was omitted, or has happened, and is not undone. */
+    /* For each FaultKind of a host: the hosts on which such a fault was omitted, or has happened, and is not undone.
+     * Omitted exits are in ScriptSkippedFault.stopped instead. */
     uint64_t omitted_faults[FAULT_NETWORK][BITSET_WORDS_HOSTS];
     uint64_t real_faults[FAULT_NETWORK][BITSET_WORDS_HOSTS];
+    uint32_t exemptions; /* see script_exempt_action */
     ScriptChange change;
     Replay replay;
     /* The script runs a student's code (guest_script.h), so error messages must not show the contents of tables. */

@@ -20,9 +20,12 @@ typedef RunSetting ScriptSetting; /* a --set name=value, which the script reads 
 typedef struct ScriptSkippedFault {
     bool is_on;
     CommandKind kind; /* the fault's command, or SCRIPT_ANY_FAULT for all faults at `time` */
-    /* The command's host. With SCRIPT_ANY_FAULT, a host whose process exits later because of them, or HOST_NONE. */
-    HostId host;
+    HostId host;      /* the command's host; unused with SCRIPT_ANY_FAULT */
     SimTime time;
+    /* The hosts whose processes exit because of the fault. Their next restart is omitted, unless it comes after
+     * `expires` (0 for never). The script adds the hosts that an omitted command names. */
+    uint64_t stopped[BITSET_WORDS_HOSTS];
+    SimTime expires;
 } ScriptSkippedFault;
 
 /* How a branch differs from its scenario (skip_fault.c). A branch of a branch has several changes. */
@@ -129,6 +132,8 @@ bool script_is_changed(const Script *script); /* the user has changed or paused 
 SimTime script_stopped_at(const Script *script);
 /* Returns true if the script failed in Lua lines that the user entered, not in the scenario. */
 bool script_has_failed_by_hand(const Script *script);
+/* Exempts the user's next action from the first `count` omissions of the variation. Pass 0 after the action. */
+void script_exempt_action(Script *script, uint32_t count);
 /* Returns true if a user action has stopped the script, or ended its narration. */
 bool script_is_interrupted(const Script *script);
 void script_host_lua(const Script *script, HostId host, Text *out); /* appends, for example, c.n1 */

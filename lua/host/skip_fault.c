@@ -25,6 +25,11 @@ bool script_variation_is_empty(const ScriptVariation *variation)
     return variation->fault_count == 0 && !variation->conf[0];
 }
 
+void script_exempt_action(Script *script, uint32_t count)
+{
+    script->exemptions = count;
+}
+
 static void note_variation(Script *script)
 {
     script->change.is_branch = true;
@@ -82,21 +87,34 @@ static FaultEffect effect_of(const Command *command)
 static bool omits_start(Script *script, const Command *command, FaultKind kind)
 {
     ScriptVariation *variation = &script->options.variation;
-    for (uint32_t i = 0; i < variation->fault_count; i++) {
+    for (uint32_t i = script->exemptions; i < variation->fault_count; i++) {
         ScriptSkippedFault *fault = &variation->faults[i];
         bool is_any = fault->kind == SCRIPT_ANY_FAULT;
         if (!fault->is_on || fault->time != sim_now(script->sim) ||
             (!is_any && (fault->kind != command->kind || fault->host != command->host)))
             continue;
         fault->is_on = is_any;
-        if (is_any && fault->host != HOST_NONE)
-            bitset_add(script->omitted_faults[FAULT_EXIT], fault->host);
         if (kind < FAULT_NETWORK && command->host != HOST_NONE)
-            bitset_add(script->omitted_faults[kind], command->host);
+            bitset_add(kind == FAULT_EXIT ? fault->stopped : script->omitted_faults[kind],
+                       command->host);
         note_variation(script);
         return true;
     }
     return false;
+}
+
+/* Returns whether the host would be down now but for an omission. With `ends`, that holds for the last time. */
+static bool has_omitted_exit(Script *script, HostId host, bool ends)
+{
+    SimTime now = sim_now(script->sim);
+    bool is_omitted = false;
+    for (uint32_t i = script->exemptions; i < script->options.variation.fault_count; i++) {
+        ScriptSkippedFault *fault = &script->options.variation.faults[i];
+        if (now < fault->time || (fault->expires > 0 && now > fault->expires)) continue;
+        is_omitted |= bitset_has(fault->stopped, host);
+        if (ends) bitset_remove(fault->stopped, host);
+    }
+    return is_omitted;
 }
 
 bool host_skips_fault(Script *script, const Command *command)
@@ -114,23 +132,20 @@ bool host_skips_fault(Script *script, const Command *command)
         return false;
     }
     /* Another fault of the same kind must still be undone, and a process can also have exited by itself. */
-    bool is_exit = effect.kind == FAULT_EXIT;
-    bool is_needed =
-        is_exit ? sim_host_status(script->sim, host) == PROCESS_DEAD : bitset_has(real, host);
-    bool is_skipped = bitset_has(omitted, host) && !is_needed;
+    if (effect.kind == FAULT_EXIT)
+        return sim_host_status(script->sim, host) != PROCESS_DEAD &&
+               has_omitted_exit(script, host, command->kind == CMD_START);
+    bool is_skipped = bitset_has(omitted, host) && !bitset_has(real, host);
     bitset_remove(real, host);
-    if (!is_exit || (is_skipped && command->kind == CMD_START)) bitset_remove(omitted, host);
+    bitset_remove(omitted, host);
     return is_skipped;
 }
 
 bool host_skips_restart(Script *script, HostId host)
 {
-    uint64_t *omitted = script->omitted_faults[FAULT_EXIT];
-    Command kill = {.kind = CMD_KILL, .host = host};
-    bool is_skipped = sim_host_status(script->sim, host) != PROCESS_DEAD &&
-                      (bitset_has(omitted, host) || omits_start(script, &kill, FAULT_EXIT));
-    bitset_remove(omitted, host);
-    return is_skipped;
+    bool is_alive = sim_host_status(script->sim, host) != PROCESS_DEAD;
+    if (is_alive) omits_start(script, &(Command){.kind = CMD_KILL, .host = host}, FAULT_EXIT);
+    return has_omitted_exit(script, host, true) && is_alive;
 }
 
 bool host_submit_instead(Script *script, const Command *skipped, uint32_t *number, Error *err)

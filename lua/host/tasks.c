@@ -118,7 +118,8 @@ bool host_spawn(Script *script, lua_State *from, int arguments, TaskKind kind, i
                  .order = ++script->orders,
                  .arguments = arguments,
                  .line = line,
-                 .by_hand = script->by_hand};
+                 .by_hand = script->by_hand,
+                 .exemptions = script->exemptions};
     array_push(NULL, &script->tasks, task);
     return true;
 }
@@ -272,10 +273,12 @@ static void resume(Script *script, uint32_t index)
     script->round.is_suspended = false;
     script->is_inside = true;
     script->by_hand = task->by_hand && !task->acts_for_script;
+    script->exemptions = script->by_hand ? task->exemptions : 0;
     poll_begin_turn(task);
     int status = lua_resume(thread, NULL, arguments, &results);
     if (!script->round.is_suspended) poll_end_turn(script, &script->tasks.items[index]);
     script->is_inside = script->by_hand = false;
+    script->exemptions = 0;
     if (status == LUA_YIELD) {
         lua_pop(thread, results);
     } else if (status == LUA_OK) {

@@ -84,7 +84,7 @@ static void add_directives(Trials *self, uint32_t most)
     for (size_t i = 0; i < ARRAY_LENGTH(rows) && self->results.count < most; i++) {
         if (!rows[i].applies) continue;
         Alternative *change = &self->results.items[self->results.count++];
-        *change = (Alternative){.is_directive = true, .stopped = HOST_NONE};
+        *change = (Alternative){.is_directive = true};
         set_title(change, rows[i].title, "");
         snprintf(change->change, sizeof(change->change), "%s", rows[i].directive);
     }
@@ -185,15 +185,27 @@ static void name_similar(const TraceState *state, Injection *first, const Inject
 
 /* --- faults --- */
 
-/* Returns whether the process of this fault's host exits later than the command, and because of it. */
-static bool leads_to_exit(const Trace *trace, const FaultList *faults, const Fault *fault)
+/* Returns the exit that this fault is or causes, or NULL. */
+static const Fault *resulting_exit(const Trace *trace, const FaultList *faults, const Fault *fault)
 {
     const Fault *end = faults->all.items + faults->all.count;
     for (const Fault *later = fault + 1;
          fault->kind == FAULT_DISK_FULL && later < end && later->seq < fault->end_seq; later++) {
-        if (later->host == fault->host && exit_reason(trace, later) == EXIT_FAILED) return true;
+        if (later->host == fault->host && exit_reason(trace, later) == EXIT_FAILED) return later;
     }
-    return exit_reason(trace, fault) == EXIT_SHUTDOWN;
+    return fault->kind == FAULT_EXIT ? fault : NULL;
+}
+
+/* Returns the time halfway between `restarted` and the next exit of one of the hosts, or 0 if none follows. The margin
+ * is needed because an omission can shift the script's later steps in either direction. */
+static SimTime expiry_time(const FaultList *faults, const uint64_t *hosts, SimTime restarted)
+{
+    for (uint32_t i = 0; i < faults->all.count; i++) {
+        const Fault *next = &faults->all.items[i];
+        if (next->kind == FAULT_EXIT && next->from > restarted && bitset_has(hosts, next->host))
+            return restarted + (next->from - restarted) / 2;
+    }
+    return 0;
 }
 
 static void describe_omission(const Trials *self, const Injections *all, Alternative *change)
@@ -201,16 +213,28 @@ static void describe_omission(const Trials *self, const Injections *all, Alterna
     const RunFacts *facts = metrics_facts(self->subject.metrics);
     const Trace *trace = sim_trace(script_sim(self->subject.script));
     Text text = {0};
+    SimTime restarted = 0;
     for (uint32_t i = 0; i < all->count; i++) {
         Injection *each = &all->items[i];
         if (each->time != change->time) continue;
-        if (leads_to_exit(trace, &facts->faults, each->fault)) change->stopped = each->fault->host;
+        const Fault *stop = resulting_exit(trace, &facts->faults, each->fault);
+        if (stop) bitset_add(change->stopped, stop->host);
+        if (stop && stop->to != SIM_TIME_NEVER && stop->to > restarted) restarted = stop->to;
         if (each->words.one)
             name_similar(&facts->outline, each, all->items + all->count, change, &text);
     }
+    if (restarted > 0) change->expires = expiry_time(&facts->faults, change->stopped, restarted);
     snprintf(change->change, sizeof(change->change), "%.120s at %s s", text_chars(&text),
              impact_seconds(change->time).chars);
     text_deinit(&text);
+}
+
+static bool matches_message(const Trace *trace, const Fault *fault, const MessageFault *message)
+{
+    TraceRecord record;
+    if (fault->kind != FAULT_MESSAGE || fault->from < message->after) return false;
+    trace_get(trace, fault->seq, &record);
+    return record.u.MSG_FAULT.to == message->to && record.u.MSG_FAULT.kind == message->kind;
 }
 
 /* A shutdown and the fault of a message begin some time after their commands. This finds the latest such command before
@@ -231,7 +255,7 @@ static void date_delayed(const Trace *trace, const Injections *all)
             const Fault *fault = all->items[k].fault;
             if (command.time <= fault->from &&
                 (command.host == fault->host || command.host == HOST_NONE) &&
-                (is_message ? fault->kind == FAULT_MESSAGE
+                (is_message ? matches_message(trace, fault, &command.u.message)
                             : exit_reason(trace, fault) == EXIT_SHUTDOWN))
                 all->items[k].time = command.time;
         }
@@ -306,7 +330,7 @@ void trials_choose_changes(Trials *self)
     memmove(results->items + moments.count, results->items, results->count * sizeof(Alternative));
     results->count += moments.count;
     for (uint32_t i = 0; i < moments.count; i++) {
-        results->items[i] = (Alternative){.time = moments.items[i].time, .stopped = HOST_NONE};
+        results->items[i] = (Alternative){.time = moments.items[i].time};
         describe_omission(self, &injections, &results->items[i]);
     }
     array_deinit(NULL, &moments);

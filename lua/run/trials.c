@@ -5,6 +5,8 @@
 #include "sim/trace/record.h"
 #include "sim/world/slices.h"
 
+#include <string.h>
+
 #define COST_MAX      2000000U /* in simple events; two to three seconds of CPU time */
 #define HOSTS_A_COST  40U      /* an event costs one more for this many hosts */
 #define VISITS_A_COST 8U
@@ -53,8 +55,10 @@ void trials_request(Trials *self)
 
 ScriptSkippedFault trials_fault(const Alternative *change)
 {
-    return (ScriptSkippedFault){!change->is_directive, SCRIPT_ANY_FAULT, change->stopped,
-                                change->time};
+    ScriptSkippedFault fault = {!change->is_directive, SCRIPT_ANY_FAULT, .time = change->time,
+                                .expires = change->expires};
+    memcpy(fault.stopped, change->stopped, sizeof(fault.stopped));
+    return fault;
 }
 
 const char *trials_directive(const Alternative *change)

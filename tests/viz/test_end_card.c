@@ -2,6 +2,7 @@
 #include "tests/viz/app_bench.h"
 
 #include "sim/analysis/branch/alternatives.h"
+#include "sim/trace/record.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/legible.h"
 #include "viz/screens/run/control/end_trials.h"
@@ -115,6 +116,33 @@ static void a_kept_branch_keeps_its_change_in_further_trials(void)
     bench_close(&bench);
 }
 
+static void a_kept_branch_does_not_omit_new_actions(void)
+{
+    static const char *const lines[] = {"c.n2:kill()", "c.n5:restart()",
+                                        "spawn(function() wait '0.1s' c.n5:restart() end)"};
+    Source *source = &app->source;
+    Error err;
+    bench_open(&bench, CLUSTER TWO_FAULTS);
+    show_end();
+    open_row(0);
+    press(&bench, KEY_RETURN);
+    for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) {
+        Source copy;
+        uint32_t exits = 0;
+        CU_ASSERT_FATAL(source_copy(&copy, source, 0, &err));
+        source_run(&copy, SIM_SEC);
+        CU_ASSERT(source_do(&copy, lines[i], &err) && source_again(&copy, 1500 * SIM_MS, 1, &err));
+        for (uint64_t seq = 1; seq <= trace_count(copy.trace); seq++) {
+            TraceRecord record;
+            trace_get(copy.trace, seq, &record);
+            exits += record.type == TRACE_PROCESS_EXITED;
+        }
+        CU_ASSERT_EQUAL(exits, 1);
+        source_close(&copy);
+    }
+    bench_close(&bench);
+}
+
 static void a_costly_run_waits_for_the_user(void)
 {
     bench_open(&bench, CLUSTER "c.n1:call 'SETRANGE b 140000000 x' c.n2:kill() wait '1s'");
@@ -140,6 +168,7 @@ void test_end_card_suite(void)
     CU_ADD_TEST(suite, the_table_is_legible);
     CU_ADD_TEST(suite, a_fault_of_the_user_is_omitted_and_later_actions_stay);
     CU_ADD_TEST(suite, a_kept_branch_keeps_its_change_in_further_trials);
+    CU_ADD_TEST(suite, a_kept_branch_does_not_omit_new_actions);
     CU_ADD_TEST(suite, a_costly_run_waits_for_the_user);
     CU_ADD_TEST(suite, a_lesson_shows_no_changes);
 }

@@ -341,7 +341,7 @@ static bool keep_text(HandCommand *hand, const char *lua, Error *err)
 
 /* A kill frees the node's keys in slices, unless the simulator gets more input at once: that of real clients, or the
  * note with which a lesson stops. */
-static bool give_hand(Source *source, const HandCommand *hand, Error *err)
+static bool perform_action(Source *source, const HandCommand *hand, Error *err)
 {
     if (hand->is_branch) return script_diverge(source->script, hand->text, err);
     if (hand->is_line) return replay_block_act(source->script, hand->text, err);
@@ -355,9 +355,18 @@ static bool give_hand(Source *source, const HandCommand *hand, Error *err)
     return is_accepted;
 }
 
+static bool give_hand(Source *source, const HandCommand *hand, Error *err)
+{
+    script_exempt_action(source->script, hand->exemptions);
+    bool is_accepted = perform_action(source, hand, err);
+    script_exempt_action(source->script, 0);
+    return is_accepted;
+}
+
 static bool add_hand(Source *source, HandCommand *hand, Error *err)
 {
     hand->time = source_end(source);
+    hand->exemptions = source->options.variation.fault_count;
     if (source->is_interrupted || script_is_suspended(source->script))
         source_run_script(source, hand->time);
     Text lua = {0};

@@ -30,9 +30,10 @@ typedef struct SourceOptions {
 /* An action of the user. Actions are kept so that the run can be replayed; undo replays it without the last one. */
 typedef struct HandCommand {
     SimTime time;
-    bool is_line;    /* if true, `text` is a line of Lua; otherwise it is the text of `command` */
-    bool is_branch;  /* `text` is the Lua code that makes a branch differ from its original */
-    Command command; /* command.text points to `text` */
+    bool is_line;   /* if true, `text` is a line of Lua; otherwise it is the text of `command` */
+    bool is_branch; /* `text` is the Lua code that makes a branch differ from its original */
+    uint32_t exemptions; /* the number of omissions that are older than this action */
+    Command command;     /* command.text points to `text` */
     char *text;
     /* The equivalent line, with the names that the hosts had at that time. It lies in the block of `text`. */
     const char *lua;

@@ -65,6 +65,7 @@ static int l_wake(lua_State *L)
         if (task->thread != lua_tothread(L, 1)) continue;
         task->time = sim_now(script->sim);
         if (script->by_hand) task->acts_for_script = false;
+        task->exemptions = script->exemptions;
     }
     return 0;
 }

@@ -16,8 +16,9 @@ typedef struct Alternative {
     char clause[64];  /* the title as a part of a sentence */
     char change[160]; /* "no shutdown of n5 at 3.0 s", or a line of redis.conf */
     bool is_directive;
-    SimTime time;   /* the moment whose faults are omitted; 0 for a directive */
-    HostId stopped; /* a host whose process exits later because of those faults, or HOST_NONE */
+    SimTime time; /* the moment whose faults are omitted; 0 for a directive */
+    uint64_t stopped[BITSET_WORDS_HOSTS]; /* the hosts that exit because of those faults */
+    SimTime expires; /* a later restart of these hosts is unrelated; 0 if there is none */
     /* False if the script failed early with this change, or did not end. The remaining fields are then zero. */
     bool is_measured;
     bool is_shown;

@@ -90,6 +90,11 @@ class Changes(unittest.TestCase):
             ("power loss of n1 and n2", "c.n1:power_off() c.n2:power_off()", "c.n1:restart() c.n2:restart()"),
             ("freeze of n1 or isolation of n2", "c.n1:freeze() isolate(c.n2)", "c.n1:thaw() heal()"),
             ("full disk on n1", "c.n1:fill_disk() c.n1:call 'CLUSTER BUMPEPOCH'", "c.n1:free_disk() c.n1:restart()"),
+            (
+                "full disk on n1 and n2",
+                "c.n1:fill_disk() c.n2:fill_disk() c.n1:call 'CLUSTER BUMPEPOCH' c.n2:call 'CLUSTER BUMPEPOCH'",
+                "c.n1:free_disk() c.n2:free_disk() c.n1:restart() c.n2:restart()",
+            ),
         ]
         head = "profile 'valkey-9.1' " + cluster()  # this version exits whenever it cannot save nodes.conf
         for name, fault, undo in cases:
@@ -98,6 +103,18 @@ class Changes(unittest.TestCase):
                 change = changes[f"no {name} at 1.0 s"]
                 self.assertEqual((change["outage_s"], change["operations_failed"], change["lost_keys"]), (0, 0, 0))
                 self.assertEqual(sum("omitted" in each for each in changes.values()), 2)
+
+    def test_an_unrelated_restart_stays(self) -> None:
+        rest = "wait '3s' if c.n1:status() == 'dead' then c.n1:restart() end wait '3s' c.n1:restart() wait '4s'"
+        change = self.changes(cluster() + "c.n1:kill() " + rest)["no crash of n1 at 1.0 s"]
+        self.assertGreater(change["outage_s"], 0)
+        self.compare(change, cluster() + rest)
+
+    def test_a_message_fault_is_dated_by_its_own_command(self) -> None:
+        targets = [("n2", "PING"), ("n3", "PING"), ("n2", "PONG")]
+        drops = "".join(f"drop_message {{ from = c.n1, to = c.{to}, kind = '{kind}', after = '4s' }} wait '1s' " for to, kind in targets)
+        changes = self.changes(cluster() + drops + "wait '3s' c.n3:kill() wait '3s'")
+        self.assertEqual(sorted(change["time_s"] for name, change in changes.items() if "message" in name), [1, 2, 3])
 
     def test_the_faults_of_a_replay_block(self) -> None:
         def saved(*actions: tuple[int, str]) -> str:

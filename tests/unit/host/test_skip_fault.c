@@ -58,8 +58,8 @@ static void the_script_goes_on_without_its_fault(void)
 {
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Error err = {{0}};
-        Script *script =
-            start(rows[i].script, (ScriptSkippedFault){true, rows[i].kind, rows[i].host, SIM_SEC});
+        Script *script = start(rows[i].script, (ScriptSkippedFault){true, rows[i].kind,
+                                                                    rows[i].host, .time = SIM_SEC});
         ScriptStatus status = script_run(script, 60 * SIM_SEC, &err);
         if (status != SCRIPT_FINISHED) printf("\n  %s: %s\n", rows[i].row, err.text);
         CU_ASSERT_EQUAL(status, SCRIPT_FINISHED);
@@ -75,14 +75,14 @@ static void other_faults_happen(void)
         CLUSTER "c.n1:kill() wait '2s' c.n1:restart() wait '2s' c.n1:kill()\n"
                 "wait '5s'";
     Error err = {{0}};
-    Script *script = start(twice, (ScriptSkippedFault){true, CMD_KILL, 0, SIM_SEC});
+    Script *script = start(twice, (ScriptSkippedFault){true, CMD_KILL, 0, .time = SIM_SEC});
     CU_ASSERT_EQUAL(script_run(script, 4 * SIM_SEC, &err), SCRIPT_RUNNING);
     CU_ASSERT_EQUAL(sim_host_status(script_sim(script), 0), PROCESS_RUNNING);
     CU_ASSERT_EQUAL(script_run(script, 6 * SIM_SEC, &err), SCRIPT_RUNNING);
     CU_ASSERT_EQUAL(sim_host_status(script_sim(script), 0), PROCESS_DEAD);
     script_destroy(script);
 
-    script = start(twice, (ScriptSkippedFault){true, CMD_KILL, 0, SIM_SEC});
+    script = start(twice, (ScriptSkippedFault){true, CMD_KILL, 0, .time = SIM_SEC});
     CU_ASSERT_EQUAL(script_run(script, 2 * SIM_SEC, &err), SCRIPT_RUNNING);
     CU_ASSERT_TRUE(script_do(script, "c.n1:kill()", &err));
     CU_ASSERT_EQUAL(sim_host_status(script_sim(script), 0), PROCESS_DEAD);

@@ -106,18 +106,19 @@ static ResultCell failed_cell(const ClientImpact *impact, bool has_detail)
     return cell;
 }
 
-/* Keys are given where they outnumber the writes, as when a node loses the data with which the run began. */
-static ResultCell loss_cell(const ClientImpact *impact)
+/* Keys are given where they outnumber the writes, as when a node loses the data with which the run began. The
+ * heading is that of `original`, so writes need their unit if it counts keys. */
+static ResultCell loss_cell(const ClientImpact *impact, const ClientImpact *original)
 {
     uint64_t keys = impact->lost_keys, writes = impact->discarded;
     bool are_keys = keys > writes;
     ResultCell cell = {are_keys ? "Lost data" : "Lost writes", "unknown", "",
                        are_keys ? keys : writes};
     if (!impact->knows_writes) return cell;
-    PRINT(cell.value, "%s%s", count_text(cell.harm).chars,
-          !are_keys   ? ""
-          : keys == 1 ? " key"
-                      : " keys");
+    if (are_keys || (writes > 0 && original->lost_keys > original->discarded))
+        PRINT(cell.value, "%s %s%s", count_text(cell.harm).chars, are_keys ? "key" : "write",
+              cell.harm == 1 ? "" : "s");
+    else PRINT(cell.value, "%s", count_text(writes).chars);
     if (impact->keys_at_risk > impact->at_risk)
         PRINT(cell.detail, "%s key%s at risk", count_text(impact->keys_at_risk).chars,
               impact->keys_at_risk == 1 ? "" : "s");
@@ -138,9 +139,10 @@ static ResultTable read_table(const RunScreen *screen)
     for (uint32_t i = 0; i < table.count; i++) {
         const Alternative *change = i > 0 ? alternatives_shown(all, i - 1) : NULL;
         const ClientImpact *impact = change ? &change->impact : original;
-        table.rows[i] = (ResultRow){change,
-                                    {outage_cell(impact, original->unserved > 0),
-                                     failed_cell(impact, table.count == 1), loss_cell(impact)}};
+        table.rows[i] =
+            (ResultRow){change,
+                        {outage_cell(impact, original->unserved > 0),
+                         failed_cell(impact, table.count == 1), loss_cell(impact, original)}};
     }
     ResultCell *outage = &table.rows[0].cells[CELL_OUTAGE];
     if (original->has_requests && outage->harm == 0 && table.count == 1)

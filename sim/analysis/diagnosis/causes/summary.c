@@ -274,7 +274,7 @@ static const char *awaited_event(const Findings *findings)
         [CAUSE_BUSY] = ", after the busy node answers again"};
     const Diagnosis *out = findings->out;
     if (expects_failover(findings->survey))
-        return ", after a replica has replaced each failed primary";
+        return ", after a replica has replaced a failed primary";
     for (uint32_t i = 0; i < out->causes.count; i++) {
         const Cause *cause = &out->causes.items[i];
         if (cause->is_decisive && events[cause->kind]) return events[cause->kind];

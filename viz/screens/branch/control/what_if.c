@@ -138,7 +138,7 @@ static void add_later(App *app)
     FutureChange *change =
         add_answer(&app->what_if, WHAT_IF_CHANGE, "delay the last crash or freeze");
     change->at = fault.time;
-    change->spared = (ScriptSkippedFault){true, fault.kind, fault.host, fault.time};
+    change->spared = (ScriptSkippedFault){true, fault.kind, fault.host, .time = fault.time};
     write(change->lua, sizeof(change->lua), "wait \"1s\" %s", lua);
     write(change->words, sizeof(change->words), "%s 1 s later", words);
 }
