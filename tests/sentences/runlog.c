@@ -370,8 +370,8 @@ static void replay_command(Replay *self, const Command *command)
     stamp(self);
     self->command = command;
     log_command(self, command, number);
-    bool affects_all =
-        kind == CMD_RULE_ADD || kind == CMD_RULE_REMOVE || kind == CMD_FORM || kind == CMD_RULES;
+    bool affects_all = kind == CMD_RULE_ADD || kind == CMD_RULE_REMOVE || kind == CMD_FORM ||
+                       kind == CMD_RULES || kind == CMD_START;
     look(self, true, affects_all ? UINT64_MAX : mask_of(command->host));
     self->command = NULL;
     if (kind == CMD_FORM && self->moments->count > 0)

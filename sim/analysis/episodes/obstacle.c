@@ -123,14 +123,16 @@ static RecordedCause find_recorded_obstacle(Assessment *self)
     Failures failures = read_failures(self);
     HostBits sender = hosts_one(self->from), refusing = failures.hosts[RESULT_CLUSTERDOWN];
     RecordedCause found = {.form = RECORDED_NONE};
+    HostBits absent = self->roots;
+    hosts_remove_all(&absent, self->query.majority.words);
     hosts_add_all(&refusing, failures.hosts[RESULT_NO_OWNER].words);
     /* No failover helps a client that is itself cut off. */
     if (failures.working_slots == 0 ||
         (2 * failures.working_slots <= failures.slots && failures.informed != HOST_NONE)) {
         ask(self, WHY_BLOCKED, &self->roots, &found);
-        ask(self, WHY_NO_FAILOVER, &self->roots, &found);
-        ask(self, WHY_ELECTING, &self->roots, &found);
-        ask(self, WHY_NOT_REPLACED, &self->roots, &found);
+        ask(self, WHY_NO_FAILOVER, &absent, &found);
+        ask(self, WHY_ELECTING, &absent, &found);
+        ask(self, WHY_NOT_REPLACED, &absent, &found);
         find_left_behind(self, failures.informed, &found);
         ask(self, WHY_MAJORITY_REFUSING, &refusing, &found);
     }
