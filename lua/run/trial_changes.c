@@ -111,7 +111,7 @@ static FaultWords words_of(const Trace *trace, const Fault *fault)
                                                       [EXIT_POWER] = "power loss of",
                                                       [EXIT_SHUTDOWN] = "shutdown of"};
     static const FaultWords kinds[] = {
-        [FAULT_EXIT] = {"restart of", "@ keeps running", "@ keep running"},
+        [FAULT_EXIT] = {"restart of", "@ is not restarted", "@ are not restarted"},
         [FAULT_FREEZE] = {"freeze of", "@ does not freeze", "@ do not freeze"},
         [FAULT_SLOW] = {"slowdown of", "@ keeps its speed", "@ keep their speed"},
         [FAULT_DISK_FULL] = {"full disk on", "@ has disk space", "@ have disk space"},
@@ -128,7 +128,7 @@ static FaultWords words_of(const Trace *trace, const Fault *fault)
     ExitReason reason = exit_reason(trace, fault);
     if (fault->kind == FAULT_EXIT &&
         (reason != EXIT_KILLED || fault->to - fault->from > RESTART_SPAN))
-        words.noun = exits[reason];
+        words = (FaultWords){exits[reason], "@ keeps running", "@ keep running"};
     return words;
 }
 

@@ -464,14 +464,13 @@ static void a_restart_that_loses_keys_is_reported(void)
     CU_ASSERT_FALSE(bench_says(&bench, "lost"));
     choose(&bench, N2, RUN_RESTART, HOST_NONE);
     pass(&bench, 1500);
-    CU_ASSERT(bench_says(&bench, "keys are lost.") &&
-              bench_says(&bench, "n5 has replaced its data with that of its primary n2"));
+    CU_ASSERT(bench_says(&bench, " are lost") &&
+              bench_says(&bench, "because its primary n2 restarted empty"));
     pass(&bench, 1500);
     choose(&bench, N6, RUN_CRASH, HOST_NONE);
     choose(&bench, N3, RUN_RESTART, HOST_NONE);
     pass(&bench, 1000);
-    CU_ASSERT(bench_says(&bench, "n3 restarts without its") &&
-              bench_says(&bench, "keys are lost."));
+    CU_ASSERT(bench_says(&bench, "n3 restarts without its") && bench_says(&bench, " are lost"));
     app_close(&bench.app);
 }
 

@@ -598,7 +598,7 @@ static void a_crash_of_the_target_leaves_the_nodes_of_a_migration_in_place(void)
     bench_play(&bench, 2000);
     frame(&bench);
 
-    CU_ASSERT(bench_says(&bench, "n7 crashes."));
+    CU_ASSERT(bench_says(&bench, "n7 crashes"));
     CU_ASSERT(place(&bench, N2).x == source.x && place(&bench, N2).y == source.y);
     CU_ASSERT_PTR_NOT_NULL(diagram_find(&screen->figure.still, OBJECT_SHAPE, SHOP + 1, "unserved"));
     bench_close(&bench);

@@ -45,8 +45,8 @@ def numbers_of(row: dict[str, float], failed: str = "operations_failed") -> tupl
 
 
 def compare_episodes(story: str, slides: list[str]) -> list[str]:
-    """Each episode of the terminal has a slide, in the same order. Only a migration has several."""
-    sentences = re.findall(r"^ *\d+\.\d+ s  (.*)", story, re.MULTILINE)
+    """Each episode and the verdict have a slide, in the same order. Only a migration has several."""
+    sentences = re.findall(r"^(?: *\d+\.\d+ s  |(?=The outage|No request failed))(.*)", story, re.MULTILINE)
     pages = (re.sub(r"\s", "", slide) for slide in slides)
     missing = [f"no slide says {text!r}" for text in sentences if not any(re.sub(r"\s", "", text) in page for page in pages)]
     migrations = sum(bool(re.search(r"\b(gives?|moves?)\b", text)) for text in sentences)

@@ -12,6 +12,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -57,8 +58,12 @@ class Changes(unittest.TestCase):
         if "directive" in change:
             return scenario.with_setting(*change["directive"].split())
         omitted = [fault for fault in scenario.faults if abs(fault.start.time - change["time_s"]) < 1e-6]
-        self.assertTrue(omitted, change)
-        return scenario.without(*omitted)
+        # A restart is a fault of its own if the server is still waiting for its replicas before a shutdown.
+        early = [f for f in scenario.faults if f.kind == "shutdown" and f.undo and abs(f.undo.time - change["time_s"]) < 1e-6]
+        self.assertTrue(omitted or early, change)
+        if omitted:
+            return scenario.without(*omitted)
+        return replace(scenario, faults=[replace(fault, undo=None) if fault in early else fault for fault in scenario.faults])
 
     def test_generated_runs(self) -> None:
         runs = compared = printed = 0
