@@ -494,7 +494,7 @@ FORM_HOLDS(NEVER_SYNCED)
             has_never_synced(claim, claim->now.hosts[claim->text.who.order[0]]));
 }
 
-/* A running node has that timeout, and has not marked a primary that is without a majority and has a running replica. */
+/* A node with that timeout has not marked a primary that is without a majority and has a running replica. */
 FORM_HOLDS(DETECTING)
 {
     HostMask running = cluster_running(&claim->now), away = without_majority(claim);

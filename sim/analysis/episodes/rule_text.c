@@ -58,9 +58,10 @@ bool rule_text(const Captioning *self)
     const RunEvent *all = self->episodes->events.items;
     for (const RunEvent *event = all + self->events.first; event < all + self->events.end;
          event++) {
-        const RunEvent *first = all;
-        while (first->verb != event->verb || first->rule != event->rule) first++;
-        if (first == event && self->verbs & VERB_BIT(event->verb) && rule_text_of(self, event))
+        const RunEvent *first = event;
+        while (first > all && (first[-1].verb != event->verb || first[-1].rule != event->rule))
+            first--;
+        if (first == all && self->verbs & VERB_BIT(event->verb) && rule_text_of(self, event))
             return true;
     }
     return false;
