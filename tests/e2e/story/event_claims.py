@@ -6,7 +6,12 @@ from timeline import DATA_ON_DISK, PAUSED, Rule, bits_of
 
 def recorded(template: str, kinds: str, subject: str = "host", tag: str = "", **fields: object) -> None:
     """Adds a form that needs a record of one of these types for each of its subjects."""
-    event(template, lambda c: c.each(lambda host: any(c.find(kind, **{subject: host}, **fields) for kind in kinds.split())), tag)
+
+    def holds(c: Clause) -> bool:
+        hosts = [record.get(subject) for kind in kinds.split() for record in c.find(kind, **fields)]
+        return len(hosts) >= int(c["times"] or 1) and c.each(lambda host: host in hosts)
+
+    event(template, holds, tag)
 
 
 def added(c: Clause, *kinds: str) -> list[Rule]:

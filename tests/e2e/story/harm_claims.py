@@ -100,7 +100,8 @@ def add_service() -> None:
     share = "(?P<least>at least )?{n}% of the slots (are not served|accept no writes)( for {who})?"
     event(share, lambda c: has_share(c, c.number()), "share")
     event("no slot is served( for {who})?", lambda c: has_share(c, 100), "share")
-    event("{n} slots? accepts? no new keys( for {who})?", lambda c: has_share(c, 100 * c.number() / SLOTS), "share")
+    few = "{n} slots? accepts? no new keys( for {who})?"  # only a migration affects so few
+    event(few, lambda c: c.run.last("SLOT_OPENED", c.end) and has_share(c, 100 * c.number() / SLOTS), "share")
     event("{who} {is} served again", lambda c: c.each(lambda client: is_served_again(c, client)))
     event("requests of {who} begin to fail or to take over 1 s", lambda c: c.each(lambda client: is_affected(c, [client])))
     event("requests have failed or taken over 1 s", lambda c: any(begin < c.end for begin, _ in c.run.outages))
@@ -137,7 +138,8 @@ def add_forms() -> None:
     )
     event(
         "that data had reached no disk, and no replica that still runs",
-        lambda c: c.find("KEYS_LOST", reason_id="process-exit") or c.find("PROCESS_EXITED"),
+        lambda c: c.find("KEYS_LOST", reason_id="process-exit")
+        or (c.find("PROCESS_EXITED") and (c.find("WRITES_DISCARDED") or c.find("KEYS_LOST"))),
     )
     event(
         "the last copy was a file on the disk of {who}, and that file is gone or was not loaded",

@@ -19,12 +19,13 @@ from review import Finding, check_tables, count_words, review, story_in
 from runs import Harm, Simulator, harm_in
 from timeline import Timeline
 
-# The share of the findings that must pass. For any other measure, all must.
+# The share of the findings that must pass. For any other measure, all must. A small sample varies more.
 REQUIRED = {
     "long outages name an obstacle": 0.95,
     "verdicts name a decisive fault": 0.9,
-    "verdicts name all decisive faults, up to two": 0.9 if os.environ.get("THOROUGH") else 0,
-    "omitting a named fault changes the harm by over 5%": 0,
+    "verdicts name all decisive faults, up to two": 0.9 if os.environ.get("THOROUGH") else 0.75,
+    "omitting a named fault changes the harm by over 5%": 0.85 if os.environ.get("THOROUGH") else 0.75,
+    "tables match the nodes": 1,
 }
 CORRUPTIONS = [
     ("n1 crashes", "n2 crashes"),
@@ -89,7 +90,10 @@ def main() -> int:
     for measure, total in checked.items():
         print(f"{'FAIL' if measure in missed else 'ok  '} {measure}: {passed[measure]} of {total} ({passed[measure] / total:.1%})")
     print(f"The median story has {median(words)} words" + (f", and the baseline's {median(baseline_words)}." if baseline_words else "."))
-    return 1 if missed else 0
+    unchecked = [measure for measure in REQUIRED if checked[measure] == 0]
+    for measure in unchecked:
+        print(f"FAIL {measure}: nothing was checked")
+    return 1 if missed or unchecked else 0
 
 
 if __name__ == "__main__":
