@@ -91,9 +91,12 @@ static void say_second(const Captioning *self, const Harm *harm)
     if (!has_obstacle && self->verbs & (VERB_BIT(VERB_INTERRUPT) | VERB_BIT(VERB_PROMOTE)) &&
         rule_text(self))
         return;
-    if (!is_new && has_risk && !harm_is_same_cause(risk, &before->risk)) say_cause(self, risk, out);
-    else if (has_obstacle || (obstacle->form == RECORDED_DETECTING && is_fault &&
-                              is_first_time(self, obstacle->form)))
+    if (!is_new && has_risk && !harm_is_same_cause(risk, &before->risk)) {
+        say_cause(self, risk, out);
+        return;
+    }
+    if (has_obstacle ||
+        (obstacle->form == RECORDED_DETECTING && is_fault && is_first_time(self, obstacle->form)))
         say_cause(self, obstacle, out);
     else if (harm_is_unexplained(harm) &&
              self->verbs & (VERB_BIT(VERB_CAUSE) | VERB_BIT(VERB_AFFECTED)))

@@ -207,7 +207,7 @@ export async function testPlayground(setup: Setup): Promise<void> {
 async function checkSteps(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, { viewport: { width: 1280, height: 720 } }),
     { page } = tab;
-  await tab.open("lesson", "#beat=4");
+  await tab.open("lesson", "#beat=5");
   await shows(page, ".sentence", "suspect");
   await tab.picture("walkthrough");
   await tab.checkAccessibility("a walkthrough");
