@@ -436,7 +436,7 @@ static uint32_t restart_free_play(const char *link)
     uint32_t turns = 0;
     size_t size;
     char *script = script_read_file("scenarios/drills/" FREE_PLAY_FILE, &size);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(script);
+    SIM_ASSERT(script != NULL);
     attach(app, FREE_PLAY_FILE, script, 1);
     free(script);
     if (link) learner_read_link(app, link);

@@ -4,6 +4,7 @@
 #include "sim/base/text/text.h"
 #include "sim/base/text/utf8.h"
 #include "sim/trace/record.h"
+#include "viz/course/case_fold.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -45,24 +46,15 @@ static bool is_variable(int32_t code)
 /* Appends a form of the text that does not depend on its case, or on how its accents, dashes and quotes are encoded. */
 static void fold(TraceText text, Text *out)
 {
-    const utf8proc_option_t form = UTF8PROC_NULLTERM | UTF8PROC_COMPOSE | UTF8PROC_COMPAT |
-                                   UTF8PROC_CASEFOLD | UTF8PROC_IGNORE | UTF8PROC_LUMP;
     Text kept = {0};
-    for (uint32_t at = 0, size; at<text.size; at += size> 0 ? size : 1) {
+    for (uint32_t at = 0, size; at < text.size; at += size + (size == 0)) {
         uint32_t code;
         size = utf8_decode((Slice){text.chars, text.size}, at, &code);
-        if (size > 0 && !is_variable((int32_t)code))
-            text_append_bytes(&kept, text.chars + at, size);
+        if (size == 0 || is_variable((int32_t)code)) continue;
+        bool is_dash = utf8proc_category((int32_t)code) == UTF8PROC_CATEGORY_PD || code == 0x2212;
+        text_append_bytes(&kept, is_dash ? "-" : text.chars + at, is_dash ? 1 : size);
     }
-    const uint8_t *bytes = (const uint8_t *)text_chars(&kept);
-    utf8proc_ssize_t count = utf8proc_decompose(bytes, 0, NULL, 0, form);
-    if (count > 0) {
-        size_t size = ((size_t)count + 1) * sizeof(int32_t);
-        int32_t *codes = mem_alloc(NULL, size);
-        utf8proc_decompose(bytes, 0, codes, count, form);
-        text_append_bytes(out, codes, (uint32_t)utf8proc_reencode(codes, count, form));
-        mem_free(NULL, codes, size);
-    }
+    case_fold_append(text_chars(&kept), out);
     text_deinit(&kept);
 }
 

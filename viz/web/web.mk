@@ -20,15 +20,15 @@ WEB_COMPILE_LIBRARY = $(WEB_CC) $(WEB_TARGET) $(WEB_COMMON) -O2
 SMALLEST ?= $(IS_FULL)
 SIZE_STAMP := $(WEB)/size-$(if $(SMALLEST),smallest,default).stamp
 # What the player calls of the runtime; our own functions are exported where they stand.
-WEB_LINK := $(if $(SMALLEST),-O2,-O1) -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 \
+WEB_LINK := $(if $(SMALLEST),-O2 -s BINARYEN_EXTRA_PASSES=-Oz,-O1) -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 \
   -s EXPORT_NAME=createSlotscope -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 \
   -s EXPORTED_FUNCTIONS=_malloc,_free -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
 WEB_OS := child.c files.c interrupt.c output.c place.c progress.c report.c
 # A page has no command line, folders or start screen.
 WEB_APP_OMITTED := $(patsubst %,viz/app/%.c,course_entry options warnings overview reload progress_file work_folder) \
   $(addsuffix /%,viz/screens/start viz/screens/sweep viz/screens/drill) viz/screens/branch/control/curve.c
-WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/start/%,$(VIZ_SRC)) $(filter-out %.a,$(LUA_SRC)) $(call under,viz/web) \
-  $(addprefix viz/os/,$(WEB_OS)) $(TEXT_SRC) \
+WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/start/% viz/course/case_fold.c,$(VIZ_SRC)) $(filter-out %.a,$(LUA_SRC)) \
+  $(call under,viz/web) $(addprefix viz/os/,$(WEB_OS)) $(TEXT_SRC) \
   $(filter-out $(WEB_APP_OMITTED),$(APP_LOGIC_SRC))
 WEB_OBJ := $(call objects,$(WEB_SRC),$(WEB)/obj)
 NOTICES := LICENSE docs/notices/program.txt docs/notices/player.txt
@@ -52,7 +52,7 @@ $(UNITS:%=$(WEB)/obj/%.o): $(WEB)/obj/%.o: $(WEB_STAMP)
 # The page has Lua's pow already, so the view does without that of the C library and its tables.
 $(WEB)/obj/viz/%.o: WEB_FLAGS += -Dpow=elementary_pow
 # These do not run for each event of a simulation, so their size matters even more than their speed.
-$(WEB)/obj/viz/%.o $(WEB)/obj/sim/analysis/%.o $(WEB)/obj/sim/twin/%.o $(WEB)/obj/lua/%.o: WEB_FLAGS += -Oz
+$(foreach folder,viz lua sim/analysis sim/twin sim/config sim/rdb,$(WEB)/obj/$(folder)/%.o): WEB_FLAGS += -Oz
 $(WEB)/obj/lua/host/api.o: $(WEB)/gen/api.inc
 $(WEB)/obj/lua/classroom/exam/exam.o: $(EXAM_SCRIPTS:%=build/gen/%.inc)
 $(WEB)/obj/viz/course/course.o: build/gen/course.inc build/gen/free_play.inc

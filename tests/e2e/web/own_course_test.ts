@@ -40,5 +40,12 @@ export async function testOwnCourse(setup: Setup): Promise<void> {
   await page.getByRole("heading", { name: "Größe" }).waitFor();
   assert.equal(await languageOf(".lesson h1"), "de");
   assert.equal(await languageOf("nav .next"), "en");
+
+  // The page finds a part whose words differ in case and in the encoding of an accent.
+  writeFileSync(join(setup.pages, "teil.lua"), 'title "Teil"\nbeat "Ein Satz."\nbeat "Größe zählt."\n');
+  writeFileSync(course, '# Kurs\nteil.lua from "GRO\u0308SSE"\n');
+  build();
+  await tab.load(`file://${site}/teil.html`);
+  await page.locator(".sentence", { hasText: "Größe zählt." }).waitFor();
   await tab.close();
 }
