@@ -178,7 +178,8 @@ static bool undo(App *app, RunCommand *command, SimTime *until)
         return false;
     }
     uint32_t kept = run->undoes_reload ? 0 : last_action(&app->source);
-    SimTime time = *until = run->undoes_reload ? last->at : app->source.by_hand.items[kept].time;
+    SimTime time = *until =
+        last && run->undoes_reload ? last->at : app->source.by_hand.items[kept].time;
     if (last && last->is_reloaded == run->undoes_reload && last->kept == kept && last->at == time) {
         copy = last->source;
         *until = last->end;

@@ -4,10 +4,10 @@
 
 #include <emscripten.h>
 
-/* Returns the size that the result needs, with its NUL. */
+/* Returns the size that the result needs, with its NUL. A literal backslash would not survive EM_JS. */
 /* clang-format off */
 EM_JS(size_t, fold_in_browser, (const char *text, char *buffer, size_t size), {
-    const invisible = new RegExp("\\p{Default_Ignorable_Code_Point}", "gu");
+    const invisible = new RegExp(String.fromCharCode(92) + "p{Default_Ignorable_Code_Point}", "gu");
     const lower = UTF8ToString(text).replace(invisible, "").normalize("NFKD").toLowerCase();
     const folded = lower.toUpperCase().normalize("NFKC");
     stringToUTF8(folded, buffer, size);
