@@ -100,8 +100,8 @@ static void check_screen(const FaultCase *fault, const char *moment)
     const Diagram *still = &screen->figure.still;
     settle(checker);
     check_why(checker);
-    check_texts(checker, &app->lesson.screen.page.list, LESSON_GRID, TEXT_SIZE_DENSE);
-    Transform to_room = app->lesson.screen.to_room;
+    check_texts(checker, &app->lesson.screen.surface.page.list, LESSON_GRID, TEXT_SIZE_DENSE);
+    Transform to_room = app->lesson.screen.surface.to_room;
     Point corner = transform_invert(to_room, (Point){screen->stage.x, screen->stage.y});
     check_texts(checker, &still->list,
                 (Rect){corner.x, corner.y, screen->stage.w / to_room.scale,

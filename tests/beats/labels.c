@@ -326,11 +326,11 @@ static void check_caption(LabelCheck *self, bool is_slide)
     const char *last_word = strrchr(text_chars(&caption->effect), ' ');
     char word[16] = "";
     if (last_word) sscanf(last_word, " %15[a-z]", word);
-    if (!draws_text(&app->lesson.screen.page.list, word))
+    if (!draws_text(&app->lesson.screen.surface.page.list, word))
         report(self->checker, "the second sentence is missing");
     check_texts(self->checker, &app->list, LESSON_GRID,
-                TEXT_SIZE_DENSE * fminf(app->lesson.screen.to_room.scale, 1));
-    if (app->lesson.screen.to_room.scale < 0.9F)
+                TEXT_SIZE_DENSE * fminf(app->lesson.screen.surface.to_room.scale, 1));
+    if (app->lesson.screen.surface.to_room.scale < 0.9F)
         report(self->checker, "the caption takes too much room");
 }
 

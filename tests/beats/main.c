@@ -91,7 +91,7 @@ void check_frame(Checker *checker, const char *state)
     App *app = checker->app;
     checker->state = state;
     app->lesson.screen.elapsed = MOTION_MS_MAX;
-    if (lesson_screen_is_bare(&app->lesson.screen)) { /* check_figure checks the texts instead */
+    if (surface_is_bare(&app->lesson.screen.surface)) { /* check_figure checks the texts instead */
         app_frame(app, checker->metrics);
         checker->frames++;
         return;
@@ -106,7 +106,7 @@ void check_frame(Checker *checker, const char *state)
         checker->frames++;
     }
     if (app->ui.theme == 0) check_terms(checker);
-    if (app->lesson.screen.to_room.scale < 1)
+    if (app->lesson.screen.surface.to_room.scale < 1)
         report(checker, "the text is too long; shorten it or split the beat");
 }
 
@@ -208,7 +208,7 @@ static void check_prediction(Checker *checker, uint32_t index, bool is_first_the
     App *app = checker->app;
     LessonScreen *screen = &app->lesson.screen;
     const Beat *beat = &screen->beats.items[index];
-    LessonQuestion question = lesson_question(screen, beat->question);
+    LessonQuestion question = lesson_question(screen->source.index, beat->question);
     if (beat->kind == BEAT_QUESTION) {
         check_frame(checker, ", open");
         check_figure(checker, false);
@@ -251,7 +251,7 @@ static void check_lesson(Checker *checker)
     LessonScreen *screen = &app->lesson.screen;
     checker->state = "";
     if (screen->failure) report(checker, "%s", screen->failure);
-    for (int theme = 0; theme < (lesson_screen_is_bare(screen) ? 1 : THEME_COUNT); theme++) {
+    for (int theme = 0; theme < (surface_is_bare(&screen->surface) ? 1 : THEME_COUNT); theme++) {
         app->shell->theme = app->ui.theme = (ThemeName)theme;
         for (uint32_t beat = 0; beat < screen->beats.count; beat++)
             check_beat(checker, beat, theme == 0);

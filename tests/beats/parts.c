@@ -15,7 +15,7 @@ static void check_beat_terms(Checker *checker, uint32_t index, KnownTerms *known
 {
     LessonScreen *screen = &checker->app->lesson.screen;
     uint64_t question = screen->beats.items[index].question;
-    uint32_t choices = question > 0 ? lesson_question(screen, question).count : 0;
+    uint32_t choices = question > 0 ? lesson_question(screen->source.index, question).count : 0;
     lesson_go_to(checker->app, index);
     check_final_frame(checker, known);
     for (uint32_t choice = 1; choice <= choices; choice++) {

@@ -106,17 +106,17 @@ void check_question(Checker *checker, uint32_t beat)
     ByteWriter bytes = {0};
     Text open = {0};
     Error err = {{0}};
-    draw_dump(&app->lesson.screen.figure, &open);
+    draw_dump(&app->lesson.screen.surface.figure, &open);
     write_past(app->source.trace, app->lesson.screen.beats.items[beat].begin, &bytes);
     memset(&past, 0, sizeof(past));
     if (source_open_trace(&past.source, "past", (const char *)bytes.bytes, bytes.size, &err)) {
         app_start(&past, &(AppOptions){.theme = app->ui.theme});
         app_resize(&past, 1280, 720, 1);
-        lesson_set_bare(&past, app->lesson.screen.bare_area);
+        lesson_set_bare(&past, app->lesson.screen.surface.bare_area);
         lesson_show(&past, beat);
         past.lesson.screen.elapsed = MOTION_MS_MAX;
         app_frame(&past, checker->metrics);
-        if (!looks_same(&past.lesson.screen.figure, &open))
+        if (!looks_same(&past.lesson.screen.surface.figure, &open))
             report(checker, "the open question shows something of the future");
         app_close(&past);
     } else {

@@ -7,7 +7,7 @@
 /* Checks that no text overflows the card to the right or at the bottom. */
 static void check_card(Checker *checker)
 {
-    const Diagram *page = &checker->app->lesson.screen.page;
+    const Diagram *page = &checker->app->lesson.screen.surface.page;
     const DiagramObject *card = diagram_find(page, OBJECT_SHAPE, HOST_NONE, "card");
     for (uint32_t i = 0; card && i < page->objects.count; i++) {
         Rect bounds = page->objects.items[i].bounds;
@@ -28,9 +28,9 @@ static void check_scenes(Checker *checker, const char *state, bool with_motion)
         for (uint32_t area = 0; use_area(checker, area); area++) {
             check_frame(checker, state);
             check_card(checker);
-            if (lesson_screen_is_bare(screen) && screen->turn.curve.objects.count > 0)
-                check_texts(checker, &screen->turn.curve.list, figure_frame(screen->bare_area),
-                            TEXT_SIZE_SMALL);
+            if (surface_is_bare(&screen->surface) && screen->turn.curve.objects.count > 0)
+                check_texts(checker, &screen->turn.curve.list,
+                            figure_frame(screen->surface.bare_area), TEXT_SIZE_SMALL);
             check_figure(checker, with_motion);
         }
         has_ended = lesson_screen_has_ended(screen);

@@ -20,7 +20,8 @@ static void check_slide(Checker *checker, uint32_t step)
             run_go_to(app, step, true);
             app_frame(app, checker->metrics);
             /* The cluster figure has its own checks, in bands.c and labels.c. */
-            check_texts(checker, &app->lesson.screen.page.list, windows[i], TEXT_SIZE_DENSE);
+            check_texts(checker, &app->lesson.screen.surface.page.list, windows[i],
+                        TEXT_SIZE_DENSE);
             if (run_screen_episode(&app->run.screen)->kind == EPISODE_END ||
                 run_screen_slot(&app->run.screen))
                 check_texts(checker, &app->list, windows[i], TEXT_SIZE_DENSE);

@@ -129,6 +129,7 @@ bool bench_says(Bench *bench, const char *words)
     Content content = {0};
     Text all = {0};
     frame(bench);
+    work_notice_content(&bench->app.lesson.screen, &content);
     run_screen_content(screen, &content);
     if (bench->app.ui.has_panel) details_content(screen, &content);
     for (uint32_t i = 0; i < content.items.count; i++) {
@@ -222,7 +223,7 @@ void drop(Bench *bench, Point from, Point at)
 
 Point place(const Bench *bench, HostId host)
 {
-    const Hit *hit = hit_find(&bench->app.lesson.screen.hits, RUN_SELECT, host);
+    const Hit *hit = hit_find(&bench->app.lesson.screen.surface.hits, RUN_SELECT, host);
     CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
     return rect_center(hit->rect);
 }

@@ -334,7 +334,8 @@ void story_view_frame(StoryView *view, SimTime time)
         (MotionSource){&view->model,   &view->index, &view->lesson.beats, &view->metrics,
                        view->ui.theme, FIGURE_AREA,  FIGURE_AREA,         false};
     view->lesson.file_name = "story.lua";
-    screen->lesson = &view->lesson;
+    screen->surface = &view->lesson.surface;
+    screen->source = &view->lesson.source;
     screen->ui = &view->ui;
     screen->is_still = true;
     screen->figure.subject = screen->figure.pointed = HOST_NONE;
@@ -357,7 +358,7 @@ void story_view_stage(StoryView *view, SimTime time)
 {
     view->ui.has_panel = false;
     story_view_frame(view, time);
-    keep_only(view, &view->lesson.figure);
+    keep_only(view, &view->lesson.surface.figure);
 }
 
 static void add_text(StoryView *view, const Text *text)

@@ -188,11 +188,11 @@ static void the_end_card_names_a_failed_expectation(void)
     pause_at(app, SIM_TIME_MAX);
     CU_ASSERT(run_screen_episode(&app->run.screen)->kind == EPISODE_END);
     CU_ASSERT(desktop_shows("aardvark") && !desktop_shows("zebra"));
-    CU_ASSERT_PTR_NOT_NULL(
-        diagram_find(&app->lesson.screen.page, OBJECT_SHAPE, HOST_NONE, "failed expectation"));
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(&app->lesson.screen.surface.page, OBJECT_SHAPE, HOST_NONE,
+                                        "failed expectation"));
 
     shell_act(&desktop.shell, (Hit){.action = DOCK_ACTION_MOMENT,
-                                    .argument = (int64_t)app->lesson.screen.banner.moment});
+                                    .argument = (int64_t)app->lesson.screen.surface.banner.moment});
 
     CU_ASSERT(app->time == 6 * SIM_SEC && !run_screen_is_end(&app->run.screen));
     CU_ASSERT(desktop_shows("aardvark"));
@@ -203,7 +203,7 @@ static void the_end_card_gives_values_warnings_and_results(void)
 {
     App *app = open_file(CLUSTER "wait '1s' expect(c:owner(0) == 'n1') report('okapi', 4242)");
     pause_at(app, SIM_TIME_MAX);
-    const Banner *banner = &app->lesson.screen.banner;
+    const Banner *banner = &app->lesson.screen.surface.banner;
     CU_ASSERT(desktop_shows("4242"));
     CU_ASSERT(strstr(banner->detail.text, "never equals a string") && !banner->is_neutral);
     CU_ASSERT_PTR_NOT_NULL(strstr(banner->detail.text, "at 1 s: c:owner(0) is n1"));

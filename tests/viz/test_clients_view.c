@@ -61,7 +61,7 @@ static void boxes_cover_nothing_in_any_form(void)
         for (int k = 0; k < 4; k++) story_client(&story, "shop", "");
         story_view_open(&view, story.trace, rows[i].width, rows[i].height);
         story_view_frame(&view, 0);
-        const HitList *hits = &view.lesson.hits;
+        const HitList *hits = &view.lesson.surface.hits;
         Rect stage = transform_rect(view.screen.to_window, view.screen.stage);
         for (uint32_t client = rows[i].nodes; client < rows[i].nodes + 4; client++) {
             const Hit *box = hit_find(hits, RUN_SELECT, client);

@@ -99,7 +99,7 @@ static void next_finishes_the_motion_before_it_goes_on(void)
 
 static void use_button(Bench *bench, ViewAction action)
 {
-    const HitList *hits = &bench->app.lesson.screen.hits;
+    const HitList *hits = &bench->app.lesson.screen.surface.hits;
     uint32_t at = 0;
     frame(bench);
     while (at < hits->items.count && (ViewAction)hits->items.items[at].action != action) at++;
@@ -253,10 +253,11 @@ static void the_mouse_answers_and_goes_on(void)
     Bench bench;
     const LessonScreen *screen = open_at_beat(&bench, script, 2);
 
-    click(&bench, rect_center(hit_find(&screen->hits, LESSON_CHOOSE, 2)->rect), BUTTON_LEFT);
+    click(&bench, rect_center(hit_find(&screen->surface.hits, LESSON_CHOOSE, 2)->rect),
+          BUTTON_LEFT);
     play(&bench);
     CU_ASSERT(shows(&bench, "Correct."));
-    click(&bench, rect_center(hit_find(&screen->hits, LESSON_NEXT, 0)->rect), BUTTON_LEFT);
+    click(&bench, rect_center(hit_find(&screen->surface.hits, LESSON_NEXT, 0)->rect), BUTTON_LEFT);
     CU_ASSERT_EQUAL(screen->beat, 3);
     bench_close(&bench);
 }
@@ -372,7 +373,7 @@ static void a_long_sentence_takes_room_from_the_figure(void)
     const LessonScreen *screen =
         open_at_beat(&bench, CLUSTER "beat(('word '):rep(60) .. 'end.')\n", 0);
 
-    CU_ASSERT(shows(&bench, "end.") && screen->to_room.scale < 1);
+    CU_ASSERT(shows(&bench, "end.") && screen->surface.to_room.scale < 1);
     bench_close(&bench);
 }
 

@@ -71,8 +71,8 @@ static bool says(Bench *bench, const char *part)
 
 static Rect place_of(const Bench *bench, TurnCommand command, uint32_t index)
 {
-    const Hit *hit =
-        hit_find(&bench->app.lesson.screen.hits, LESSON_TURN, TURN_ARGUMENT(command, index));
+    const Hit *hit = hit_find(&bench->app.lesson.screen.surface.hits, LESSON_TURN,
+                              TURN_ARGUMENT(command, index));
     CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
     return hit ? hit->rect : (Rect){0};
 }

@@ -47,8 +47,8 @@ static void look_at_choices(Player *player)
     static const struct {
         float width, height, scale;
     } sizes[] = {{1280, 720, 1.5f}, {1024, 768, 1.5f}, {3840, 2160, 2}, {1920, 1080, 1}};
-    LessonQuestion question =
-        lesson_question(&player->app.lesson.screen, player->app.model.state.predict_seq);
+    LessonQuestion question = lesson_question(player->app.lesson.screen.source.index,
+                                              player->app.model.state.predict_seq);
     for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
         draw(player, sizes[i].width, sizes[i].height, sizes[i].scale);
         for (uint32_t choice = 0; choice < question.count; choice++) {

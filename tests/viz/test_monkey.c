@@ -136,7 +136,7 @@ static Point anywhere_in(Rng *rng, Rect rect)
 static void plan_slot_drag(MonkeyTest *test, const App *app)
 {
     Rng *rng = &test->monkey.rng;
-    const Hit *node = hit_find(&app->lesson.screen.hits, RUN_SELECT, rng_below(rng, 4));
+    const Hit *node = hit_find(&app->lesson.screen.surface.hits, RUN_SELECT, rng_below(rng, 4));
     for (int i = 0; node && i < 200; i++) {
         Point points[] = {anywhere_in(rng, test->shell.window), rect_center(node->rect)};
         if (run_screen_slot_at(&app->run.screen, points[0]) < 0) continue;
@@ -150,7 +150,7 @@ static void plan_gesture(MonkeyTest *test, const App *app)
 {
     Monkey *monkey = &test->monkey;
     const RunScreen *screen = &app->run.screen;
-    const Hit *bar = hit_find(&app->lesson.screen.hits, RUN_SCRUB, 0);
+    const Hit *bar = hit_find(&app->lesson.screen.surface.hits, RUN_SCRUB, 0);
     uint32_t choice = rng_below(&monkey->rng, 30);
     Point path[5];
     for (size_t i = 0; i < ARRAY_LENGTH(path); i++)

@@ -27,7 +27,7 @@ static void selected_slots_bring_all_nodes_back(void)
     bench.app.ui.choice_to = 200;
     frame(&bench);
     for (HostId host = 0; host < 6; host++)
-        CU_ASSERT_PTR_NOT_NULL(hit_find(&bench.app.lesson.screen.hits, RUN_SELECT, host));
+        CU_ASSERT_PTR_NOT_NULL(hit_find(&bench.app.lesson.screen.surface.hits, RUN_SELECT, host));
     bench_close(&bench);
 }
 

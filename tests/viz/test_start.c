@@ -282,8 +282,10 @@ static void a_lesson_without_beats_is_done_at_its_end(void)
     desktop_pass(20);
     CU_ASSERT_TRUE(progress_file_read(desktop.progress).is_done[5]);
     shell_frame(&desktop.shell);
-    CU_ASSERT_PTR_NOT_NULL(hit_find(&desktop.start.run->lesson.screen.hits, LESSON_NEXT, 0));
-    CU_ASSERT_PTR_NOT_NULL(hit_find(&desktop.start.run->lesson.screen.hits, LESSON_PLAY, 0));
+    CU_ASSERT_PTR_NOT_NULL(
+        hit_find(&desktop.start.run->lesson.screen.surface.hits, LESSON_NEXT, 0));
+    CU_ASSERT_PTR_NOT_NULL(
+        hit_find(&desktop.start.run->lesson.screen.surface.hits, LESSON_PLAY, 0));
     CU_ASSERT_TRUE(desktop_key(KEY_PAGE_DOWN));
     CU_ASSERT_EQUAL(chosen_lesson(), course_next(5));
     CU_ASSERT_FALSE(desktop_key(KEY_ESCAPE));
@@ -338,8 +340,8 @@ static void a_click_on_a_node_crashes_it_in_free_play(void)
     desktop_pass(10);
     shell_frame(&desktop.shell);
     CU_ASSERT(desktop.start.cluster->time > time);
-    Point at =
-        rect_center(hit_find(&desktop.start.cluster->lesson.screen.hits, RUN_SELECT, 1)->rect);
+    Point at = rect_center(
+        hit_find(&desktop.start.cluster->lesson.screen.surface.hits, RUN_SELECT, 1)->rect);
     at = (Point){at.x + START_CLUSTER.x, at.y + START_CLUSTER.y};
 
     CU_ASSERT_FATAL(desktop_give((Input){.kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = at}));

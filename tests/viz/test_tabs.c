@@ -34,7 +34,7 @@ static void finish_search(Bench *bench)
 
 static void click_hit(Bench *bench, ViewAction action, int64_t argument)
 {
-    HitList hits = bench->app.lesson.screen.hits;
+    HitList hits = bench->app.lesson.screen.surface.hits;
     Point at = {-1, -1};
     for (uint32_t i = 0; i < hits.items.count; i++) {
         const Hit *top = hit_at(&hits, rect_center(hits.items.items[i].rect));

@@ -39,7 +39,7 @@ static Point line_start(uint32_t index)
 
 static void click_node(HostId host, uint32_t button)
 {
-    const Hit *hit = hit_find(&app->lesson.screen.hits, RUN_SELECT, host);
+    const Hit *hit = hit_find(&app->lesson.screen.surface.hits, RUN_SELECT, host);
     CU_ASSERT_PTR_NOT_NULL(hit);
     if (hit) click(&bench, rect_center(hit->rect), button);
 }

@@ -41,7 +41,7 @@ static void open_run(const char *script)
 static Rect rect_of(uint32_t action, int64_t argument)
 {
     frame(&bench);
-    const Hit *hit = hit_find(&app->lesson.screen.hits, action, argument);
+    const Hit *hit = hit_find(&app->lesson.screen.surface.hits, action, argument);
     CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
     return hit ? hit->rect : (Rect){0};
 }
@@ -403,7 +403,7 @@ static void the_names_of_the_strip_are_beside_it(void)
     work();
     time_bar_draw_alone(screen, 1200);
     const DiagramObject *name =
-        diagram_find(&screen->lesson->page, OBJECT_LABEL, HOST_NONE, "of shop");
+        diagram_find(&screen->surface->page, OBJECT_LABEL, HOST_NONE, "of shop");
     CU_ASSERT(name && rect_right(name->bounds) <= screen->chapters.items[0].x);
     bench_close(&bench);
 }

@@ -112,7 +112,8 @@ void app_start(App *app, const AppOptions *options)
     ui->lens = options->lens;
     ui->view_to = 12 * SIM_SEC;
     ui->tabs = &app->tabs.ui;
-    app->run.screen.lesson = &app->lesson.screen;
+    app->run.screen.surface = &app->lesson.screen.surface;
+    app->run.screen.source = &app->lesson.screen.source;
     app->run.screen.ui = ui;
     if (options->has_tab || options->select || options->as)
         run_show_panel(app, options->has_tab ? options->tab : DOCK_INSPECTOR);

@@ -100,7 +100,7 @@ void free_play_read_setup(App *app)
 
 void free_play_add_setup(const App *app, Content *content)
 {
-    bool is_page = lesson_screen_is_bare(&app->lesson.screen);
+    bool is_page = surface_is_bare(&app->lesson.screen.surface);
     for (uint32_t row = 0; row < SETUP_ROWS; row++) {
         content_add(content, CONTENT_HEADING, trace_text(rows[row].label));
         for (uint32_t i = 0; i < (is_page ? PAGE_SHARDS : CHOICES) && rows[row].values[i]; i++)
@@ -153,7 +153,7 @@ void free_play_start(App *app, bool keeps_setup)
             options.settings[options.setting_count++] =
                 (ScriptSetting){rows[row].setting, app->setup[row]};
     }
-    if (is_changed && lesson_screen_is_bare(&app->lesson.screen))
+    if (is_changed && surface_is_bare(&app->lesson.screen.surface))
         app->lesson.request = REQUEST_SETUP;
     else if (!is_changed || app_reopen(app, &options)) learner_restart_free_play(app);
 }

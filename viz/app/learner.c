@@ -123,7 +123,7 @@ static void read_predictions(App *app)
 {
     Records asked = records_up_to(app, TRACE_PREDICT, UINT64_MAX);
     for (uint32_t i = 0; i < asked.count; i++) {
-        int answer = lesson_question(&app->lesson.screen, asked.seqs[i]).answer;
+        int answer = lesson_question(app->lesson.screen.source.index, asked.seqs[i]).answer;
         WorkQuestion question = {.kind = WORK_ASKS_PREDICTION,
                                  .number = i + 1,
                                  .seq = asked.seqs[i],

@@ -83,7 +83,7 @@ void learner_act(App *app, uint32_t command)
 bool learner_takes_action(App *app, Hit hit)
 {
     const WorkCard *card = learner_shown_card(app);
-    if (card && hit.action == RUN_SELECT_NEXT && !lesson_screen_is_bare(&app->lesson.screen))
+    if (card && hit.action == RUN_SELECT_NEXT && !surface_is_bare(&app->lesson.screen.surface))
         learner_act(app, CARD_FOCUS_NAME);
     else if (card && card->is_early && (hit.action <= LESSON_GO_TO || hit.action == LESSON_CONFIRM))
         learner_act(app, CARD_CLOSE);

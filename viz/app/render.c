@@ -64,7 +64,7 @@ void render_attach(App *app, const Options *options, Painter *painter)
         app->shell->is_still = run_is_shown(app) || app->lab;
     /* An image, and any export with --tab, shows the screen as the window does, with its buttons. */
     app->ui.is_export = options->pictures.format != RENDER_PNG;
-    app->lesson.screen.is_export = app->ui.is_export && !options->app.has_tab;
+    app->lesson.screen.surface.is_export = app->ui.is_export && !options->app.has_tab;
 }
 
 void render_frame(App *app, Painter *painter)

@@ -106,7 +106,7 @@ void subtitles_of_lesson(LessonScreen *screen, const LabScreen *lab, Text *out)
 {
     Content content = {0};
     bool follows_option = false;
-    if (lab) lab_screen_content(lab, screen, &content);
+    if (lab) lab_screen_content(lab, &content);
     else lesson_screen_content(screen, &content);
     for (uint32_t i = 0; i < content.items.count; i++) {
         const ContentItem *item = &content.items.items[i];

@@ -190,7 +190,7 @@ void script_errors_show(App *app)
 {
     LessonScreen *lesson = &app->lesson.screen;
     const RunScreen *screen = &app->run.screen;
-    Banner *banner = &lesson->banner;
+    Banner *banner = &lesson->surface.banner;
     bool is_run = app_shows(app, &run_screen_kind), is_lesson = !run_is_shown(app);
     bool is_last = is_run && app->file.is_watched && app->source.status == SCRIPT_FINISHED &&
                    !screen->is_endless && app->time >= source_end(&app->source);

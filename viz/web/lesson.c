@@ -105,7 +105,8 @@ EXPORT float page_fit_beside_terminal(float width, float height)
     }
     float scale = fminf(width / frame.w, height / (area.h + margin));
     area.w = fminf(area.w + roundf(width / scale) - frame.w, FIGURE_NARROW.w);
-    if (area.h != app->lesson.screen.bare_area.h) { /* switch to the new height without animation */
+    if (area.h !=
+        app->lesson.screen.surface.bare_area.h) { /* switch to the new height without animation */
         array_clear(&figure->still.objects);
         figure->elapsed = figure->change_ms;
     }
@@ -182,6 +183,7 @@ EXPORT const char *page_lesson(void)
     bool is_lab = is_run && app->run.screen.lab;
     Content content = {0};
     cJSON *json = cJSON_CreateObject();
+    if (is_run && !is_drawn) work_notice_content(screen, &content);
     if (is_drawn) content_add_button(&content, "Back", SHELL_BACK, 0);
     else if (is_run) run_screen_content(&app->run.screen, &content);
     else lesson_screen_content(screen, &content);
@@ -206,10 +208,10 @@ EXPORT const char *page_lesson(void)
     cJSON_AddBoolToObject(json, "isLong", content.is_long);
     cJSON_AddBoolToObject(json, "canSelect", is_run || lesson_can_pause(app));
     const Model *model = is_run ? &app->model : lesson_screen_source(screen)->model;
-    web_add_items(json, "items", &content, model, &screen->page.palette);
+    web_add_items(json, "items", &content, model, &screen->surface.page.palette);
     if (has_beat || is_run)
         web_add_figure(cJSON_AddObjectToObject(json, "figure"), app_still(app), model,
-                       screen->to_room);
+                       screen->surface.to_room);
     content_deinit(&content);
     return web_json(json);
 }

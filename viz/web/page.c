@@ -135,7 +135,7 @@ EXPORT bool page_open(const char *name, const char *bytes, uint32_t size)
         return false;
     }
     Shell shell = app.own_shell;
-    next.lesson.screen.bare_area = app.lesson.screen.bare_area;
+    next.lesson.screen.surface.bare_area = app.lesson.screen.surface.bare_area;
     if (is_open) app_close(&app);
     memcpy(&app, &next, sizeof(app));
     options.theme = shell.theme;

@@ -40,7 +40,7 @@ static void add_chapters(cJSON *object, const RunScreen *screen)
 static void add_panel(cJSON *panel, App *app)
 {
     const RunScreen *screen = &app->run.screen;
-    const ShardPalette *palette = &app->lesson.screen.page.palette;
+    const ShardPalette *palette = &app->lesson.screen.surface.page.palette;
     Content tabs = {0}, content = {0};
     Text caption = {0};
     details_add_tabs(screen, &tabs);

@@ -38,7 +38,7 @@ static void add_badge(cJSON *object, TerminalBadge badge)
     cJSON *json = cJSON_AddObjectToObject(object, "badge");
     cJSON_AddNumberToObject(json, "host", badge.host);
     cJSON_AddStringToObject(json, "text", look.name);
-    web_add_glyph(json, look, &app->lesson.screen.page.palette);
+    web_add_glyph(json, look, &app->lesson.screen.surface.page.palette);
 }
 
 /* Adds a JSON array `name` with the styled pieces of the displayed text from byte `from` up to `to`. */

@@ -60,7 +60,7 @@ static void draw_figure(BranchScreen *screen, uint32_t index, DrawList *list, Hi
     figure_input_prepare(&input);
     ShardPalette palette = figure_palette(&input, ui.theme);
     Model *seen = observer == HOST_NONE ? NULL : live_figure_observe(&input, observer);
-    figure_draw_with(&side->still, &input, screen->surface.source.metrics, &palette);
+    figure_draw_with(&side->still, &input, screen->source.metrics, &palette);
     model_seen_destroy(seen);
     draw_copy(list, &side->still.list, 0, side->still.list.items.count, screen->to_window, 1);
     live_figure_mark(list, hits, &side->still, &ui, screen->to_window);
@@ -114,7 +114,7 @@ static void append_difference(const BranchScreen *screen, Text *out)
 /* The sentence that compares the outcomes comes first. It shrinks until a line below it is left for the difference. */
 static void draw_caption(BranchScreen *screen)
 {
-    LessonScreen *surface = &screen->surface;
+    Surface *surface = &screen->surface;
     TraceText outcome = trace_text(screen->is_whole ? screen->reason : screen->progress);
     Prose prose = {23, 29, CONTENT_WIDTH - STEPS_WIDTH, FONT_SANS_MEDIUM,
                    surface->page.colors.text};
@@ -148,11 +148,12 @@ static void draw_transport(BranchScreen *screen)
 void branch_screen_frame(BranchScreen *futures, DrawList *list, const TextMetrics *metrics,
                          Rect window)
 {
-    LessonScreen *surface = &futures->surface;
+    Surface *surface = &futures->surface;
     Branch *changed = &futures->sides[1];
     ShardPalette palette = {.theme = theme_get(futures->ui.theme)};
     HitList *hits = &surface->hits;
-    surface->source = (MotionSource){&changed->model, &changed->index, .metrics = metrics};
+    surface->source = &futures->source;
+    futures->source = (MotionSource){&changed->model, &changed->index, .metrics = metrics};
     futures->to_window = transform_fit(LESSON_GRID, window);
     hit_clear(hits);
     draw_rect(list, window, 0, palette.theme->stage, STROKE_NONE);

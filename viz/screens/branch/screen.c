@@ -44,8 +44,7 @@ void branch_screen_close(BranchScreen *futures)
     close_side(&futures->sides[1]);
     array_deinit(NULL, &futures->rows);
     array_deinit(NULL, &futures->differences);
-    diagram_deinit(&futures->surface.page);
-    hit_deinit(&futures->surface.hits);
+    surface_deinit(&futures->surface);
     *futures = (BranchScreen){0};
 }
 

@@ -7,7 +7,7 @@
 #define SCREENS_BRANCH_SCREEN_H
 
 #include "sim/analysis/branch/diff.h"
-#include "viz/screens/lesson/screen.h"
+#include "viz/screens/lesson/surface.h"
 
 #define BRANCH_SCREEN_OTHERS 3u /* most "what if" alternatives that the screen offers */
 
@@ -69,7 +69,8 @@ typedef struct BranchScreen {
     char others[BRANCH_SCREEN_OTHERS][64];
     UiState
         ui; /* shared by both branches: colours, speed, the selected node, and whether the table is open */
-    LessonScreen surface; /* only its page and its clickable areas are used */
+    Surface surface;
+    MotionSource source; /* the changed side, whose nodes the texts name */
     Transform to_window;
 } BranchScreen;
 

@@ -1,5 +1,5 @@
 /* banner.c -- draws the banner with a problem of the script; see banner.h. */
-#include "viz/screens/lesson/parts.h"
+#include "viz/screens/lesson/surface.h"
 
 #include "viz/draw/letters.h"
 #include "viz/scene/markup.h"
@@ -10,13 +10,13 @@
 #define CODE_HEIGHT 24.0F
 
 /* Returns the height of a plain text, and draws it at `at` unless that is NULL. */
-static float write_text(LessonScreen *screen, Prose prose, const Point *at, const char *text)
+static float write_text(Surface *surface, Prose prose, const Point *at, const char *text)
 {
     Text escaped = {0};
     if (!text[0]) return 0;
     markup_escape(text, &escaped);
-    float height = (float)prose_lines(screen, prose, trace_text(escaped.chars)) * prose.line;
-    if (at) prose_draw(screen, prose, *at, trace_text(escaped.chars));
+    float height = (float)prose_lines(surface, prose, trace_text(escaped.chars)) * prose.line;
+    if (at) prose_draw(surface, prose, *at, trace_text(escaped.chars));
     text_deinit(&escaped);
     return height;
 }
@@ -36,37 +36,37 @@ void code_draw(Diagram *page, Point at, TextStyle style, const char *code)
     text_deinit(&piece);
 }
 
-static Prose prose_of(const LessonScreen *screen, float width, bool is_title)
+static Prose prose_of(const Surface *surface, float width, bool is_title)
 {
-    const Diagram *page = &screen->page;
-    width -= 2 * PADDING + (screen->banner.can_close ? 2 * SYMBOL_ROOM : SYMBOL_ROOM);
+    const Diagram *page = &surface->page;
+    width -= 2 * PADDING + (surface->banner.can_close ? 2 * SYMBOL_ROOM : SYMBOL_ROOM);
     if (is_title)
         return (Prose){TEXT_SIZE_SMALL, 25, width, FONT_SANS_SEMIBOLD,
-                       screen->banner.is_neutral ? page->colors.text : page->colors.danger_text};
+                       surface->banner.is_neutral ? page->colors.text : page->colors.danger_text};
     return (Prose){page->is_dense ? 18 : TEXT_SIZE_SMALL, 24, width, FONT_SANS_MEDIUM,
                    page->colors.text};
 }
 
-float banner_height(LessonScreen *screen, float width)
+float banner_height(Surface *surface, float width)
 {
-    const Banner *banner = &screen->banner;
+    const Banner *banner = &surface->banner;
     if (!banner->title.text[0]) return 0;
     return 3 * PADDING + (banner->line[0] ? CODE_HEIGHT : 0) +
-           write_text(screen, prose_of(screen, width, true), NULL, banner->title.text) +
-           write_text(screen, prose_of(screen, width, false), NULL, banner->detail.text);
+           write_text(surface, prose_of(surface, width, true), NULL, banner->title.text) +
+           write_text(surface, prose_of(surface, width, false), NULL, banner->detail.text);
 }
 
-void banner_draw(LessonScreen *screen, Rect room)
+void banner_draw(Surface *surface, Rect room)
 {
-    const Banner *banner = &screen->banner;
-    Diagram *page = &screen->page;
+    const Banner *banner = &surface->banner;
+    Diagram *page = &surface->page;
     const Theme *colors = &page->colors;
     Color background = page->background;
     bool can_close = banner->can_close;
     if (!banner->title.text[0]) return;
-    Prose title = prose_of(screen, room.w, true), detail = prose_of(screen, room.w, false);
+    Prose title = prose_of(surface, room.w, true), detail = prose_of(surface, room.w, false);
     Point at = {room.x + PADDING + SYMBOL_ROOM, room.y + PADDING};
-    room.h = banner_height(screen, room.w) - PADDING;
+    room.h = banner_height(surface, room.w) - PADDING;
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "banner");
     page->background = banner->is_neutral ? colors->raised : colors->danger_bg;
     draw_rect(&page->list, room, 10, page->background,
@@ -77,21 +77,21 @@ void banner_draw(LessonScreen *screen, Rect room)
         symbol_cross(page, (Point){rect_right(room) - 24, at.y + title.line / 2}, 7, colors->text,
                      2);
     if (banner->moment > 0)
-        hit_add(&screen->hits, room, DOCK_ACTION_MOMENT, (int64_t)banner->moment);
-    else hit_add(&screen->hits, room, can_close ? RUN_CLOSE_BANNER : RUN_NOTHING, 0);
-    at.y += write_text(screen, title, &at, banner->title.text);
+        hit_add(&surface->hits, room, DOCK_ACTION_MOMENT, (int64_t)banner->moment);
+    else hit_add(&surface->hits, room, can_close ? RUN_CLOSE_BANNER : RUN_NOTHING, 0);
+    at.y += write_text(surface, title, &at, banner->title.text);
     if (banner->line[0]) {
         code_draw(page, (Point){at.x, at.y + CODE_HEIGHT / 2},
                   (TextStyle){detail.size, .width = detail.width}, banner->line);
         at.y += CODE_HEIGHT;
     }
-    write_text(screen, detail, &at, banner->detail.text);
+    write_text(surface, detail, &at, banner->detail.text);
     page->background = background;
 }
 
-void banner_content(const LessonScreen *screen, Content *content)
+void banner_content(const Surface *surface, Content *content)
 {
-    if (!screen->banner.title.text[0]) return;
-    markup_escape(screen->banner.title.text,
+    if (!surface->banner.title.text[0]) return;
+    markup_escape(surface->banner.title.text,
                   &content_add(content, CONTENT_WARNING, trace_text(""))->text);
 }

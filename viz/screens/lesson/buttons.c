@@ -12,20 +12,19 @@
 static const TextStyle label_style = {
     .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .width = 520};
 
-float button_width(const LessonScreen *screen, const char *label, ViewAction action)
+float button_width(const Surface *surface, const char *label, ViewAction action)
 {
-    return diagram_text_width(&screen->page, label_style, label) + 2 * PADDING +
+    return diagram_text_width(&surface->page, label_style, label) + 2 * PADDING +
            (action == LESSON_NEXT ? CHEVRON : 0);
 }
 
-void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
-                 ViewAction action)
+void button_draw(Surface *surface, Rect rect, ButtonKind kind, const char *label, ViewAction action)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &surface->page;
     const Theme *colors = &page->colors;
     TextStyle style = label_style;
-    hit_add(&screen->hits, rect, action, 0);
-    if (screen->is_export) return;
+    hit_add(&surface->hits, rect, action, 0);
+    if (surface->is_export) return;
     style.color = kind == BUTTON_FILLED     ? colors->ink
                   : kind == BUTTON_DISABLED ? colors->text3
                                             : colors->text;
@@ -46,9 +45,9 @@ void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *l
     diagram_text(page, center, style, label);
 }
 
-void keycap_draw(LessonScreen *screen, Point center, const char *key, Color on)
+void keycap_draw(Surface *surface, Point center, const char *key, Color on)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &surface->page;
     TextStyle style = {.size = 18,
                        .weight = WEIGHT_SEMIBOLD,
                        .align = ALIGN_CENTER,
@@ -62,9 +61,9 @@ void keycap_draw(LessonScreen *screen, Point center, const char *key, Color on)
 void navigation_buttons_draw(LessonScreen *screen, bool is_done)
 {
     if (lesson_screen_has_back(screen))
-        button_draw(screen, (Rect){1048, 630, BUTTON_HEIGHT, BUTTON_HEIGHT}, BUTTON_OUTLINED, "",
-                    LESSON_BACK);
-    button_draw(screen, (Rect){1112, 630, 128, BUTTON_HEIGHT},
+        button_draw(&screen->surface, (Rect){1048, 630, BUTTON_HEIGHT, BUTTON_HEIGHT},
+                    BUTTON_OUTLINED, "", LESSON_BACK);
+    button_draw(&screen->surface, (Rect){1112, 630, 128, BUTTON_HEIGHT},
                 is_done ? BUTTON_FILLED : BUTTON_OUTLINED, "Next", LESSON_NEXT);
 }
 
@@ -92,11 +91,11 @@ static void draw_triangle(Diagram *page, Point at, float size)
 /* Draws the pause, resume or replay button. Its ring fills while the animation waits for the learner to read. */
 void motion_button_draw(LessonScreen *screen, Point center)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     MotionControl control = lesson_screen_control(screen);
     uint32_t left = lesson_screen_reading_ms(screen);
     if (control == MOTION_NO_CONTROL) return;
-    hit_add(&screen->hits, (Rect){center.x - 20, center.y - 18, 40, 40}, LESSON_MOTION, 0);
+    hit_add(&screen->surface.hits, (Rect){center.x - 20, center.y - 18, 40, 40}, LESSON_MOTION, 0);
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "motion");
     draw_disc(&page->list, center, 16, COLOR_NONE, stroke_solid(page->colors.text3, 1.5f));
     if (left > 0)
@@ -114,9 +113,9 @@ void motion_button_draw(LessonScreen *screen, Point center)
     }
 }
 
-void option_draw(LessonScreen *screen, Rect rect, TraceText label, float size, bool is_chosen)
+void option_draw(Surface *surface, Rect rect, TraceText label, float size, bool is_chosen)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &surface->page;
     const Theme *colors = &page->colors;
     Prose prose = {size, size + 2, rect.w - 20, FONT_SANS_MEDIUM,
                    is_chosen ? colors->ink : colors->text};
@@ -124,8 +123,8 @@ void option_draw(LessonScreen *screen, Rect rect, TraceText label, float size, b
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "option");
     draw_rect(&page->list, rect, 12, is_chosen ? colors->text : colors->raised,
               stroke_solid(is_chosen ? colors->text : colors->ghost, 2));
-    prose_draw(screen, prose,
-               (Point){center.x - prose_width(screen, prose, label) / 2,
-                       center.y - (float)prose_lines(screen, prose, label) * prose.line / 2},
+    prose_draw(surface, prose,
+               (Point){center.x - prose_width(surface, prose, label) / 2,
+                       center.y - (float)prose_lines(surface, prose, label) * prose.line / 2},
                label);
 }

@@ -61,9 +61,9 @@ void content_deinit(Content *content)
 
 void lesson_screen_content(LessonScreen *screen, Content *content)
 {
-    screen->page.metrics = screen->source.metrics;
+    screen->surface.page.metrics = screen->source.metrics;
     work_notice_content(screen, content);
-    banner_content(screen, content);
+    banner_content(&screen->surface, content);
     if (screen->beat >= screen->beats.count) {
         end_card_content(screen, content);
         return;

@@ -3,7 +3,7 @@
 #ifndef LESSON_CONTENT_H
 #define LESSON_CONTENT_H
 
-#include "viz/screens/lesson/screen.h"
+#include "viz/figures/input/input.h"
 
 /* The kinds of text and control on a lesson's screen. viz/web/content.c lists their names, and must be kept in step. */
 typedef enum ContentKind {
@@ -68,8 +68,5 @@ ContentItem *content_add_switch(Content *content, const char *label, int action,
 ContentItem *content_format(Content *content, ContentKind kind, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 void content_deinit(Content *content);
-
-/* Fills an empty Content with the texts and controls of the current beat, or of the lesson's closing page. */
-void lesson_screen_content(LessonScreen *screen, Content *content);
 
 #endif

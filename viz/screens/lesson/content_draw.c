@@ -1,5 +1,5 @@
-/* content_draw.c -- draws a Content in the window, as a column of texts or a row of buttons; see parts.h. */
-#include "viz/screens/lesson/parts.h"
+/* content_draw.c -- draws a Content in the window, as a column of texts or a row of buttons; see surface.h. */
+#include "viz/screens/lesson/surface.h"
 
 #include "viz/ui/rect.h"
 
@@ -16,15 +16,15 @@ static const TextStyle button_style = {
 
 /* --- buttons --- */
 
-float content_button_width(const LessonScreen *screen, const ContentItem *item)
+float content_button_width(const Surface *surface, const ContentItem *item)
 {
-    return diagram_text_width(&screen->page, button_style, text_chars(&item->text)) + 2 * PADDING +
+    return diagram_text_width(&surface->page, button_style, text_chars(&item->text)) + 2 * PADDING +
            (item->kind == CONTENT_MENU ? ARROW_ROOM : 0);
 }
 
-void content_draw_button(LessonScreen *screen, const ContentItem *item, Rect rect)
+void content_draw_button(Surface *surface, const ContentItem *item, Rect rect)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &surface->page;
     const Theme *colors = &page->colors;
     bool is_filled = item->mark != CONTENT_UNMARKED, is_menu = item->kind == CONTENT_MENU;
     TextStyle style = button_style;
@@ -39,26 +39,26 @@ void content_draw_button(LessonScreen *screen, const ContentItem *item, Rect rec
     if (is_menu) symbol_chevron(page, (Point){rect_right(rect) - 18, center.y}, 0, style.color);
     center.x -= is_menu ? ARROW_ROOM / 2 : 0;
     diagram_text(page, center, style, text_chars(&item->text));
-    hit_add(&screen->hits, rect, item->action ? (uint32_t)item->action : RUN_NOTHING,
+    hit_add(&surface->hits, rect, item->action ? (uint32_t)item->action : RUN_NOTHING,
             item->argument);
 }
 
-void content_draw_row(LessonScreen *screen, const Content *content, Rect *row, TextAlign align)
+void content_draw_row(Surface *surface, const Content *content, Rect *row, TextAlign align)
 {
     const ContentItem *items = content->items.items;
     uint32_t count = content->items.count, shown = 0;
     if (count == 0) return;
-    float width = content_button_width(screen, &items[count - 1]) + GAP;
+    float width = content_button_width(surface, &items[count - 1]) + GAP;
     if (width > row->w + GAP) return;
-    for (; shown + 1 < count && width + content_button_width(screen, &items[shown]) <= row->w;
+    for (; shown + 1 < count && width + content_button_width(surface, &items[shown]) <= row->w;
          shown++)
-        width += content_button_width(screen, &items[shown]) + GAP;
+        width += content_button_width(surface, &items[shown]) + GAP;
     Rect room = align == ALIGN_RIGHT ? rect_take_right(row, width) : rect_take_left(row, width);
     if (align == ALIGN_RIGHT) room.x += room.w - width + GAP;
     for (uint32_t i = 0; i <= shown; i++) {
         const ContentItem *item = &items[i < shown ? i : count - 1];
-        room.w = content_button_width(screen, item);
-        content_draw_button(screen, item, room);
+        room.w = content_button_width(surface, item);
+        content_draw_button(surface, item, room);
         room.x += room.w + GAP;
     }
 }
@@ -70,23 +70,23 @@ static bool is_button(const ContentItem *item)
     return item->kind == CONTENT_BUTTON || item->kind == CONTENT_SWITCH;
 }
 
-static TextStyle value_style(const LessonScreen *screen, const ContentItem *item)
+static TextStyle value_style(const Surface *surface, const ContentItem *item)
 {
-    const Theme *colors = &screen->page.colors;
+    const Theme *colors = &surface->page.colors;
     return (TextStyle){.size = TEXT_SIZE_DENSE,
                        .align = ALIGN_RIGHT,
                        .color = item->mark == CONTENT_WRONG ? colors->danger_text : colors->text2};
 }
 
-static Prose prose_of(const LessonScreen *screen, const ContentItem *item, float width)
+static Prose prose_of(const Surface *surface, const ContentItem *item, float width)
 {
-    const Theme *colors = &screen->page.colors;
+    const Theme *colors = &surface->page.colors;
     bool is_harm = item->kind == CONTENT_WARNING || item->mark == CONTENT_WRONG;
     bool is_faint = item->kind == CONTENT_NOTE || item->kind == CONTENT_HEADING;
     float size = item->kind == CONTENT_TITLE ? TEXT_SIZE_LABEL : TEXT_SIZE;
     if (item->value.size > 0)
         width -=
-            diagram_text_width(&screen->page, value_style(screen, item), item->value.chars) + GAP;
+            diagram_text_width(&surface->page, value_style(surface, item), item->value.chars) + GAP;
     return (Prose){size, roundf(size * 1.3F),
                    item->kind == CONTENT_CHOICE ? width - 2 * PADDING : width,
                    item->kind == CONTENT_HEADING ? FONT_SANS_SEMIBOLD : FONT_SANS_MEDIUM,
@@ -95,22 +95,22 @@ static Prose prose_of(const LessonScreen *screen, const ContentItem *item, float
                               : colors->text};
 }
 
-static float item_height(LessonScreen *screen, const ContentItem *item, float width)
+static float item_height(Surface *surface, const ContentItem *item, float width)
 {
-    Prose prose = prose_of(screen, item, width);
+    Prose prose = prose_of(surface, item, width);
     if (is_button(item)) return SMALL_BUTTON + GAP;
-    return (float)prose_lines(screen, prose, trace_text(text_chars(&item->text))) * prose.line +
+    return (float)prose_lines(surface, prose, trace_text(text_chars(&item->text))) * prose.line +
            (item->kind == CONTENT_CHOICE ? 3 * GAP : GAP);
 }
 
-static void draw_item(LessonScreen *screen, const ContentItem *item, Rect rect)
+static void draw_item(Surface *surface, const ContentItem *item, Rect rect)
 {
-    Diagram *page = &screen->page;
-    Prose prose = prose_of(screen, item, rect.w);
+    Diagram *page = &surface->page;
+    Prose prose = prose_of(surface, item, rect.w);
     Point at = {rect.x, rect.y + GAP / 2};
     if (is_button(item)) {
-        content_draw_button(screen, item,
-                            (Rect){at.x, at.y, content_button_width(screen, item), SMALL_BUTTON});
+        content_draw_button(surface, item,
+                            (Rect){at.x, at.y, content_button_width(surface, item), SMALL_BUTTON});
         return;
     }
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "item");
@@ -122,15 +122,15 @@ static void draw_item(LessonScreen *screen, const ContentItem *item, Rect rect)
         draw_line(&page->list, (Point){rect.x, rect.y}, (Point){rect_right(rect), rect.y},
                   stroke_solid(page->colors.line, 1));
     }
-    prose_draw(screen, prose, at, trace_text(text_chars(&item->text)));
+    prose_draw(surface, prose, at, trace_text(text_chars(&item->text)));
     if (item->value.size > 0)
         diagram_label(page, (Point){rect_right(rect), at.y + prose.line / 2},
-                      value_style(screen, item), "%s", item->value.chars);
-    if (item->action) hit_add(&screen->hits, rect, (uint32_t)item->action, item->argument);
+                      value_style(surface, item), "%s", item->value.chars);
+    if (item->action) hit_add(&surface->hits, rect, (uint32_t)item->action, item->argument);
 }
 
 /* Returns where button `index` begins in its row. Buttons that follow each other share a row as far as they fit. */
-static float button_offset(const LessonScreen *screen, const ContentItem *items, uint32_t first,
+static float button_offset(const Surface *surface, const ContentItem *items, uint32_t first,
                            uint32_t index, float width)
 {
     if (index == first || !is_button(&items[index]) || !is_button(&items[index - 1])) return 0;
@@ -138,20 +138,20 @@ static float button_offset(const LessonScreen *screen, const ContentItem *items,
     float offset = 0;
     while (start > first && is_button(&items[start - 1])) start--;
     for (uint32_t i = start; i < index; i++) {
-        offset += content_button_width(screen, &items[i]) + GAP;
-        if (offset + content_button_width(screen, &items[i + 1]) > width) offset = 0;
+        offset += content_button_width(surface, &items[i]) + GAP;
+        if (offset + content_button_width(surface, &items[i + 1]) > width) offset = 0;
     }
     return offset;
 }
 
 /* Returns the index after the last item that fits into `room`. A choice stays together with the warnings after it. */
-static uint32_t page_end(LessonScreen *screen, const Content *content, uint32_t first, Rect room)
+static uint32_t page_end(Surface *surface, const Content *content, uint32_t first, Rect room)
 {
     const ContentItem *items = content->items.items;
     uint32_t end = first;
     for (; end < content->items.count; end++) {
-        if (button_offset(screen, items, first, end, room.w) == 0)
-            room.h -= item_height(screen, &items[end], room.w);
+        if (button_offset(surface, items, first, end, room.w) == 0)
+            room.h -= item_height(surface, &items[end], room.w);
         if (room.h < 0) break;
     }
     while (end > first + 1 && end < content->items.count &&
@@ -160,26 +160,26 @@ static uint32_t page_end(LessonScreen *screen, const Content *content, uint32_t 
     return end > first ? end : first + 1;
 }
 
-void content_draw_column(LessonScreen *screen, const Content *content, uint32_t first, Rect room)
+void content_draw_column(Surface *surface, const Content *content, uint32_t first, Rect room)
 {
     uint32_t count = content->items.count;
     if (count == 0) return;
     if (first >= count) first = count - 1;
-    uint32_t end = page_end(screen, content, first, room);
+    uint32_t end = page_end(surface, content, first, room);
     if (first > 0 || end < count) {
         Content buttons = {0};
         Rect row = rect_take_bottom(&room, SMALL_BUTTON);
-        end = page_end(screen, content, first, room);
+        end = page_end(surface, content, first, room);
         content_add_button(&buttons, "Top", first > 0 ? DOCK_ACTION_FIRST : 0, 0);
         content_add_button(&buttons, "Next page", end < count ? DOCK_ACTION_FIRST : 0, end);
-        if (!screen->is_export) content_draw_row(screen, &buttons, &row, ALIGN_RIGHT);
+        if (!surface->is_export) content_draw_row(surface, &buttons, &row, ALIGN_RIGHT);
         content_deinit(&buttons);
     }
     Rect row = {0};
     for (uint32_t i = first; i < end; i++) {
         const ContentItem *item = &content->items.items[i];
-        float offset = button_offset(screen, content->items.items, first, i, room.w);
-        if (offset == 0) row = rect_take_top(&room, item_height(screen, item, room.w));
-        draw_item(screen, item, (Rect){row.x + offset, row.y, row.w - offset, row.h});
+        float offset = button_offset(surface, content->items.items, first, i, room.w);
+        if (offset == 0) row = rect_take_top(&room, item_height(surface, item, room.w));
+        draw_item(surface, item, (Rect){row.x + offset, row.y, row.w - offset, row.h});
     }
 }

@@ -120,7 +120,7 @@ static void place_parts(Diagram *page, const Diagram *parts, Rect room, float sc
 static void draw_objects(LessonScreen *screen, const TraceRecord *record, Rect room,
                          float scale_min)
 {
-    Diagram *page = &screen->page, still = {0}, parts = {0};
+    Diagram *page = &screen->surface.page, still = {0}, parts = {0};
     uint32_t beat = beats_find(&screen->beats, record->seq);
     MotionSource source = screen->source;
     PictureRow row;
@@ -154,7 +154,7 @@ static bool is_low(Rect card)
 
 static Prose prose_of(const LessonScreen *screen, Rect card, bool is_title)
 {
-    const Theme *colors = &screen->page.colors;
+    const Theme *colors = &screen->surface.page.colors;
     float size = (is_low(card) ? 20.0f : 22.0f) + (is_title ? 2.0f : 0);
     return (Prose){size, size + (is_low(card) ? 6.0f : 10.0f), card.w - 2 * CARD_INSET,
                    is_title ? FONT_SANS_BOLD : FONT_SANS_MEDIUM,
@@ -164,7 +164,8 @@ static Prose prose_of(const LessonScreen *screen, Rect card, bool is_title)
 static float text_height(LessonScreen *screen, const TraceRecord *record, Rect card, bool is_title)
 {
     Prose prose = prose_of(screen, card, is_title);
-    return (float)prose_lines(screen, prose, text_of(record, is_title ? "title" : "text")) *
+    return (float)prose_lines(&screen->surface, prose,
+                              text_of(record, is_title ? "title" : "text")) *
                prose.line +
            2;
 }
@@ -172,15 +173,15 @@ static float text_height(LessonScreen *screen, const TraceRecord *record, Rect c
 static void draw_takeaway(LessonScreen *screen, const TraceRecord *record, Rect card,
                           float texts_height)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     Point at = {card.x + CARD_INSET, fmaxf(rect_bottom(card) - 12 - texts_height, card.y + 12)};
     Rect room = {card.x + 12, card.y + 10, card.w - 24, at.y - card.y - 14};
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "takeaway");
     draw_rect(&page->list, card, 16, page->colors.panel, stroke_solid(page->colors.line, 1.5f));
     if (room.h >= KEY_HEIGHT) draw_objects(screen, record, room, is_low(card) ? SCALE_MIN : 0);
-    prose_draw(screen, prose_of(screen, card, true), at, text_of(record, "title"));
+    prose_draw(&screen->surface, prose_of(screen, card, true), at, text_of(record, "title"));
     at.y += text_height(screen, record, card, true);
-    prose_draw(screen, prose_of(screen, card, false), at, text_of(record, "text"));
+    prose_draw(&screen->surface, prose_of(screen, card, false), at, text_of(record, "text"));
 }
 
 /* --- the card --- */
@@ -197,7 +198,7 @@ static bool is_early(const LessonScreen *screen)
 
 static bool has_work(const LessonScreen *screen)
 {
-    return screen->work && screen->work->row_count > 0 && !screen->is_export;
+    return screen->work && screen->work->row_count > 0 && !screen->surface.is_export;
 }
 
 static bool has_takeaways(const LessonScreen *screen)
@@ -208,13 +209,13 @@ static bool has_takeaways(const LessonScreen *screen)
 
 static void draw_failure(LessonScreen *screen, Rect room)
 {
-    Prose prose = {26, 38, room.w, FONT_SANS_MEDIUM, screen->page.colors.text};
+    Prose prose = {26, 38, room.w, FONT_SANS_MEDIUM, screen->surface.page.colors.text};
     Text text = {0};
     markup_escape(screen->failure, &text);
     TraceText all = {text_chars(&text), text.size};
-    if ((float)prose_lines(screen, prose, all) * prose.line > room.h)
+    if ((float)prose_lines(&screen->surface, prose, all) * prose.line > room.h)
         prose = (Prose){TEXT_SIZE_SMALL, 28, prose.width, prose.face, prose.color};
-    prose_draw(screen, prose, (Point){room.x, room.y}, all);
+    prose_draw(&screen->surface, prose, (Point){room.x, room.y}, all);
     text_deinit(&text);
 }
 
@@ -245,9 +246,9 @@ static void draw_body(LessonScreen *screen)
 
 static void add_button(LessonScreen *screen, float *x, const char *label, ViewAction action)
 {
-    float width = button_width(screen, label, action);
-    button_draw(screen, (Rect){*x, BUTTONS_TOP, width, BUTTON_HEIGHT}, BUTTON_OUTLINED, label,
-                action);
+    float width = button_width(&screen->surface, label, action);
+    button_draw(&screen->surface, (Rect){*x, BUTTONS_TOP, width, BUTTON_HEIGHT}, BUTTON_OUTLINED,
+                label, action);
     *x += width + 12;
 }
 
@@ -265,8 +266,8 @@ static void draw_buttons(LessonScreen *screen)
 {
     const CoursePlace *course = &screen->course;
     float x = MARGIN + BUTTON_HEIGHT + 12;
-    button_draw(screen, (Rect){MARGIN, BUTTONS_TOP, BUTTON_HEIGHT, BUTTON_HEIGHT}, BUTTON_OUTLINED,
-                "", LESSON_BACK);
+    button_draw(&screen->surface, (Rect){MARGIN, BUTTONS_TOP, BUTTON_HEIGHT, BUTTON_HEIGHT},
+                BUTTON_OUTLINED, "", LESSON_BACK);
     if (course->has_list) add_button(screen, &x, "All lessons", LESSON_ALL_LESSONS);
     if (is_early(screen)) {
         add_button(screen, &x, BACK_TO_LAB, LESSON_NEXT);
@@ -277,10 +278,10 @@ static void draw_buttons(LessonScreen *screen)
     char label[sizeof(course->next_title) + 16];
     snprintf(label, sizeof(label), "Next: %s", course->next_title);
     float right = MARGIN + CONTENT_WIDTH;
-    if (x + button_width(screen, label, LESSON_NEXT) > right)
+    if (x + button_width(&screen->surface, label, LESSON_NEXT) > right)
         snprintf(label, sizeof(label), "Next lesson");
-    float width = button_width(screen, label, LESSON_NEXT);
-    button_draw(screen, (Rect){right - width, BUTTONS_TOP, width, BUTTON_HEIGHT},
+    float width = button_width(&screen->surface, label, LESSON_NEXT);
+    button_draw(&screen->surface, (Rect){right - width, BUTTONS_TOP, width, BUTTON_HEIGHT},
                 has_work(screen) ? BUTTON_OUTLINED : BUTTON_FILLED, label, LESSON_NEXT);
 }
 
@@ -312,7 +313,7 @@ void end_card_seek(LessonScreen *screen)
 
 void end_card_draw(LessonScreen *screen)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     TextStyle heading = {40, .weight = WEIGHT_BOLD,
                          .color = screen->failure ? page->colors.danger_text : page->colors.text};
     Point right = {MARGIN + CONTENT_WIDTH, HEADING_Y + 4};
@@ -332,15 +333,15 @@ void end_card_draw(LessonScreen *screen)
 const DrawList *end_card_draw_objects(LessonScreen *screen, uint32_t index, Rect room)
 {
     Records takeaways = all_of(screen, TRACE_TAKEAWAY);
-    ShardPalette palette = screen->page.palette;
+    ShardPalette palette = screen->surface.page.palette;
     TraceRecord record;
-    diagram_begin(&screen->page, screen->source.metrics, &palette);
+    diagram_begin(&screen->surface.page, screen->source.metrics, &palette);
     if (index < takeaways.count && screen->beats.count > 0) {
         trace_get(screen->source.model->trace, takeaways.seqs[index], &record);
         draw_objects(screen, &record, room, 0);
         end_card_seek(screen);
     }
-    return &screen->page.list;
+    return &screen->surface.page.list;
 }
 
 static void add_takeaways(const LessonScreen *screen, Content *content)

@@ -70,7 +70,7 @@ bool lesson_screen_has_back(const LessonScreen *screen)
 
 static void draw_progress(LessonScreen *screen)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     uint32_t first = lesson_screen_first(screen), count = lesson_screen_limit(screen) - first;
     uint32_t beat = screen->beat - first;
     float width = (CONTENT_WIDTH + 4) / (float)count, gap = fminf(4, width / 3);
@@ -85,8 +85,8 @@ static void draw_progress(LessonScreen *screen)
         draw_rect(&page->list, rect, 2, color, STROKE_NONE);
     }
     for (uint32_t i = 0; i < count; i++)
-        hit_add(&screen->hits, (Rect){MARGIN + (float)i * width, 0, width, 24}, LESSON_GO_TO,
-                first + i);
+        hit_add(&screen->surface.hits, (Rect){MARGIN + (float)i * width, 0, width, 24},
+                LESSON_GO_TO, first + i);
 }
 
 /* Rounds to two significant digits. */
@@ -161,7 +161,7 @@ void header_content(LessonScreen *screen, Content *content)
 
 static TextStyle style_of(const LessonScreen *screen, TextAlign align)
 {
-    return (TextStyle){TEXT_SIZE_SMALL, .align = align, .color = screen->page.colors.text2,
+    return (TextStyle){TEXT_SIZE_SMALL, .align = align, .color = screen->surface.page.colors.text2,
                        .width = TITLE_WIDTH};
 }
 
@@ -175,7 +175,7 @@ static float draw_word(Diagram *page, float x, TextStyle style, const char *text
 
 static float draw_title(LessonScreen *screen, const char *state, float width)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     TextStyle style = style_of(screen, ALIGN_LEFT), bold = style, faint = style;
     bold.weight = WEIGHT_BOLD;
     bold.width = width;
@@ -188,10 +188,10 @@ static float draw_title(LessonScreen *screen, const char *state, float width)
 static void draw_details_key(LessonScreen *screen)
 {
     TextStyle style = style_of(screen, ALIGN_RIGHT);
-    style.color = screen->page.colors.text3;
-    keycap_draw(screen, (Point){1146, MIDDLE}, "D", COLOR_NONE);
-    diagram_text(&screen->page, (Point){MARGIN + CONTENT_WIDTH, MIDDLE}, style, "Details");
-    hit_add(&screen->hits, (Rect){1126, 24, 122, 34}, RUN_TOGGLE_DETAILS, 0);
+    style.color = screen->surface.page.colors.text3;
+    keycap_draw(&screen->surface, (Point){1146, MIDDLE}, "D", COLOR_NONE);
+    diagram_text(&screen->surface.page, (Point){MARGIN + CONTENT_WIDTH, MIDDLE}, style, "Details");
+    hit_add(&screen->surface.hits, (Rect){1126, 24, 122, 34}, RUN_TOGGLE_DETAILS, 0);
 }
 
 /* Draws the labels of the server settings in the header and, at their right, a note on the beat's virtual time. Room is
@@ -206,8 +206,8 @@ static void draw_strip_and_clock(LessonScreen *screen, float left, float right)
     describe_time(screen, clock, sizeof(clock));
     if (clock[0] && span >= LONG_BEAT) room.w -= CLOCK_WIDTH * (span < 60 * SIM_SEC ? 1 : 1.5f);
     settings_strip_draw(screen, &room);
-    if (room.x + diagram_text_width(&screen->page, style, clock) <= right)
-        diagram_text(&screen->page, (Point){right, MIDDLE}, style, clock);
+    if (room.x + diagram_text_width(&screen->surface.page, style, clock) <= right)
+        diagram_text(&screen->surface.page, (Point){right, MIDDLE}, style, clock);
 }
 
 static void draw_title_and_state(LessonScreen *screen, float right)
@@ -216,9 +216,9 @@ static void draw_title_and_state(LessonScreen *screen, float right)
     float left = draw_title(screen, state_of(screen), TITLE_WIDTH) + 4;
     if (describe_failure(screen, note, sizeof(note))) {
         TextStyle style = style_of(screen, ALIGN_RIGHT);
-        style.color = screen->page.colors.danger_text;
+        style.color = screen->surface.page.colors.danger_text;
         style.width = right - left;
-        diagram_label(&screen->page, (Point){right, MIDDLE}, style, "%s", note);
+        diagram_label(&screen->surface.page, (Point){right, MIDDLE}, style, "%s", note);
     } else if (screen->beat < screen->beats.count) {
         draw_strip_and_clock(screen, left, right);
     }
@@ -228,14 +228,14 @@ static void draw_title_and_state(LessonScreen *screen, float right)
 static float draw_header_button(LessonScreen *screen, float right, const char *label, int action,
                                 int64_t argument)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     TextStyle style = {TEXT_SIZE_SMALL, .align = ALIGN_CENTER, .color = page->colors.text};
     float width = diagram_text_width(page, style, label) + 28;
     Rect rect = {right - width, MIDDLE - 16, width, 32};
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, label);
     draw_rect(&page->list, rect, 16, COLOR_NONE, stroke_solid(page->colors.ghost, 1.5F));
     diagram_text(page, rect_center(rect), style, label);
-    hit_add(&screen->hits, rect, (uint32_t)action, argument);
+    hit_add(&screen->surface.hits, rect, (uint32_t)action, argument);
     return rect.x - 12;
 }
 
@@ -245,13 +245,13 @@ void header_draw(LessonScreen *screen)
     draw_progress(screen);
     float right = CLOCK_RIGHT - 20;
     /* Skipping gives up a point, so its button is far from Next. A knob's own row has no room for another button. */
-    if (has_beat && !screen->is_export && lesson_screen_shot(screen).is_open)
+    if (has_beat && !screen->surface.is_export && lesson_screen_shot(screen).is_open)
         right = draw_header_button(screen, right, SKIP_LABEL, LESSON_SKIP, 0);
-    else if (has_beat && !screen->is_export && turn_can_repeat(screen))
+    else if (has_beat && !screen->surface.is_export && turn_can_repeat(screen))
         right = draw_header_button(screen, right, TURN_RETRY_LABEL, LESSON_TURN, TURN_RETRY);
     if (!work_notice_draw(screen, NOTICE_AT, right - 4))
-        draw_title_and_state(screen, screen->is_export ? MARGIN + CONTENT_WIDTH : right);
-    if (screen->is_export || (screen->work && screen->work->is_early)) return;
+        draw_title_and_state(screen, screen->surface.is_export ? MARGIN + CONTENT_WIDTH : right);
+    if (screen->surface.is_export || (screen->work && screen->work->is_early)) return;
     if (has_beat) motion_button_draw(screen, (Point){CLOCK_RIGHT + 5, MIDDLE});
     draw_details_key(screen);
 }
@@ -261,14 +261,14 @@ void header_draw_lab(LessonScreen *screen, const char *clock, bool has_details)
     TextStyle style = style_of(screen, ALIGN_RIGHT);
     draw_progress(screen);
     float right = CLOCK_RIGHT + 12;
-    if (has_details && !screen->is_export) draw_details_key(screen);
-    if (!screen->is_export)
+    if (has_details && !screen->surface.is_export) draw_details_key(screen);
+    if (!screen->surface.is_export)
         right = work_button_draw(screen, (Point){right, MIDDLE}, CARD_TITLE, CARD_OPEN) - 12;
     if (work_notice_draw(screen, NOTICE_AT, right)) return;
-    diagram_object(&screen->page, OBJECT_SHAPE, HOST_NONE, "header");
+    diagram_object(&screen->surface.page, OBJECT_SHAPE, HOST_NONE, "header");
     float left = draw_title(screen, NULL, TITLE_WIDTH) + 4;
     Rect room = {left, MIDDLE - 14,
-                 right - 12 - diagram_text_width(&screen->page, style, clock) - left, 28};
+                 right - 12 - diagram_text_width(&screen->surface.page, style, clock) - left, 28};
     settings_strip_draw(screen, &room);
-    diagram_text(&screen->page, (Point){right, MIDDLE}, style, clock);
+    diagram_text(&screen->surface.page, (Point){right, MIDDLE}, style, clock);
 }

@@ -1,65 +1,20 @@
-/* parts.h -- These functions draw the parts of the lesson screen; the run screen reuses them. Each
- * draws into screen->page, in px of a fixed 1280 x 720 grid that is later scaled to the window. */
+/* parts.h -- These functions draw the parts of the lesson screen. Each draws into the page of its
+ * surface, in px of a fixed 1280 x 720 grid that is later scaled to the window. */
 #ifndef LESSON_PARTS_H
 #define LESSON_PARTS_H
 
-#include "viz/screens/lesson/content.h"
+#include "viz/screens/lesson/screen.h"
 #include "viz/scene/actions.h"
 
-#define MARGIN        40.0f
-#define CONTENT_WIDTH 1200.0f
-#define BUTTON_HEIGHT 52.0f
-#define SKIP_LABEL    "Skip the question"
+#define SKIP_LABEL "Skip the question"
 
-/* The style and the wrapping width of a paragraph. */
-typedef struct Prose {
-    float size, line; /* the font size and the line height */
-    float width;
-    FontFace face;
-    Color color;
-} Prose;
-
-/* The prose_* functions measure and draw text with markup. Names of nodes in it are drawn as small node symbols. */
-uint32_t prose_lines(LessonScreen *screen, Prose prose, TraceText text);
-float prose_width(LessonScreen *screen, Prose prose, TraceText text); /* measures the widest line */
-void prose_draw(LessonScreen *screen, Prose prose, Point top_left, TraceText text);
-void prose_draw_emphasized(LessonScreen *screen, Prose prose, Point top_left, TraceText text,
-                           Color emphasis);
-/* Draws the main text of a beat, and returns the y of its top. Text of over two lines takes room from the figure. */
-float sentence_draw(LessonScreen *screen, TraceText text);
-
-typedef enum ButtonKind { BUTTON_OUTLINED, BUTTON_FILLED, BUTTON_DISABLED } ButtonKind;
-
-float button_width(const LessonScreen *screen, const char *label, ViewAction action);
-/* Draws a button. With the action LESSON_NEXT it has an arrow after its label, and with LESSON_BACK only an arrow. */
-void button_draw(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
-                 ViewAction action);
-void keycap_draw(LessonScreen *screen, Point center, const char *key, Color on);
 /* Draws the buttons Back and Next. Next is highlighted if `is_done`, that is, once the beat has finished. */
 void navigation_buttons_draw(LessonScreen *screen, bool is_done);
 void motion_button_draw(LessonScreen *screen, Point center);
-/* Draws one of several answers, with a centred label. */
-void option_draw(LessonScreen *screen, Rect rect, TraceText label, float size, bool is_chosen);
 
 /* Adds a Back button to `content`, and a Next button with the label `next` unless that is NULL. */
 void content_add_navigation(const LessonScreen *screen, Content *content, const char *next,
                             bool is_done);
-
-/* Draws a Content's texts and buttons from item `first` on, as far as they fit into `room`, and buttons to scroll. */
-void content_draw_column(LessonScreen *screen, const Content *content, uint32_t first, Rect room);
-/* Draws a Content's buttons side by side at one end of *row, and removes their space from it. Buttons that do not fit
- * are left out, except for the last one. */
-void content_draw_row(LessonScreen *screen, const Content *content, Rect *row, TextAlign align);
-float content_button_width(const LessonScreen *screen, const ContentItem *item);
-/* Draws a small button. An item without an action is dimmed, and a marked one is filled. */
-void content_draw_button(LessonScreen *screen, const ContentItem *item, Rect rect);
-
-/* Adds a line of code to the current object, with each of its signs as it is typed. */
-void code_draw(Diagram *page, Point at, TextStyle style, const char *code);
-float banner_height(LessonScreen *screen, float width); /* with its margin; 0 if there is none */
-/* Draws screen->banner at the top of `room`. */
-void banner_draw(LessonScreen *screen, Rect room);
-void banner_content(const LessonScreen *screen, Content *content);
 
 void header_draw(LessonScreen *screen);
 void header_draw_lab(LessonScreen *screen, const char *clock, bool has_details);
@@ -137,6 +92,5 @@ void work_card_draw(LessonScreen *screen, float top);
 float work_button_draw(LessonScreen *screen, Point right, const char *label, uint32_t command);
 /* Draws a one-line message about the learner's answers or their storage. Returns false if there is no such message. */
 bool work_notice_draw(LessonScreen *screen, Point left, float right);
-void work_notice_content(const LessonScreen *screen, Content *content);
 
 #endif

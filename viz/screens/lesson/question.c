@@ -28,9 +28,9 @@ static uint32_t split_lines(TraceText text, TraceText lines[CHOICES_MAX])
     return count;
 }
 
-LessonQuestion lesson_question(const LessonScreen *screen, uint64_t seq)
+LessonQuestion lesson_question(const RunIndex *index, uint64_t seq)
 {
-    const RecordLists *lists = &screen->source.index->records;
+    const RecordLists *lists = &index->records;
     TraceRecord record;
     trace_get(lists->trace, seq, &record);
     LessonQuestion question = {.text = record.u.PREDICT.question};
@@ -75,13 +75,14 @@ typedef struct Card {
 
 static Prose choice_prose(const Card *card, float width)
 {
-    return (Prose){24, 30, width, FONT_SANS_MEDIUM, card->screen->page.colors.text};
+    return (Prose){24, 30, width, FONT_SANS_MEDIUM, card->screen->surface.page.colors.text};
 }
 
 /* Returns the width that a choice needs to fit on one line. */
 static float choice_width(const Card *card, uint32_t index)
 {
-    return ceilf(prose_width(card->screen, choice_prose(card, CHOICES_WIDTH - CHOICE_INDENT - 20),
+    return ceilf(prose_width(&card->screen->surface,
+                             choice_prose(card, CHOICES_WIDTH - CHOICE_INDENT - 20),
                              card->question.choices[index])) +
            CHOICE_INDENT + 20;
 }
@@ -99,7 +100,7 @@ static float place_choices(const Card *card, float row, Rect rects[CHOICES_MAX])
             used += CHOICE_GAP + rects[end].w;
         }
         Prose prose = choice_prose(card, CHOICES_WIDTH - CHOICE_INDENT - 20);
-        uint32_t lines = prose_lines(card->screen, prose, card->question.choices[first]);
+        uint32_t lines = prose_lines(&card->screen->surface, prose, card->question.choices[first]);
         float height = CHOICE_HEIGHT + prose.line * fmaxf((float)lines - 1, 0);
         for (uint32_t i = first; i < end; i++) {
             float width = floorf(rects[i].w + (row - used) / (float)(end - first));
@@ -126,7 +127,7 @@ static void draw_note(Diagram *page, Rect choice, Color color, const char *text)
 
 static void draw_hands(const Card *card, uint32_t index, Rect rect)
 {
-    Diagram *page = &card->screen->page;
+    Diagram *page = &card->screen->surface.page;
     uint32_t hands = card->prediction.hands[index], most = 1;
     char text[32];
     for (uint32_t i = 0; i < card->question.count; i++) {
@@ -151,7 +152,7 @@ static ContentMark mark_of(const Card *card, uint32_t index)
 static void draw_choice(const Card *card, uint32_t index, Rect rect)
 {
     LessonScreen *screen = card->screen;
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     const Theme *colors = &page->colors;
     int number = (int)index + 1;
     bool is_chosen = card->prediction.choice == number;
@@ -168,18 +169,18 @@ static void draw_choice(const Card *card, uint32_t index, Rect rect)
     draw_rect(&page->list, rect, 12, fill, stroke_solid(edge, is_marked ? 3 : 2));
     if (is_right) symbol_tick(page, symbol, 9, colors->ink, 3);
     else if (is_wrong) symbol_cross(page, symbol, 8, colors->danger_text, 3);
-    else keycap_draw(screen, symbol, digit, fill);
+    else keycap_draw(&screen->surface, symbol, digit, fill);
 
     Prose prose = choice_prose(card, rect.w - CHOICE_INDENT - 12);
     prose.color = is_right                     ? colors->ink
                   : card->is_open || is_chosen ? colors->text
                                                : colors->text2;
-    prose_draw(screen, prose, (Point){rect.x + CHOICE_INDENT, symbol.y - prose.line / 2},
+    prose_draw(&screen->surface, prose, (Point){rect.x + CHOICE_INDENT, symbol.y - prose.line / 2},
                card->question.choices[index]);
     if (card->prediction.has_hands) draw_hands(card, index, rect);
     else if (is_chosen)
         draw_note(page, rect, is_wrong ? colors->danger_text : colors->text, "your answer");
-    if (card->is_open) hit_add(&screen->hits, rect, LESSON_CHOOSE, number);
+    if (card->is_open) hit_add(&screen->surface.hits, rect, LESSON_CHOOSE, number);
 }
 
 /* --- text --- */
@@ -215,25 +216,25 @@ static TraceText premise_of(const LessonScreen *screen)
 static float draw_texts(const Card *card, TraceText above, TraceText text, float bottom)
 {
     LessonScreen *screen = card->screen;
-    const Theme *colors = &screen->page.colors;
+    const Theme *colors = &screen->surface.page.colors;
     Prose main = {30, 44, CONTENT_WIDTH, card->has_verdict ? FONT_SANS_MEDIUM : FONT_SANS_SEMIBOLD,
                   colors->text};
     Prose small = {TEXT_SIZE_LABEL, 32, CONTENT_WIDTH, FONT_SANS_MEDIUM, colors->text2};
-    uint32_t lines = prose_lines(screen, main, text);
+    uint32_t lines = prose_lines(&screen->surface, main, text);
     float main_top = bottom - (float)lines * main.line, top = main_top;
     if (!card->has_verdict || lines <= 1) {
-        if (prose_lines(screen, small, above) > 1) small.size = TEXT_SIZE_SMALL;
-        top -= (float)prose_lines(screen, small, above) * small.line + 2;
-        prose_draw(screen, small, (Point){MARGIN, top}, above);
+        if (prose_lines(&screen->surface, small, above) > 1) small.size = TEXT_SIZE_SMALL;
+        top -= (float)prose_lines(&screen->surface, small, above) * small.line + 2;
+        prose_draw(&screen->surface, small, (Point){MARGIN, top}, above);
     }
-    prose_draw(screen, main, (Point){MARGIN, main_top}, text);
+    prose_draw(&screen->surface, main, (Point){MARGIN, main_top}, text);
     return top;
 }
 
 static Card card_of(LessonScreen *screen, const Beat *beat, bool has_motion_ended)
 {
     Card card = {.screen = screen,
-                 .question = lesson_question(screen, beat->question),
+                 .question = lesson_question(screen->source.index, beat->question),
                  .prediction = lesson_prediction(screen, beat->question),
                  .is_open = lesson_screen_shot(screen).is_open};
     card.has_verdict =
@@ -296,8 +297,9 @@ float prediction_draw(LessonScreen *screen, const Beat *beat, bool has_motion_en
                     BUTTON_HEIGHT};
     Rect back = rect_take_left(&buttons, BUTTON_HEIGHT);
     rect_take_left(&buttons, CHOICE_GAP);
-    if (lesson_screen_has_back(screen)) button_draw(screen, back, BUTTON_OUTLINED, "", LESSON_BACK);
-    button_draw(screen, buttons,
+    if (lesson_screen_has_back(screen))
+        button_draw(&screen->surface, back, BUTTON_OUTLINED, "", LESSON_BACK);
+    button_draw(&screen->surface, buttons,
                 !card.is_open && has_motion_ended ? BUTTON_FILLED : BUTTON_OUTLINED,
                 row < CHOICES_WIDTH ? "Next" : "", LESSON_NEXT);
     return top;

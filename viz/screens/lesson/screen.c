@@ -32,9 +32,10 @@ static void plan(LessonScreen *screen)
     bool is_turn = lesson_screen_has_turn(screen);
     Shot shot = is_turn ? (Shot){turn->scene, turn->is_held} : lesson_screen_shot(screen);
     Shot planned = screen->motion.shot;
+    screen->surface.source = lesson_screen_source(screen);
     if (screen->is_planned && shot.beat == planned.beat && shot.is_open == planned.is_open) return;
     if (is_turn) {
-        screen->page.metrics = screen->source.metrics;
+        screen->surface.page.metrics = screen->source.metrics;
         turn->source.theme = screen->source.theme;
         turn->source.area = turn_figure_area(screen);
     }
@@ -145,7 +146,8 @@ static void begin_page(LessonScreen *screen)
     ShardPalette palette = figure_palette(&input, screen->source.theme);
     /* Node symbols in the text get the same colours as the nodes in the figure. */
     if (screen->beat < screen->beats.count) palette = screen->motion.to.palette;
-    diagram_begin(&screen->page, screen->source.metrics, &palette);
+    screen->surface.source = lesson_screen_source(screen);
+    diagram_begin(&screen->surface.page, screen->source.metrics, &palette);
 }
 
 static void draw_figure(LessonScreen *screen)
@@ -156,14 +158,14 @@ static void draw_figure(LessonScreen *screen)
     /* Even while the figure shows a try's branch, move the lesson's own model: the header reads it. */
     if (source->model != screen->source.model)
         model_seek_moment(screen->source.model, beat->begin.seq, beat->begin.time);
-    motion_draw(&screen->figure, &screen->motion, source, screen->elapsed);
+    motion_draw(&screen->surface.figure, &screen->motion, source, screen->elapsed);
     begin_page(screen);
     Diagram *curve = &screen->turn.curve;
     array_clear(&curve->objects);
     if (!curve_is_shown(screen)) return;
     curve_draw(screen);
-    draw_clear(&screen->figure);
-    draw_copy(&screen->figure, &curve->list, 0, curve->list.items.count, TRANSFORM_NONE, 1);
+    draw_clear(&screen->surface.figure);
+    draw_copy(&screen->surface.figure, &curve->list, 0, curve->list.items.count, TRANSFORM_NONE, 1);
 }
 
 /* Draws the beat, and returns the transform that scales the figure into the room that the text leaves. */
@@ -179,7 +181,7 @@ static Transform draw_beat(LessonScreen *screen)
     } else if (beat->question) {
         top = prediction_draw(screen, beat, has_ended);
     } else {
-        top = sentence_draw(screen, beat_text(source->model->trace, beat));
+        top = sentence_draw(&screen->surface, beat_text(source->model->trace, beat));
         navigation_buttons_draw(screen, has_ended);
     }
     Rect area = source->area, room = area;
@@ -187,7 +189,8 @@ static Transform draw_beat(LessonScreen *screen)
     Transform to_room = transform_fit(area, room);
     const DiagramObject *folded = panels_find_folded(&screen->motion.to);
     if (folded)
-        hit_add(&screen->hits, transform_rect(to_room, folded->bounds), LESSON_OTHER_BRANCH, 0);
+        hit_add(&screen->surface.hits, transform_rect(to_room, folded->bounds), LESSON_OTHER_BRANCH,
+                0);
     return to_room;
 }
 
@@ -195,7 +198,7 @@ static Transform draw_beat(LessonScreen *screen)
 static void copy_page(DrawList *list, const LessonScreen *screen, Transform to_window,
                       uint32_t from, uint32_t to)
 {
-    const Diagram *page = &screen->page;
+    const Diagram *page = &screen->surface.page;
     bool is_sentence = screen->beat < screen->beats.count &&
                        screen->beats.items[screen->beat].kind == BEAT_SENTENCE;
     float alpha = is_sentence ? fminf((float)screen->elapsed / TEXT_FADE_MS, 1) : 1;
@@ -207,26 +210,22 @@ static void copy_page(DrawList *list, const LessonScreen *screen, Transform to_w
     }
 }
 
-bool lesson_screen_is_bare(const LessonScreen *screen)
-{
-    return screen->bare_area.w > 0;
-}
-
 void lesson_screen_copy_bare(DrawList *list, LessonScreen *screen, float width, float height)
 {
     Rect window = {0, 0, width, height};
-    screen->to_room = transform_fit(figure_frame(screen->bare_area), window);
-    draw_rect(list, window, 0, screen->page.colors.stage, STROKE_NONE);
-    draw_copy(list, &screen->figure, 0, screen->figure.items.count, screen->to_room, 1);
+    screen->surface.to_room = transform_fit(figure_frame(screen->surface.bare_area), window);
+    draw_rect(list, window, 0, screen->surface.page.colors.stage, STROKE_NONE);
+    draw_copy(list, &screen->surface.figure, 0, screen->surface.figure.items.count,
+              screen->surface.to_room, 1);
 }
 
 void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, float height)
 {
     Rect window = {0, 0, width, height};
     Transform to_window = transform_fit(LESSON_GRID, window), to_room = TRANSFORM_NONE;
-    hit_clear(&screen->hits);
-    draw_clear(&screen->figure);
-    if (lesson_screen_is_bare(screen)) {
+    hit_clear(&screen->surface.hits);
+    draw_clear(&screen->surface.figure);
+    if (surface_is_bare(&screen->surface)) {
         if (screen->beat < screen->beats.count) {
             draw_figure(screen);
         } else {
@@ -242,21 +241,21 @@ void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, floa
         begin_page(screen);
         end_card_draw(screen);
     }
-    banner_draw(screen, FIGURE_AREA);
-    uint32_t header = screen->page.list.items.count;
+    banner_draw(&screen->surface, FIGURE_AREA);
+    uint32_t header = screen->surface.page.list.items.count;
     header_draw(screen);
-    diagram_finish(&screen->page);
-    screen->to_room = to_room;
-    draw_rect(list, window, 0, screen->page.colors.stage, STROKE_NONE);
+    diagram_finish(&screen->surface.page);
+    screen->surface.to_room = to_room;
+    draw_rect(list, window, 0, screen->surface.page.colors.stage, STROKE_NONE);
     /* The header comes first, so that a PDF has the text in reading order. */
     copy_page(list, screen, to_window, header, UINT32_MAX);
     if (to_room.scale > 0.2f)
-        draw_copy(list, &screen->figure, 0, screen->figure.items.count,
+        draw_copy(list, &screen->surface.figure, 0, screen->surface.figure.items.count,
                   transform_then(to_room, to_window), 1);
     copy_page(list, screen, to_window, 0, header);
-    for (uint32_t i = 0; i < screen->hits.items.count; i++)
-        screen->hits.items.items[i].rect =
-            transform_rect(to_window, screen->hits.items.items[i].rect);
+    for (uint32_t i = 0; i < screen->surface.hits.items.count; i++)
+        screen->surface.hits.items.items[i].rect =
+            transform_rect(to_window, screen->surface.hits.items.items[i].rect);
 }
 
 void lesson_screen_deinit(LessonScreen *screen)
@@ -265,7 +264,5 @@ void lesson_screen_deinit(LessonScreen *screen)
     array_deinit(NULL, &screen->predictions);
     lesson_screen_drop_turn(screen);
     motion_deinit(&screen->motion);
-    diagram_deinit(&screen->page);
-    draw_deinit(&screen->figure);
-    hit_deinit(&screen->hits);
+    surface_deinit(&screen->surface);
 }

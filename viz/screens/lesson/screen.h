@@ -6,13 +6,9 @@
 #define LESSON_SCREEN_H
 
 #include "viz/course/part.h"
-#include "viz/draw/transform.h"
-#include "viz/scene/actions.h"
-#include "viz/screens/lesson/banner.h"
+#include "viz/screens/lesson/surface.h"
 #include "viz/screens/lesson/turn.h"
-#include "viz/ui/hit.h"
 
-#define LESSON_GRID    ((Rect){0, 0, 1280, 720})
 #define LESSON_MARGIN  ((Rect){0, 24, 40, 32}) /* left of the header's text */
 #define CHOICES_MAX    5u
 #define CHOICE_SKIPPED (-1)
@@ -38,18 +34,16 @@ typedef struct CoursePlace {
 } CoursePlace;
 
 typedef struct LessonScreen {
+    Surface surface;
     MotionSource source;
     Beats beats;
     bool is_complete;       /* the script has ended, so `beats` is complete */
     uint32_t beat_estimate; /* the expected number of beats, used while the script still runs */
     const char *failure;    /* the script's error message; NULL if it has not failed */
     const char *file_name;
-    Banner banner;
     CoursePlace course;
     const struct WorkCard *work; /* the learner's results, for the panel "Your work" */
-    bool is_lab;    /* the scenario is a lab, so each beat stands for one of its goals */
-    bool is_export; /* drawing an exported slide or video, without buttons or input */
-    Rect bare_area; /* in a browser, which draws the texts itself, the figure's area; else empty */
+    bool is_lab; /* the scenario is a lab, so each beat stands for one of its goals */
 
     uint32_t beat;    /* an index in `beats`; beats.count means the lesson's closing page */
     uint32_t elapsed; /* ms since the beat's motion began */
@@ -64,17 +58,16 @@ typedef struct LessonScreen {
     /* Results of drawing the last frame. Unless noted, coordinates are px of the 1280 x 720 layout grid. */
     Motion motion;
     bool is_planned; /* the beat's animation is computed; if false, the next frame does that */
-    Diagram page;    /* everything except the figure */
-    DrawList figure;
-    Transform to_room; /* scales the figure down when a long text takes some of its room */
-    HitList hits;      /* the clickable areas, in px of the window */
 } LessonScreen;
 
 /* Appends the frame for a window of this size. */
 void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, float height);
 void lesson_screen_deinit(LessonScreen *screen);
-bool lesson_screen_is_bare(const LessonScreen *screen);
-/* Appends a frame that holds only screen->figure, for a browser. Sets screen->to_room to the figure's transform. */
+/* Fills an empty Content with the texts and controls of the current beat, or of the lesson's closing page. */
+void lesson_screen_content(LessonScreen *screen, Content *content);
+/* Adds the message about the learner's answers or their storage, if there is one. */
+void work_notice_content(const LessonScreen *screen, Content *content);
+/* Appends a frame that holds only the figure, for a browser, and sets the surface's `to_room` to its transform. */
 void lesson_screen_copy_bare(DrawList *list, LessonScreen *screen, float width, float height);
 
 /* These return the first beat that can be shown, and the number after the last, which counts the end card. */
@@ -132,7 +125,7 @@ typedef struct LessonQuestion {
     int answer; /* the right choice, from 1; 0 if not known yet, or if no choice is right */
 } LessonQuestion;
 
-LessonQuestion lesson_question(const LessonScreen *screen, uint64_t seq);
+LessonQuestion lesson_question(const RunIndex *index, uint64_t seq);
 Prediction lesson_prediction(const LessonScreen *screen, uint64_t question);
 Prediction *lesson_edit_prediction(LessonScreen *screen, uint64_t question);
 

@@ -293,17 +293,18 @@ void settings_strip_draw(LessonScreen *screen, Rect *room)
     StripChip more = {0};
     uint32_t hidden = 0, next = 0;
     settings_strip_read(screen, &chips);
-    uint32_t first = screen->first_chip + skips_version(&screen->page, &chips, room->w);
+    uint32_t first = screen->first_chip + skips_version(&screen->surface.page, &chips, room->w);
     for (uint32_t i = 0; i < chips.count; i++) {
         uint32_t at = (first + i) % chips.count;
         bool completes = hidden == 0 && i + 1 == chips.count;
-        if (draw_chip(&screen->page, room, &chips.items[at], completes ? 0 : MORE_WIDTH)) continue;
+        if (draw_chip(&screen->surface.page, room, &chips.items[at], completes ? 0 : MORE_WIDTH))
+            continue;
         if (hidden++ == 0) next = screen->first_chip + (i > 0 ? i : 1);
         more.is_new |= chips.items[at].is_new;
     }
     array_deinit(NULL, &chips);
     Rect rect = {room->x, room->y, MORE_WIDTH, room->h};
     snprintf(more.text.chars, sizeof(more.text.chars), "+%u", hidden);
-    if (hidden > 0 && draw_chip(&screen->page, room, &more, 0))
-        hit_add(&screen->hits, rect, LESSON_MORE_SETTINGS, next);
+    if (hidden > 0 && draw_chip(&screen->surface.page, room, &more, 0))
+        hit_add(&screen->surface.hits, rect, LESSON_MORE_SETTINGS, next);
 }

@@ -8,7 +8,7 @@
 
 void title_page_frame(DrawList *list, LessonScreen *screen, float width, float height)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     const Course *course = course_get();
     uint32_t position = course_position(screen->course.number);
     diagram_begin(page, screen->source.metrics,
@@ -18,8 +18,8 @@ void title_page_frame(DrawList *list, LessonScreen *screen, float width, float h
     Text title = {0};
     markup_escape(lesson_screen_title(screen).chars, &title);
     TraceText text = trace_text(text_chars(&title));
-    float half = (float)prose_lines(screen, prose, text) * prose.line / 2, middle = 340;
-    prose_draw(screen, prose, (Point){LEFT, middle - half}, text);
+    float half = (float)prose_lines(&screen->surface, prose, text) * prose.line / 2, middle = 340;
+    prose_draw(&screen->surface, prose, (Point){LEFT, middle - half}, text);
     text_deinit(&title);
     if (position < course->count) {
         const CourseChapter *chapter = &course->chapters[course->lessons[position].chapter];

@@ -21,7 +21,7 @@ bool turn_has_card(LessonScreen *screen)
 
 Rect turn_figure_area(LessonScreen *screen)
 {
-    if (lesson_screen_is_bare(screen)) return screen->bare_area;
+    if (surface_is_bare(&screen->surface)) return screen->surface.bare_area;
     return turn_has_card(screen) ? FIGURE_NARROW : controls_figure_area(screen);
 }
 
@@ -60,8 +60,8 @@ FigureText moves_instruction(const Turn *turn)
 void turn_button(LessonScreen *screen, Rect rect, ButtonKind kind, const char *label,
                  int64_t argument)
 {
-    button_draw(screen, rect, kind, label, LESSON_TURN);
-    screen->hits.items.items[screen->hits.items.count - 1].argument = argument;
+    button_draw(&screen->surface, rect, kind, label, LESSON_TURN);
+    screen->surface.hits.items.items[screen->surface.hits.items.count - 1].argument = argument;
 }
 
 void turn_append_case(const Turn *turn, uint32_t card, Text *out)
@@ -88,7 +88,7 @@ float turn_draw(LessonScreen *screen)
     if (turn->turn.kind == TURN_CHALLENGE) challenge_card_draw(screen);
     else exercise_card_draw(screen);
     TraceText caption = turn_caption(screen);
-    return sentence_draw(screen, caption.size > 0 ? caption : turn->turn.goal);
+    return sentence_draw(&screen->surface, caption.size > 0 ? caption : turn->turn.goal);
 }
 
 const Diagram *lesson_screen_still(const LessonScreen *screen)
@@ -104,4 +104,5 @@ void lesson_screen_drop_turn(LessonScreen *screen)
     array_deinit(NULL, &screen->turn.tried);
     diagram_deinit(&screen->turn.curve);
     screen->turn = (TurnScreen){.verdict = 0};
+    screen->surface.source = &screen->source;
 }

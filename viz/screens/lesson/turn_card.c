@@ -19,7 +19,7 @@
 /* Draws the task's panel and its heading, sets *footer, and returns the area between heading and footer. */
 static Rect begin_card(LessonScreen *screen, const char *heading, Rect *footer)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     Rect room = rect_inset(CARD, PADDING, PADDING - 4);
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "card");
     draw_rect(&page->list, CARD, 16, page->colors.panel, stroke_solid(page->colors.line, 1.5f));
@@ -35,10 +35,11 @@ static void add_paragraph(LessonScreen *screen, Rect *room, Color color, TraceTe
 {
     Prose prose = {22, 30, room->w, FONT_SANS_MEDIUM, color};
     if (text.size == 0) return;
-    if ((float)prose_lines(screen, prose, text) * prose.line > room->h)
+    if ((float)prose_lines(&screen->surface, prose, text) * prose.line > room->h)
         prose = (Prose){TEXT_SIZE_SMALL, 25, prose.width, prose.face, color};
-    prose_draw(screen, prose, (Point){room->x, room->y}, text);
-    rect_take_top(room, fminf((float)prose_lines(screen, prose, text) * prose.line + 14, room->h));
+    prose_draw(&screen->surface, prose, (Point){room->x, room->y}, text);
+    rect_take_top(
+        room, fminf((float)prose_lines(&screen->surface, prose, text) * prose.line + 14, room->h));
 }
 
 static void add_buttons(LessonScreen *screen, Rect footer, const char *left, int64_t left_argument,
@@ -65,7 +66,7 @@ static Rect option_rect(uint32_t count, Rect room, uint32_t index)
 /* Draws a move of a challenge. A move that has been picked shows its position among the picked moves. */
 void move_draw(LessonScreen *screen, Rect rect, uint32_t index)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     const TurnScreen *turn = &screen->turn;
     const char *picked = strchr(turn->moves, 'a' + (int)index);
     TraceText label = turn->turn.choices.items[index].label;
@@ -85,10 +86,10 @@ void move_draw(LessonScreen *screen, Rect rect, uint32_t index)
                                  .color = page->colors.ink,
                                  .on = page->colors.text},
                      count_text((uint64_t)(picked - turn->moves) + 1).chars);
-    float height = (float)prose_lines(screen, prose, label) * prose.line;
-    prose_draw(screen, prose, (Point){rect.x + 42, badge.y - height / 2}, label);
+    float height = (float)prose_lines(&screen->surface, prose, label) * prose.line;
+    prose_draw(&screen->surface, prose, (Point){rect.x + 42, badge.y - height / 2}, label);
     if (turn->verdict == 0)
-        hit_add(&screen->hits, rect, LESSON_TURN, TURN_ARGUMENT(TURN_PICK, index));
+        hit_add(&screen->surface.hits, rect, LESSON_TURN, TURN_ARGUMENT(TURN_PICK, index));
 }
 
 static void draw_moves(LessonScreen *screen)
@@ -113,7 +114,8 @@ static void draw_moves(LessonScreen *screen)
 static void recall_moves(LessonScreen *screen, Rect room)
 {
     const TurnScreen *turn = &screen->turn;
-    Prose prose = {TEXT_SIZE_SMALL, 26, room.w, FONT_SANS_MEDIUM, screen->page.colors.text2};
+    Prose prose = {TEXT_SIZE_SMALL, 26, room.w, FONT_SANS_MEDIUM,
+                   screen->surface.page.colors.text2};
     Text text = {0};
     for (uint32_t i = 0; turn->moves[i]; i++) {
         uint32_t index = turn_find_choice(&turn->turn, (TraceText){&turn->moves[i], 1});
@@ -121,9 +123,10 @@ static void recall_moves(LessonScreen *screen, Rect room)
             index == UINT32_MAX ? trace_text("") : turn->turn.choices.items[index].label;
         text_append(&text, "%s%u. %.*s", i > 0 ? "\n" : "", i + 1, (int)label.size, label.chars);
     }
-    float height = (float)prose_lines(screen, prose, trace_text(text_chars(&text))) * prose.line;
+    float height =
+        (float)prose_lines(&screen->surface, prose, trace_text(text_chars(&text))) * prose.line;
     if (height <= room.h)
-        prose_draw(screen, prose, (Point){room.x, rect_bottom(room) - height},
+        prose_draw(&screen->surface, prose, (Point){room.x, rect_bottom(room) - height},
                    trace_text(text_chars(&text)));
     text_deinit(&text);
 }
@@ -132,7 +135,7 @@ static void draw_forecasts(LessonScreen *screen)
 {
     const Turn *turn = &screen->turn.turn;
     Rect footer, room = begin_card(screen, "Your forecast", &footer);
-    add_paragraph(screen, &room, screen->page.colors.text, turn->question);
+    add_paragraph(screen, &room, screen->surface.page.colors.text, turn->question);
     Rect options = rect_take_top(&room, fminf(room.h, 50 * (float)turn->forecast_count));
     for (uint32_t i = 0; i < turn->forecast_count; i++)
         forecast_draw(screen, option_rect(turn->forecast_count, options, i), i);
@@ -143,7 +146,7 @@ static void draw_forecasts(LessonScreen *screen)
 void challenge_card_draw(LessonScreen *screen)
 {
     const TurnScreen *turn = &screen->turn;
-    const Theme *colors = &screen->page.colors;
+    const Theme *colors = &screen->surface.page.colors;
     TryVerdict verdict = {trace_text(text_chars(&turn->message)), false};
     char heading[64] = "A solution";
     Rect footer;
@@ -157,7 +160,7 @@ void challenge_card_draw(LessonScreen *screen)
                  verdict.has_won ? "goal reached" : "not yet");
     Rect room = begin_card(screen, heading, &footer);
     if (verdict.has_won)
-        symbol_success(&screen->page, (Point){rect_right(room) - 15, room.y - 24}, 15);
+        symbol_success(&screen->surface.page, (Point){rect_right(room) - 15, room.y - 24}, 15);
     add_paragraph(screen, &room, colors->text, verdict.text);
     if (!verdict.has_won && turn->turn.hint.size > 0) {
         Text hint = {0};
@@ -181,7 +184,7 @@ static bool is_correct(const TurnScreen *turn, uint32_t card)
 /* Draws a symbol (right, wrong or unanswered) for each question of the exercise, at the right of the heading. */
 static void draw_marks(LessonScreen *screen, Rect room)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     const TurnScreen *turn = &screen->turn;
     uint32_t count = turn->turn.cards.count;
     float step = fminf(28, 240 / (float)count), radius = step * 0.4f;
@@ -192,7 +195,7 @@ static void draw_marks(LessonScreen *screen, Rect room)
             draw_disc(&page->list, at, radius - 2, COLOR_NONE, stroke_solid(color, 2));
         else if (is_correct(turn, i)) symbol_success(page, at, radius);
         else symbol_cross(page, at, radius * 0.6f, page->colors.danger_text, 3);
-        hit_add(&screen->hits, (Rect){at.x - step / 2, at.y - 18, step, 36}, LESSON_TURN,
+        hit_add(&screen->surface.hits, (Rect){at.x - step / 2, at.y - 18, step, 36}, LESSON_TURN,
                 TURN_ARGUMENT(TURN_GO_TO_CARD, i));
     }
 }
@@ -206,7 +209,7 @@ void exercise_card_result(LessonScreen *screen, Text *out)
     if (turn->answers[turn->card] == 0 || right == UINT32_MAX) return;
     TraceText label = turn->turn.choices.items[right].label;
     text_append(out, "**%s** %.*s%s\n",
-                screen->is_export              ? "Answer:"
+                screen->surface.is_export      ? "Answer:"
                 : is_correct(turn, turn->card) ? "Correct:"
                                                : "Not quite. The answer is:",
                 (int)label.size, label.chars,
@@ -219,7 +222,7 @@ void exercise_card_result(LessonScreen *screen, Text *out)
 void exercise_card_draw(LessonScreen *screen)
 {
     const TurnScreen *turn = &screen->turn;
-    const Theme *colors = &screen->page.colors;
+    const Theme *colors = &screen->surface.page.colors;
     uint32_t count = turn->turn.cards.count;
     char heading[32];
     Text result = {0};
@@ -240,8 +243,8 @@ void exercise_card_draw(LessonScreen *screen)
     room.h = rect_bottom(footer) - room.y;
     for (uint32_t i = 0; i < turn->turn.choices.count && result.size == 0; i++) {
         Rect rect = option_rect(turn->turn.choices.count, room, i);
-        option_draw(screen, rect, turn->turn.choices.items[i].label, 22, false);
-        hit_add(&screen->hits, rect, LESSON_TURN, TURN_ARGUMENT(TURN_PICK, i));
+        option_draw(&screen->surface, rect, turn->turn.choices.items[i].label, 22, false);
+        hit_add(&screen->surface.hits, rect, LESSON_TURN, TURN_ARGUMENT(TURN_PICK, i));
     }
     text_deinit(&result);
 }

@@ -21,13 +21,13 @@
 static Prose goal_prose(const LessonScreen *screen)
 {
     float width = CONTENT_WIDTH - (screen->turn.turn.measure_count > 0 ? VALUE_WIDTH : 0);
-    return (Prose){26, 36, width, FONT_SANS_BOLD, screen->page.colors.text};
+    return (Prose){26, 36, width, FONT_SANS_BOLD, screen->surface.page.colors.text};
 }
 
 static float goal_height(LessonScreen *screen)
 {
     Prose prose = goal_prose(screen);
-    return (float)prose_lines(screen, prose, screen->turn.turn.goal) * prose.line;
+    return (float)prose_lines(&screen->surface, prose, screen->turn.turn.goal) * prose.line;
 }
 
 Rect controls_figure_area(LessonScreen *screen)
@@ -52,14 +52,16 @@ static void draw_label(LessonScreen *screen, Rect *row)
     TextStyle style = {.size = 24, .weight = WEIGHT_SEMIBOLD, .width = 300};
     FigureText label = figure_text(screen->turn.turn.label);
     if (label.chars[0] == '\0') return;
-    style.color = screen->page.colors.text2;
-    diagram_label(&screen->page, (Point){row->x, rect_center(*row).y}, style, "%s", label.chars);
-    rect_take_left(row, fminf(diagram_text_width(&screen->page, style, label.chars), 300) + GAP);
+    style.color = screen->surface.page.colors.text2;
+    diagram_label(&screen->surface.page, (Point){row->x, rect_center(*row).y}, style, "%s",
+                  label.chars);
+    rect_take_left(row,
+                   fminf(diagram_text_width(&screen->surface.page, style, label.chars), 300) + GAP);
 }
 
 void slider_draw(LessonScreen *screen, Rect row)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     const TurnScreen *turn = &screen->turn;
     uint32_t count = turn->turn.choices.count;
     if (count < 2 || turn->choice >= count) return;
@@ -71,7 +73,7 @@ void slider_draw(LessonScreen *screen, Rect row)
     track.w = thumb.x - track.x;
     draw_rect(&page->list, track, 3, page->colors.text, STROKE_NONE);
     draw_disc(&page->list, thumb, 14, page->colors.text, stroke_solid(page->colors.stage, 3));
-    hit_add(&screen->hits, row, LESSON_TURN, TURN_SLIDE);
+    hit_add(&screen->surface.hits, row, LESSON_TURN, TURN_SLIDE);
 }
 
 static void draw_slider(LessonScreen *screen, Rect row)
@@ -80,7 +82,7 @@ static void draw_slider(LessonScreen *screen, Rect row)
     if (turn->choice >= turn->turn.choices.count) return;
     Rect value = rect_take_right(&row, VALUE_WIDTH);
     slider_draw(screen, row);
-    diagram_label(&screen->page, (Point){value.x + 8, rect_center(row).y},
+    diagram_label(&screen->surface.page, (Point){value.x + 8, rect_center(row).y},
                   (TextStyle){.size = 26, .weight = WEIGHT_BOLD, .width = VALUE_WIDTH - 8}, "%s",
                   figure_text(turn->turn.choices.items[turn->choice].label).chars);
 }
@@ -88,26 +90,26 @@ static void draw_slider(LessonScreen *screen, Rect row)
 static void draw_menu(LessonScreen *screen, Rect row)
 {
     const TurnScreen *turn = &screen->turn;
-    Prose prose = {22, 24, CONTENT_WIDTH, FONT_SANS_MEDIUM, screen->page.colors.text};
+    Prose prose = {22, 24, CONTENT_WIDTH, FONT_SANS_MEDIUM, screen->surface.page.colors.text};
     uint32_t count = turn->turn.choices.count;
     float text = 0, room = row.w - 8 * ((float)count - 1) - 24 * (float)count;
     for (uint32_t i = 0; i < count; i++)
-        text += prose_width(screen, prose, turn->turn.choices.items[i].label);
+        text += prose_width(&screen->surface, prose, turn->turn.choices.items[i].label);
     for (uint32_t i = 0; i < count; i++) {
         TraceText label = turn->turn.choices.items[i].label;
-        float share = prose_width(screen, prose, label) / fmaxf(text, 1);
+        float share = prose_width(&screen->surface, prose, label) / fmaxf(text, 1);
         Rect rect = rect_take_left(&row, 24 + room * share);
         rect_take_left(&row, 8);
-        option_draw(screen, rect, label, text <= room ? 22 : TEXT_SIZE_SMALL,
+        option_draw(&screen->surface, rect, label, text <= room ? 22 : TEXT_SIZE_SMALL,
                     turn->turn.kind == TURN_MENU && i == turn->choice);
-        hit_add(&screen->hits, rect, LESSON_TURN, TURN_ARGUMENT(TURN_PICK, i));
+        hit_add(&screen->surface.hits, rect, LESSON_TURN, TURN_ARGUMENT(TURN_PICK, i));
     }
 }
 
 /* Draws the text field. A long text is scrolled so that the cursor stays visible. */
 static void draw_field(LessonScreen *screen, Rect rect)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     const TurnScreen *turn = &screen->turn;
     bool has_focus = turn->focus != FIELD_UNFOCUSED;
     float room = rect.w - 2 * FIELD_PADDING;
@@ -128,24 +130,24 @@ static void draw_field(LessonScreen *screen, Rect rect)
     diagram_text(page, at, style, turn->field.chars + skipped);
     if (has_focus)
         draw_rect(&page->list, (Rect){cursor, at.y - 14, 2, 28}, 0, page->colors.text, STROKE_NONE);
-    if (turn->field.size == 0 && !screen->is_export)
+    if (turn->field.size == 0 && !screen->surface.is_export)
         diagram_text(page, (Point){at.x + 8, at.y},
                      (TextStyle){.color = page->colors.text3, .on = style.on},
                      turn->turn.kind == TURN_EXERCISE ? "Type your answer" : "Type here");
-    hit_add(&screen->hits, rect, LESSON_TURN, TURN_FOCUS);
+    hit_add(&screen->surface.hits, rect, LESSON_TURN, TURN_FOCUS);
 }
 
 static void take_button(LessonScreen *screen, Rect *row, ButtonKind kind, const char *label,
                         TurnCommand command)
 {
-    turn_button(screen, rect_take_right(row, button_width(screen, label, LESSON_TURN)), kind, label,
-                command);
+    turn_button(screen, rect_take_right(row, button_width(&screen->surface, label, LESSON_TURN)),
+                kind, label, command);
     rect_take_right(row, GAP);
 }
 
 static Prose case_prose(const LessonScreen *screen)
 {
-    return (Prose){24, 30, CONTENT_WIDTH, FONT_SANS_MEDIUM, screen->page.colors.text};
+    return (Prose){24, 30, CONTENT_WIDTH, FONT_SANS_MEDIUM, screen->surface.page.colors.text};
 }
 
 static float choices_width(LessonScreen *screen)
@@ -153,8 +155,8 @@ static float choices_width(LessonScreen *screen)
     const Turn *turn = &screen->turn.turn;
     float width = 0;
     for (uint32_t i = 0; i < turn->choices.count; i++)
-        width +=
-            prose_width(screen, case_prose(screen), turn->choices.items[i].label) + OPTION_PADDING;
+        width += prose_width(&screen->surface, case_prose(screen), turn->choices.items[i].label) +
+                 OPTION_PADDING;
     return width;
 }
 
@@ -167,8 +169,8 @@ bool controls_fit_cases(LessonScreen *screen)
     for (uint32_t i = 0; fit && i < turn->cards.count; i++) {
         text_clear(&text);
         turn_append_case(turn, i, &text);
-        fit = prose_lines(screen, case_prose(screen), trace_text(text.chars)) == 1 &&
-              prose_width(screen, case_prose(screen), trace_text(text.chars)) <= room &&
+        fit = prose_lines(&screen->surface, case_prose(screen), trace_text(text.chars)) == 1 &&
+              prose_width(&screen->surface, case_prose(screen), trace_text(text.chars)) <= room &&
               room > CONTENT_WIDTH / 4;
     }
     text_deinit(&text);
@@ -181,7 +183,7 @@ static void draw_case(LessonScreen *screen, Rect row)
     Prose prose = case_prose(screen);
     Text text = {0};
     turn_append_case(&turn->turn, turn->card, &text);
-    prose_draw(screen, prose, (Point){row.x, rect_center(row).y - prose.line / 2},
+    prose_draw(&screen->surface, prose, (Point){row.x, rect_center(row).y - prose.line / 2},
                trace_text(text.chars));
     text_deinit(&text);
     if (turn->answers[turn->card] == 0)
@@ -193,8 +195,10 @@ static void draw_case(LessonScreen *screen, Rect row)
 
 static float move_width(LessonScreen *screen, uint32_t index)
 {
-    Prose prose = {TEXT_SIZE_SMALL, 24, CONTENT_WIDTH, FONT_SANS_MEDIUM, screen->page.colors.text};
-    return ceilf(prose_width(screen, prose, screen->turn.turn.choices.items[index].label)) +
+    Prose prose = {TEXT_SIZE_SMALL, 24, CONTENT_WIDTH, FONT_SANS_MEDIUM,
+                   screen->surface.page.colors.text};
+    return ceilf(
+               prose_width(&screen->surface, prose, screen->turn.turn.choices.items[index].label)) +
            MOVE_PADDING;
 }
 
@@ -232,7 +236,7 @@ static void draw_row(LessonScreen *screen, Rect row)
         draw_case(screen, row);
         return;
     }
-    if (kind == TURN_EXERCISE && screen->is_export) return;
+    if (kind == TURN_EXERCISE && screen->surface.is_export) return;
     take_button(screen, &row, BUTTON_OUTLINED,
                 kind == TURN_EXERCISE ? TURN_ANSWER_LABEL : TURN_SOLVE_LABEL, TURN_SOLVE);
     if (kind == TURN_EXERCISE)
@@ -251,7 +255,7 @@ static void draw_row(LessonScreen *screen, Rect row)
 
 static Prose result_prose(const LessonScreen *screen)
 {
-    return (Prose){24, 34, 990, FONT_SANS_MEDIUM, screen->page.colors.text};
+    return (Prose){24, 34, 990, FONT_SANS_MEDIUM, screen->surface.page.colors.text};
 }
 
 /* Appends the task's hint to the feedback text `result`, unless the text would then need too many lines. */
@@ -260,8 +264,8 @@ static void add_hint(LessonScreen *screen, Text *result)
     TraceText hint = screen->turn.turn.hint;
     uint32_t size = result->size;
     if (hint.size > 0) text_append(result, " Hint: %.*s", (int)hint.size, hint.chars);
-    if (!lesson_screen_is_bare(screen) &&
-        prose_lines(screen, result_prose(screen), trace_text(result->chars)) > RESULT_LINES)
+    if (!surface_is_bare(&screen->surface) && prose_lines(&screen->surface, result_prose(screen),
+                                                          trace_text(result->chars)) > RESULT_LINES)
         text_cut(result, size);
 }
 
@@ -292,15 +296,15 @@ void controls_result(LessonScreen *screen, Text *out)
         if (!verdict.has_won) add_hint(screen, out);
     } else if (turn->turn.kind == TURN_CHALLENGE && turn->verdict == 0) {
         text_append(out, "%s%s.", moves_instruction(&turn->turn).chars,
-                    screen->is_export ? "" : ", then press Run");
+                    screen->surface.is_export ? "" : ", then press Run");
     }
     text_append_bytes(out, text.chars, text.size);
 }
 
 void forecast_draw(LessonScreen *screen, Rect rect, uint32_t index)
 {
-    option_draw(screen, rect, screen->turn.turn.forecasts[index], TEXT_SIZE_SMALL, false);
-    hit_add(&screen->hits, rect, LESSON_TURN, TURN_ARGUMENT(TURN_FORECAST, index));
+    option_draw(&screen->surface, rect, screen->turn.turn.forecasts[index], TEXT_SIZE_SMALL, false);
+    hit_add(&screen->surface.hits, rect, LESSON_TURN, TURN_ARGUMENT(TURN_FORECAST, index));
 }
 
 float controls_draw(LessonScreen *screen)
@@ -309,15 +313,17 @@ float controls_draw(LessonScreen *screen)
     Prose prose = result_prose(screen);
     controls_result(screen, &result);
     TraceText text = trace_text(text_chars(&result));
-    float extra = fmaxf((float)prose_lines(screen, prose, text) - RESULT_LINES, 0) * prose.line;
+    float extra =
+        fmaxf((float)prose_lines(&screen->surface, prose, text) - RESULT_LINES, 0) * prose.line;
     Rect row = {MARGIN, VERDICT_TOP - extra - GAP - ROW_HEIGHT, CONTENT_WIDTH, ROW_HEIGHT};
     float top = row.y - GAP / 2 - goal_height(screen);
     /* If a chart shows the results of the tries, draw the task's goal one row lower, below the chart's axis. */
     float drop = screen->turn.turn.measure_count > 0 ? ROW_HEIGHT + GAP : 0;
-    prose_draw(screen, goal_prose(screen), (Point){MARGIN, top + drop}, screen->turn.turn.goal);
+    prose_draw(&screen->surface, goal_prose(screen), (Point){MARGIN, top + drop},
+               screen->turn.turn.goal);
     if (drop > 0) row.y += GAP + 4;
     draw_row(screen, row);
-    prose_draw(screen, prose, (Point){MARGIN, VERDICT_TOP - extra}, text);
+    prose_draw(&screen->surface, prose, (Point){MARGIN, VERDICT_TOP - extra}, text);
     Rect options = {MARGIN, VERDICT_TOP + prose.line + 6, prose.width, ROW_HEIGHT + 4};
     uint32_t count = screen->turn.needs_forecast ? screen->turn.turn.forecast_count : 0;
     for (uint32_t i = 0; i < count; i++)

@@ -285,11 +285,11 @@ void curve_slider_draw(LessonScreen *screen)
 {
     Rect area = controls_curve_area(screen), track = track_of(area);
     float margin = track.w * TURN_TRACK_MARGIN / (1 - 2 * TURN_TRACK_MARGIN);
-    paragraph_label(&screen->page, (Point){area.x, track.y},
+    paragraph_label(&screen->surface.page, (Point){area.x, track.y},
                     (TextStyle){.size = 24, .weight = WEIGHT_SEMIBOLD, .width = TITLE_WIDTH + 60},
                     figure_text(screen->turn.turn.label).chars);
     slider_draw(screen, (Rect){track.x - margin, track.y - 24, track.w + 2 * margin, 48});
-    label_stops(&screen->page, &screen->turn, track);
+    label_stops(&screen->surface.page, &screen->turn, track);
 }
 
 bool curve_is_shown(LessonScreen *screen)
@@ -309,10 +309,11 @@ void curve_draw(LessonScreen *screen)
 {
     TurnScreen *turn = &screen->turn;
     Diagram *diagram = &turn->curve;
-    bool is_bare = lesson_screen_is_bare(screen);
-    Rect area = is_bare ? screen->bare_area : controls_curve_area(screen), track = track_of(area);
+    bool is_bare = surface_is_bare(&screen->surface);
+    Rect area = is_bare ? screen->surface.bare_area : controls_curve_area(screen),
+         track = track_of(area);
     float height = (area.h - AXIS_HEIGHT) / (float)turn->turn.measure_count;
-    diagram_begin(diagram, screen->source.metrics, &screen->page.palette);
+    diagram_begin(diagram, screen->source.metrics, &screen->surface.page.palette);
     for (uint32_t i = 0; i < turn->turn.measure_count; i++) {
         Plot plot = {.diagram = diagram, .turn = turn, .measure = i, .track = track};
         plot.has_goal_in_title = is_wide(area) && turn->turn.measures[i].relation.size > 0;

@@ -21,7 +21,7 @@ void work_card_points(char *text, size_t size, uint32_t points, uint32_t maximum
 
 float work_button_draw(LessonScreen *screen, Point right, const char *label, uint32_t command)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     TextStyle style = {TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
     float width = diagram_text_width(page, style, label) + 36;
     Rect rect = {right.x - width, right.y - 17, width, 34};
@@ -29,7 +29,7 @@ float work_button_draw(LessonScreen *screen, Point right, const char *label, uin
     draw_rect(&page->list, rect, rect.h / 2, page->colors.stage,
               stroke_solid(page->colors.text3, 1.5F));
     diagram_text(page, rect_center(rect), style, label);
-    hit_add(&screen->hits, rect, LESSON_WORK, command);
+    hit_add(&screen->surface.hits, rect, LESSON_WORK, command);
     return rect.x;
 }
 
@@ -53,7 +53,7 @@ static void draw_marks(Diagram *page, const CardRow *row, float y)
 
 static void draw_row(LessonScreen *screen, uint32_t index, float y)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     const CardRow *row = &screen->work->rows[index];
     TextStyle style = {.on = page->colors.panel};
     diagram_label(page, (Point){MARGIN + INSET, y}, style, "%s", row->label);
@@ -67,7 +67,7 @@ static void draw_row(LessonScreen *screen, uint32_t index, float y)
 
 static void draw_title(LessonScreen *screen, float y)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     const WorkCard *card = screen->work;
     TextStyle title = {24, .weight = WEIGHT_BOLD, .on = page->colors.panel};
     TextStyle note = {TEXT_SIZE_SMALL, .color = page->colors.text3, .on = title.on};
@@ -78,7 +78,7 @@ static void draw_title(LessonScreen *screen, float y)
 
 void work_card_draw(LessonScreen *screen, float top)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     const WorkCard *card = screen->work;
     Rect panel = {MARGIN, top, CONTENT_WIDTH, WORK_CARD_HEIGHT};
     Rect rows = {MARGIN + INSET, top + 56, DIVIDER - MARGIN - 2 * INSET,
@@ -92,8 +92,8 @@ void work_card_draw(LessonScreen *screen, float top)
                   (Point){DIVIDER, rect_bottom(panel) - 20}, line);
     draw_title(screen, top + 32);
     if (card->can_hand_in) {
-        hit_add(&screen->hits, FORM_FIELD(form), LESSON_WORK, CARD_FOCUS_NAME);
-        hit_add(&screen->hits, FORM_BUTTON(form), LESSON_WORK, CARD_SUBMIT);
+        hit_add(&screen->surface.hits, FORM_FIELD(form), LESSON_WORK, CARD_FOCUS_NAME);
+        hit_add(&screen->surface.hits, FORM_BUTTON(form), LESSON_WORK, CARD_SUBMIT);
         if (hand_in_form_draw(page, &card->form, form, rows)) return;
     }
     for (uint32_t i = 0; i < card->row_count; i++)
@@ -111,7 +111,7 @@ static const char *notice_button(const LessonScreen *screen)
 
 bool work_notice_draw(LessonScreen *screen, Point left, float right)
 {
-    Diagram *page = &screen->page;
+    Diagram *page = &screen->surface.page;
     if (!screen->work || !screen->work->notice) return false;
     TextStyle style = {TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD};
     const char *button = notice_button(screen);

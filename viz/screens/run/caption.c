@@ -5,7 +5,7 @@
 #include "viz/scene/choice.h"
 #include "viz/scene/markup.h"
 #include "viz/scene/panel.h"
-#include "viz/screens/lesson/work_card.h"
+#include "viz/screens/lesson/screen.h"
 
 #define WIDE_ROOM  600.0F
 #define CHOICE_GAP 8.0F
@@ -20,7 +20,7 @@
 /* An answer is shown for the rest of the episode in which the script reveals it, or else at the end of the run. */
 const IndexQuestion *run_caption_answered(const RunScreen *screen)
 {
-    const MotionSource *source = &screen->lesson->source;
+    const MotionSource *source = screen->source;
     const IndexQuestion *asked = run_index_question(source->index, source->model->state.seq);
     if (!asked || screen->is_endless || screen->ui->question_open || screen->ui->question_void)
         return NULL;
@@ -35,20 +35,19 @@ static void append_answer(RunScreen *screen)
 {
     const IndexQuestion *asked = run_caption_answered(screen);
     if (!asked) return;
-    LessonQuestion question = lesson_question(screen->lesson, asked->seq);
+    LessonQuestion question = lesson_question(screen->source->index, asked->seq);
     int choice = screen->ui->prediction;
     if (asked->answer > question.count) return;
     if (choice > 0)
         text_append(&screen->note, choice == asked->answer ? "**Correct.** " : "**Not quite.** ");
     text_append(&screen->note, "The answer: ");
-    markup_narration(screen->lesson->source.model, question.choices[asked->answer - 1],
-                     &screen->note);
+    markup_narration(screen->source->model, question.choices[asked->answer - 1], &screen->note);
 }
 
 /* A failed check is named for the rest of its episode. */
 static void append_failed_check(RunScreen *screen)
 {
-    const MotionSource *source = &screen->lesson->source;
+    const MotionSource *source = screen->source;
     Records checks =
         records_between(&source->index->records, TRACE_EXPECT,
                         run_screen_episode(screen)->begin.seq, source->model->state.seq);
@@ -88,7 +87,7 @@ static bool read_preview(RunScreen *screen)
         choice_name(ui, &caption->event);
         text_append(&caption->effect, "Drag them onto a primary to move them. Esc cancels.");
     } else {
-        cut_describe(&screen->cut, screen->lesson->source.model, &caption->event, &caption->effect);
+        cut_describe(&screen->cut, screen->source->model, &caption->event, &caption->effect);
     }
     return true;
 }
@@ -96,7 +95,7 @@ static bool read_preview(RunScreen *screen)
 /* When clients are served again and a node is still down, suggests to a newcomer what to try next. */
 static void append_next_step(RunScreen *screen)
 {
-    const Model *model = screen->lesson->source.model;
+    const Model *model = screen->source->model;
     const Episode *episode = run_screen_episode(screen);
     if (episode->kind != EPISODE_RECOVERY || model->time < episode->begin.time + HINT_DELAY) return;
     for (uint32_t host = 0; host < model->hosts.count && screen->caption.effect.size == 0; host++) {
@@ -110,16 +109,15 @@ static void append_next_step(RunScreen *screen)
 
 static void read_note(RunScreen *screen)
 {
-    const Model *model = screen->lesson->source.model;
-    const WorkCard *work = screen->lesson->work;
+    const Model *model = screen->source->model;
     Text *note = &screen->note;
     bool is_end = run_screen_is_end(screen);
     if (is_end || model->time >= screen->ui->known_to) markup_escape(screen->problem.text, note);
     if (note->size == 0) text_append(note, "%s", text_chars(&screen->event));
     if (note->size == 0) append_answer(screen);
     if (note->size == 0 && !is_end) append_failed_check(screen);
-    if (note->size == 0 && work && work->notice && !lesson_screen_is_bare(screen->lesson))
-        markup_escape(work->notice, note);
+    if (note->size == 0 && screen->notice && !surface_is_bare(screen->surface))
+        markup_escape(screen->notice, note);
     if (note->size > 0 || !screen->is_endless || screen->is_loading) return;
     if (has_only_empty_nodes(model)) text_append(note, EMPTY_HINT);
     else if (!screen->has_acted && !screen->ui->has_panel &&
@@ -129,7 +127,7 @@ static void read_note(RunScreen *screen)
 
 void run_caption_read(RunScreen *screen)
 {
-    const Model *model = screen->lesson->source.model;
+    const Model *model = screen->source->model;
     const Episode *episode = run_screen_episode(screen);
     const SlotWalk *slot = run_screen_slot(screen);
     Caption *caption = &screen->caption;
@@ -167,7 +165,7 @@ void run_caption_simplify(RunScreen *screen)
 static LessonQuestion open_question(const RunScreen *screen)
 {
     if (!screen->ui->question_open) return (LessonQuestion){0};
-    return lesson_question(screen->lesson, screen->lesson->source.model->state.predict_seq);
+    return lesson_question(screen->source->index, screen->source->model->state.predict_seq);
 }
 
 void run_caption_content(const RunScreen *screen, Content *content)
@@ -194,7 +192,7 @@ void run_caption_content(const RunScreen *screen, Content *content)
 
 static float height_of(RunScreen *screen, Prose prose, const Text *text)
 {
-    return text->size > 0 ? (float)prose_lines(screen->lesson, prose, live_text(text)) * prose.line
+    return text->size > 0 ? (float)prose_lines(screen->surface, prose, live_text(text)) * prose.line
                           : 0;
 }
 
@@ -218,7 +216,7 @@ static CaptionFit fit(RunScreen *screen, Rect room)
     static const float wide[][3] = {{25, 25, 19}, {23, 23, 19},    {22, 22, 19},
                                     {22, 20, 18}, {22, 19, 17.1F}, {18.1F, 17.1F, 17.1F}};
     static const float narrow[][3] = {{18.1F, 18.1F, 0}, {17.1F, 17.1F, 0}};
-    const Theme *colors = &screen->lesson->page.colors;
+    const Theme *colors = &screen->surface->page.colors;
     const Caption *caption = &screen->caption;
     bool is_wide = room.w > WIDE_ROOM;
     CaptionFit best = {.height = INFINITY};
@@ -249,18 +247,18 @@ float run_caption_height(RunScreen *screen, Rect room)
 void run_caption_draw(RunScreen *screen, Rect room)
 {
     const Caption *caption = &screen->caption;
-    const Theme *colors = &screen->lesson->page.colors;
+    const Theme *colors = &screen->surface->page.colors;
     CaptionFit fonts = fit(screen, room);
     Point at = {room.x, fmaxf(fminf(room.y, rect_bottom(room) - fonts.height), FIGURE_AREA.y)};
-    prose_draw(screen->lesson, fonts.event, at, live_text(&caption->event));
+    prose_draw(screen->surface, fonts.event, at, live_text(&caption->event));
     at.y += height_of(screen, fonts.event, &caption->event);
-    prose_draw_emphasized(screen->lesson, fonts.effect, at, live_text(&caption->effect),
+    prose_draw_emphasized(screen->surface, fonts.effect, at, live_text(&caption->effect),
                           caption->is_harmful ? colors->danger_text : colors->text);
     at.y += height_of(screen, fonts.effect, &caption->effect);
     if (fonts.reason.size > 0)
-        prose_draw(screen->lesson, fonts.reason, at, live_text(&caption->reason));
+        prose_draw(screen->surface, fonts.reason, at, live_text(&caption->reason));
     fonts.effect.color = colors->text2;
-    prose_draw(screen->lesson, fonts.reason.size > 0 ? fonts.reason : fonts.effect, at,
+    prose_draw(screen->surface, fonts.reason.size > 0 ? fonts.reason : fonts.effect, at,
                live_text(&screen->note));
 }
 
@@ -279,9 +277,9 @@ void run_choices_draw(RunScreen *screen, Rect room)
         if (screen->ui->hands) text_append(&label, " (**%u**)", screen->ui->hands[i]);
         Prose prose = {TEXT_SIZE_LABEL, 24, rect.w - 20, FONT_SANS_MEDIUM, COLOR_NONE};
         bool fits = is_wide && height_of(screen, prose, &label) < rect.h;
-        option_draw(screen->lesson, rect, live_text(&label), fits ? prose.size : TEXT_SIZE_DENSE,
+        option_draw(screen->surface, rect, live_text(&label), fits ? prose.size : TEXT_SIZE_DENSE,
                     screen->ui->hands_at == (int)i + 1);
-        hit_add(&screen->lesson->hits, rect, LESSON_CHOOSE, i + 1);
+        hit_add(&screen->surface->hits, rect, LESSON_CHOOSE, i + 1);
     }
     text_deinit(&label);
 }

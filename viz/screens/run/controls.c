@@ -10,7 +10,7 @@
 
 static const Model *model_of(const RunScreen *screen)
 {
-    return screen->lesson->source.model;
+    return screen->source->model;
 }
 
 static ContentItem *add_menu(Content *content, const char *label, MenuKind kind)
@@ -24,7 +24,7 @@ static ContentItem *add_menu(Content *content, const char *label, MenuKind kind)
 
 void controls_add_setup(const RunScreen *screen, Content *content)
 {
-    bool is_narrow = run_screen_is_upright(screen) && !lesson_screen_is_bare(screen->lesson);
+    bool is_narrow = run_screen_is_upright(screen) && !surface_is_bare(screen->surface);
     if (screen->setup[0] && !screen->ui->is_simplified)
         add_menu(content, is_narrow ? "Setup" : screen->setup, MENU_SETUP);
     if (screen->setup[0] && screen->is_restored && !run_screen_is_upright(screen))
@@ -63,14 +63,14 @@ FigureText controls_step_title(const RunScreen *screen)
 static bool has_wide_row(const RunScreen *screen)
 {
     return !run_screen_is_upright(screen) &&
-           !(screen->ui->has_panel && lesson_screen_is_bare(screen->lesson));
+           !(screen->ui->has_panel && surface_is_bare(screen->surface));
 }
 
 /* The meter needs the room of some buttons, which the menu More has too. A page has the meter as text. */
 static bool has_meter_line(const RunScreen *screen)
 {
     return protocol_has_line(&screen->protocol) && screen->protocol.progress.meter_count > 0 &&
-           !lesson_screen_is_bare(screen->lesson);
+           !surface_is_bare(screen->surface);
 }
 
 void controls_add_views(const RunScreen *screen, Content *content)
@@ -79,7 +79,7 @@ void controls_add_views(const RunScreen *screen, Content *content)
     uint32_t zoom;
     if (cut_is_active(&screen->cut) || run_screen_is_end(screen)) return;
     if (screen->ui->is_simplified && screen->followed.count == 0 && !cluster_zoom_title(still)) {
-        bool has_tour = screen->lesson->course.next_title[0] != '\0';
+        bool has_tour = screen->has_next_lesson;
         content_add_button(content, has_tour ? "Take the tour" : "Start the course", RUN_LEAVE, 0)
             ->mark = CONTENT_PRIMARY;
         return;
@@ -126,8 +126,7 @@ static void add_cut_buttons(const RunScreen *screen, Content *content)
 
 bool run_screen_offers_next_lesson(const RunScreen *screen)
 {
-    return run_screen_is_end(screen) && !screen->is_paused_lesson &&
-           screen->lesson->course.next_title[0] != '\0';
+    return run_screen_is_end(screen) && !screen->is_paused_lesson && screen->has_next_lesson;
 }
 
 void controls_add_actions(const RunScreen *screen, Content *content)
@@ -139,9 +138,9 @@ void controls_add_actions(const RunScreen *screen, Content *content)
     }
     /* The buttons are aligned at the right, and give way from the left. So Heal and Undo never change places. */
     bool can_heal = user_action_is_enabled(RUN_HEAL, model, screen->ui, HOST_NONE);
-    bool has_few = screen->ui->is_simplified ||
-                   (run_screen_is_upright(screen) &&
-                    (lesson_screen_is_bare(screen->lesson) || has_meter_line(screen)));
+    bool has_few =
+        screen->ui->is_simplified || (run_screen_is_upright(screen) &&
+                                      (surface_is_bare(screen->surface) || has_meter_line(screen)));
     for (ViewAction listed = 0; listed < VIEW_ACTION_COUNT && !run_screen_is_end(screen);
          listed++) {
         if (!user_action_is_listed(listed, IN_MENU, model, HOST_NONE)) continue;
@@ -188,7 +187,7 @@ void controls_add_steps(const RunScreen *screen, Content *content)
     ContentItem *next = NULL;
     if (screen->is_paused_lesson) {
         next = content_add_button(content,
-                                  screen->lesson->is_lab ? "Back to the lab" : "Back to the lesson",
+                                  screen->is_paused_lab ? "Back to the lab" : "Back to the lesson",
                                   LESSON_ALL_LESSONS, 0);
     } else if (run_screen_is_end(screen)) {
         content_add_button(content, "Replay", RUN_REPLAY, 0)->kind = CONTENT_BACK;

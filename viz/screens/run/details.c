@@ -56,7 +56,7 @@ void details_add_tabs(const RunScreen *screen, Content *content)
 static bool is_content(const RunScreen *screen)
 {
     const UiState *ui = screen->ui;
-    const TraceState *state = &screen->lesson->source.model->state;
+    const TraceState *state = &screen->source->model->state;
     bool is_node = ui->selected < state->hosts.count &&
                    state->hosts.items[ui->selected].status != PROCESS_NEVER;
     if (ui->dock == DOCK_INSPECTOR)
@@ -87,7 +87,7 @@ bool details_content(const RunScreen *screen, Content *content)
 void details_draw_canvas(RunScreen *screen, float width, float height)
 {
     PanelCanvas *canvas = &screen->canvas;
-    const MotionSource *source = &screen->lesson->source;
+    const MotionSource *source = screen->source;
     Rect rect = {0, 0, width, height};
     UiState ui = *screen->ui;
     ui.mouse = transform_invert(transform_then(canvas->to_grid, screen->to_window), ui.mouse);
@@ -109,22 +109,23 @@ void details_draw_canvas(RunScreen *screen, float width, float height)
 static void draw_canvas(RunScreen *screen, Rect rect)
 {
     PanelCanvas *canvas = &screen->canvas;
-    LessonScreen *lesson = screen->lesson;
+    Surface *surface = screen->surface;
     float scale = fminf(SCALE, rect.w / CANVAS_WIDTH_MIN);
     canvas->to_grid = (Transform){scale, {rect.x, rect.y}};
     details_draw_canvas(screen, rect.w / scale, rect.h / scale);
-    diagram_object(&lesson->page, OBJECT_SHAPE, HOST_NONE, "tab")->bounds = rect;
-    draw_copy(&lesson->page.list, &canvas->list, 0, canvas->list.items.count, canvas->to_grid, 1);
+    diagram_object(&surface->page, OBJECT_SHAPE, HOST_NONE, "tab")->bounds = rect;
+    draw_copy(&surface->page.list, &canvas->list, 0, canvas->list.items.count, canvas->to_grid, 1);
     for (uint32_t i = 0; i < canvas->hits.items.count; i++) {
         Hit hit = canvas->hits.items.items[i];
-        hit_add(&lesson->hits, transform_rect(canvas->to_grid, hit.rect), hit.action, hit.argument);
+        hit_add(&surface->hits, transform_rect(canvas->to_grid, hit.rect), hit.action,
+                hit.argument);
     }
 }
 
 /* The tabs stand at the right, so that they keep their places when the panel's width changes. */
 static void draw_tabs(RunScreen *screen, Rect row)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     Content content = {0};
     TextStyle style = {.size = row.w < CANVAS_WIDTH_MIN ? TEXT_SIZE_DENSE : 18,
                        .weight = WEIGHT_SEMIBOLD};
@@ -140,10 +141,10 @@ static void draw_tabs(RunScreen *screen, Rect row)
         if (item->mark == CONTENT_CHOSEN)
             draw_rect(&page->list, (Rect){tab.x + gap, rect_bottom(tab) - 5, tab.w - 2 * gap, 2}, 1,
                       style.color, STROKE_NONE);
-        hit_add(&screen->lesson->hits, tab, (uint32_t)item->action, item->argument);
+        hit_add(&screen->surface->hits, tab, (uint32_t)item->action, item->argument);
     }
     Text caption = {0};
-    dock_caption(&(Scene){.model = screen->lesson->source.model, .ui = screen->ui}, &caption);
+    dock_caption(&(Scene){.model = screen->source->model, .ui = screen->ui}, &caption);
     style = (TextStyle){.size = style.size, .color = page->colors.text2};
     bool is_under_more =
         content.items.count > 0 && content.items.items[DETAILS_MAIN_TABS].mark == CONTENT_CHOSEN;
@@ -162,7 +163,7 @@ static void draw_tabs(RunScreen *screen, Rect row)
 
 void details_draw(RunScreen *screen, Rect rect)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     Content content = {0};
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "panel");
     draw_rect(&page->list, rect, 12, page->colors.panel, stroke_solid(page->colors.line, 1));
@@ -170,7 +171,7 @@ void details_draw(RunScreen *screen, Rect rect)
     if (screen->ui->dock != DOCK_SOURCE) draw_tabs(screen, rect_take_top(&rect, TAB_ROW));
     if (screen->ui->dock == DOCK_SOURCE) script_panel_draw(screen, rect);
     else if (details_content(screen, &content))
-        content_draw_column(screen->lesson, &content, screen->ui->dock_first,
+        content_draw_column(screen->surface, &content, screen->ui->dock_first,
                             rect_inset(rect, PADDING, 6));
     else draw_canvas(screen, rect_inset(rect, 2, 4));
     page->background = page->colors.stage;

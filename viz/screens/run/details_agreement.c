@@ -139,7 +139,7 @@ static void add_flagged(const Model *model, HostId subject, bool is_fail, Conten
 
 void details_add_agreement(const RunScreen *screen, Content *content)
 {
-    const Model *model = screen->lesson->source.model;
+    const Model *model = screen->source->model;
     uint32_t count = 0;
     add_tables(model, content);
     content_format(content, CONTENT_HEADING, "Failure flags");

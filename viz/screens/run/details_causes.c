@@ -42,7 +42,7 @@ static uint64_t cause_of(const Model *model, const TraceRecord *record)
 
 void details_add_causes(const RunScreen *screen, Content *content)
 {
-    const Model *model = screen->lesson->source.model;
+    const Model *model = screen->source->model;
     const UiState *ui = screen->ui;
     const IndexEntry *decision =
         run_index_last(&ui->index->reasons, model->state.seq, ui->selected);

@@ -90,7 +90,7 @@ static void add_faults(Content *content)
 
 void details_add_message(const RunScreen *screen, Content *content)
 {
-    const Model *model = screen->lesson->source.model;
+    const Model *model = screen->source->model;
     MessageView view;
     if (!message_chosen(model, screen->ui, &view)) {
         content_format(content, CONTENT_NOTE, "The selected message is no longer kept.");

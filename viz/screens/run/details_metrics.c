@@ -145,7 +145,7 @@ static void add_bus(const Model *model, const RunIndex *index, Content *content)
 void details_add_metrics(const RunScreen *screen, Content *content)
 {
     static const MetricKind kinds[] = {METRIC_CLIENT, METRIC_NODE, METRIC_SLOT};
-    const Model *model = screen->lesson->source.model;
+    const Model *model = screen->source->model;
     const UiState *ui = screen->ui;
     const TraceState *state = &model->state;
     SimTime to = model->time / SIM_SEC * SIM_SEC;

@@ -160,7 +160,7 @@ static void add_peers(const Model *model, HostId host, Content *content)
 
 void details_add_node(const RunScreen *screen, Content *content)
 {
-    const Model *model = screen->lesson->source.model;
+    const Model *model = screen->source->model;
     HostId host = screen->ui->selected;
     if (host == HOST_NONE) {
         add_hosts(model, screen->ui, content);

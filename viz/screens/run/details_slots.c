@@ -164,7 +164,7 @@ Rect details_draw_slots(const RunScreen *screen, const Ui *draw, Rect rect)
 {
     static const char *const modes[] = {
         [HEAT_OFF] = "Owners", [HEAT_REQUESTS] = "Requests", [HEAT_KEYS] = "Keys"};
-    const Model *truth = screen->lesson->source.model;
+    const Model *truth = screen->source->model;
     HostId observer = live_figure_observer(truth, screen->ui);
     Model *seen = observer == HOST_NONE ? NULL : model_seen_create(truth, observer);
     SlotMap self = {draw, screen->ui, seen ? seen : truth, screen->figure.still.palette,

@@ -97,7 +97,7 @@ void details_add_why(const RunScreen *screen, Content *content)
                 live_text(&diagnosis->clients));
     if (diagnosis->forecast.size > 0)
         content_add(content, CONTENT_TEXT, live_text(&diagnosis->forecast));
-    add_causes(screen->lesson->source.model, diagnosis, content);
+    add_causes(screen->source->model, diagnosis, content);
     add_repairs(screen, why, content);
     details_add_causes(screen, content);
 }

@@ -146,7 +146,7 @@ static ResultTable read_table(const RunScreen *screen)
     }
     ResultCell *outage = &table.rows[0].cells[CELL_OUTAGE];
     if (original->has_requests && outage->harm == 0 && table.count == 1)
-        describe_delays(outage, &screen->lesson->source);
+        describe_delays(outage, screen->source);
     Text note = {0};
     if (all) alternatives_append_note(all, &note);
     PRINT(table.note, "%s", text_chars(&note));
@@ -189,7 +189,7 @@ static void draw_pair(Diagram *diagram, Rect rect, TextStyle style, const char *
 static void draw_requests(Diagram *diagram, const RunScreen *screen, const Alternative *change,
                           Rect rect)
 {
-    const MotionSource *source = &screen->lesson->source;
+    const MotionSource *source = screen->source;
     SimTime end = source->model->time;
     RequestBin own[ALTERNATIVE_BINS] = {{{0}}};
     if (!change)
@@ -307,7 +307,7 @@ static void draw_single(Diagram *diagram, const RunScreen *screen, const ResultT
             cell->value, cell->detail);
     }
     if (!has_chart) return;
-    const MotionSource *source = &screen->lesson->source;
+    const MotionSource *source = screen->source;
     draw_line_of(diagram, rect_take_top(&room, 40), small_style(diagram, ALIGN_LEFT),
                  "Failed requests over time");
     rect_take_bottom(&room, 8);
@@ -343,7 +343,7 @@ void run_end_mark(DrawList *list, RunScreen *screen, Transform to_window)
         const DiagramObject *row = &still->objects.items[i];
         if (row->kind != OBJECT_SHAPE || strcmp(row->name, ROW_OBJECT) != 0) continue;
         Rect rect = transform_rect(to_window, rect_inset(row->bounds, 0, 1));
-        hit_add(&screen->lesson->hits, rect, LESSON_CHOOSE, ++number);
+        hit_add(&screen->surface->hits, rect, LESSON_CHOOSE, ++number);
         draw_rect(list, rect, 10 * to_window.scale, COLOR_NONE,
                   stroke_solid(still->colors.line, to_window.scale));
     }

@@ -113,7 +113,7 @@ static void add_versions(OperationSummary *summary, const Model *model)
 
 static OperationSummary read_summary(const RunScreen *screen)
 {
-    const MotionSource *source = &screen->lesson->source;
+    const MotionSource *source = screen->source;
     OperationSummary summary = {0};
     if (source->model->procedure.seq > 0) add_procedure(&summary, &source->model->procedure);
     add_migration(&summary, source);

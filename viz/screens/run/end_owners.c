@@ -112,7 +112,7 @@ static void name_owners(Diagram *diagram, const Model *model, const HostId *owne
 
 void end_draw_owners(Diagram *diagram, const RunScreen *screen, Rect room)
 {
-    const MotionSource *source = &screen->lesson->source;
+    const MotionSource *source = screen->source;
     HostId owners[2][SLOT_COUNT];
     if (diagram->palette.by_position)
         figure_color_migration(

@@ -110,29 +110,29 @@ static void choose_cluster(FigureInput *input, RunScreen *screen)
 
 static void draw_end_card(RunScreen *screen, const FigureInput *input)
 {
-    LessonScreen *lesson = screen->lesson;
+    Surface *surface = screen->surface;
     LiveFigure *figure = &screen->figure;
-    ShardPalette palette = figure_palette(input, lesson->source.theme);
+    ShardPalette palette = figure_palette(input, screen->source->theme);
     palette.by_position = !palette.all_have_hues;
-    diagram_begin(&figure->still, lesson->source.metrics, &palette);
+    diagram_begin(&figure->still, screen->source->metrics, &palette);
     run_end_draw(&figure->still, screen,
                  screen->ui->has_panel ? input->area : figure_frame(input->area));
     diagram_finish(&figure->still);
     figure->change_ms = 0;
-    draw_copy(&lesson->figure, &figure->still.list, 0, figure->still.list.items.count,
+    draw_copy(&surface->figure, &figure->still.list, 0, figure->still.list.items.count,
               TRANSFORM_NONE, 1);
 }
 
 static void copy_still(RunScreen *screen, const Diagram *still, float alpha)
 {
-    draw_copy(&screen->lesson->figure, &still->list, 0, still->list.items.count, TRANSFORM_NONE,
+    draw_copy(&screen->surface->figure, &still->list, 0, still->list.items.count, TRANSFORM_NONE,
               alpha);
 }
 
 /* Returns an area of the room's proportions that is at least this high. A page has chosen its area itself. */
 static Rect area_for(const RunScreen *screen, Rect room, float height)
 {
-    if (room.h >= height || room.h <= 0 || lesson_screen_is_bare(screen->lesson)) return room;
+    if (room.h >= height || room.h <= 0 || surface_is_bare(screen->surface)) return room;
     return (Rect){room.x, room.y, fminf(roundf(room.w * height / room.h), FIGURE_AREA.w), height};
 }
 
@@ -141,7 +141,7 @@ static Rect area_for(const RunScreen *screen, Rect room, float height)
 void run_protocol_read(RunScreen *screen)
 {
     ProtocolLayer *layer = &screen->protocol;
-    const MotionSource *source = &screen->lesson->source;
+    const MotionSource *source = screen->source;
     const Model *model = source->model;
     layer->model = model;
     layer->index = source->index;
@@ -180,7 +180,7 @@ static Rect take_column(RunScreen *screen, FigureInput *input)
          (screen->is_endless && screen->protocol.mode != PROTOCOL_OFF)) &&
         nodes <= COLUMN_NODES && input->model->shards.count <= COLUMN_SHARDS &&
         input->area.w >= FIGURE_AREA.w && !figure_option(input, "migration", 0, &value) &&
-        !(screen->lesson->is_export && screen->is_slide);
+        !(screen->surface->is_export && screen->is_slide);
     if (!screen->protocol.has_column) return (Rect){0};
     Rect frame = figure_frame(input->area);
     input->area.w -= PROTOCOL_COLUMN + COLUMN_GAP;
@@ -200,7 +200,7 @@ static void draw_protocol(RunScreen *screen, Rect area, Rect column)
     Rect key = {rect_right(layer->frame) - KEY_WIDTH, rect_bottom(layer->frame) - 26, KEY_WIDTH - 4,
                 22};
     if (!protocol_is_free(layer, key)) key = rect_take_right(&key, SHORT_KEY_WIDTH);
-    if (lesson_screen_is_bare(screen->lesson) && layer->mode != PROTOCOL_STILL &&
+    if (surface_is_bare(screen->surface) && layer->mode != PROTOCOL_STILL &&
         protocol_is_free(layer, key))
         protocol_draw_key(layer, &layer->diagram, key);
     diagram_finish(&layer->diagram);
@@ -219,9 +219,9 @@ static void draw_view(RunScreen *screen, FigureInput *input, HostId observer)
         trace_text(panel_has_few_nodes(input->model) ? "hide\toperator\n" : "show\tservice\n");
     figure_input_follow(input, input->end.seq);
     figure_input_prepare(input);
-    ShardPalette palette = figure_palette(input, screen->lesson->source.theme);
+    ShardPalette palette = figure_palette(input, screen->source->theme);
     Model *seen = live_figure_observe(input, observer);
-    figure_draw_with(still, input, screen->lesson->source.metrics, &palette);
+    figure_draw_with(still, input, screen->source->metrics, &palette);
     diagram_label(still, (Point){title.x, title.y + 16}, (TextStyle){.weight = WEIGHT_BOLD},
                   "As %s sees it", name);
     draw_rect(&still->list, frame, 12, COLOR_NONE, stroke_dashed(still->colors.text2, 2, 8, 6));
@@ -233,20 +233,20 @@ static void draw_view(RunScreen *screen, FigureInput *input, HostId observer)
 
 static Rect draw_cluster(RunScreen *screen, FigureInput input, Rect room)
 {
-    LessonScreen *lesson = screen->lesson;
+    Surface *surface = screen->surface;
     const SlotWalk *slot = run_screen_slot(screen);
     Rect area = input.area, column = {0};
     if (!screen->lab && picture_now(input.model, screen->ui).kind == PICTURE_RECEIPTS) {
         Diagram receipts = {0};
         picture_draw_still(&receipts, input.model, screen->ui,
-                           rect_take_bottom(&input.area, RECEIPTS_HEIGHT), lesson->source.metrics);
+                           rect_take_bottom(&input.area, RECEIPTS_HEIGHT), screen->source->metrics);
         rect_take_bottom(&input.area, FIGURE_BLEED);
         copy_still(screen, &receipts, 1);
         diagram_deinit(&receipts);
     }
     if (screen->lab || (screen->shows_data && !slot && !screen->is_zoomed)) {
         area = area_for(screen, room, screen->figure.terminal ? FIGURE_TERMINAL.h : FIGURE_AREA.h);
-        input = live_figure_input(&screen->figure, &lesson->source, area);
+        input = live_figure_input(&screen->figure, screen->source, area);
     } else {
         if (slot) choose_slot(&input, slot);
         else choose_cluster(&input, screen);
@@ -254,7 +254,7 @@ static Rect draw_cluster(RunScreen *screen, FigureInput input, Rect room)
         figure_input_prepare(&input);
         if (slot) area = input.area;
     }
-    live_figure_show(&lesson->figure, &screen->figure, &lesson->source, &input, screen->is_still);
+    live_figure_show(&surface->figure, &screen->figure, screen->source, &input, screen->is_still);
     draw_protocol(screen, input.area, column);
     return area;
 }
@@ -285,7 +285,7 @@ int run_screen_slot_at(const RunScreen *screen, Point at)
 static void draw_choice(RunScreen *screen, Transform to_window)
 {
     const Diagram *still = &screen->figure.still;
-    DrawList *list = &screen->lesson->figure;
+    DrawList *list = &screen->surface->figure;
     Color color = still->palette.theme->text;
     uint16_t first, last;
     Point from = {0};
@@ -308,29 +308,29 @@ static void draw_choice(RunScreen *screen, Transform to_window)
 
 Rect run_figure_draw(RunScreen *screen, Rect room)
 {
-    LessonScreen *lesson = screen->lesson;
+    Surface *surface = screen->surface;
     Diagram *still = &screen->figure.still;
-    const Model *model = lesson->source.model;
+    const Model *model = screen->source->model;
     HostId observer = live_figure_observer(model, screen->ui);
     FigureInput input = {
         .model = model,
-        .index = lesson->source.index,
+        .index = screen->source->index,
         .area = area_for(screen, room, run_screen_is_end(screen) ? END_HEIGHT : CLUSTER_HEIGHT),
         .end = {model->state.seq, model->time},
         .is_question = screen->ui->question_open};
     Rect area = input.area;
-    draw_clear(&lesson->figure);
+    draw_clear(&surface->figure);
     /* While a lab sets up a goal, the old drawing stays, because a new one could reveal the fault. */
     if (screen->lab && screen->lab->is_preparing && still->objects.count > 0) {
         copy_still(screen, still, 0.5F);
     } else if (screen->is_loading || (screen->lab && screen->lab->is_preparing)) {
-        diagram_begin(still, lesson->source.metrics, &lesson->page.palette);
+        diagram_begin(still, screen->source->metrics, &surface->page.palette);
     } else if (observer != HOST_NONE) {
         draw_view(screen, &input, observer);
     } else if (!screen->is_endless && picture_hides_nodes(model, screen->ui) &&
                !run_screen_is_end(screen)) {
         area = area_for(screen, room, FIGURE_AREA.h);
-        picture_draw_still(still, model, screen->ui, area, lesson->source.metrics);
+        picture_draw_still(still, model, screen->ui, area, screen->source->metrics);
         copy_still(screen, still, 1);
     } else if (run_screen_is_end(screen)) {
         choose_cluster(&input, screen);
@@ -339,7 +339,7 @@ Rect run_figure_draw(RunScreen *screen, Rect room)
     } else {
         area = draw_cluster(screen, input, room);
     }
-    cut_draw(&lesson->figure, &screen->cut, still);
+    cut_draw(&surface->figure, &screen->cut, still);
     draw_choice(screen, run_screen_figure_transform(screen));
     return area;
 }

@@ -3,12 +3,14 @@
 #ifndef LIVE_LAB_H
 #define LIVE_LAB_H
 
+#include "viz/screens/lesson/screen.h"
 #include "viz/screens/run/lab_state.h"
 #include "viz/screens/run/screen.h"
 
 typedef enum LivePace { PACE_REAL, PACE_FAST, PACE_SLOW, PACE_RESTING } LivePace;
 
 typedef struct LabScreen {
+    LessonScreen *lesson;
     LabState state;
     bool is_preparing;         /* the script is setting up the goal, so the model is not updated */
     uint32_t restored_percent; /* progress of replaying the learner's saved work; otherwise 0 */
@@ -18,9 +20,9 @@ typedef struct LabScreen {
 } LabScreen;
 
 /* Fills `content` with the texts and buttons of the lab's current goal. */
-void lab_screen_content(const LabScreen *lab, const LessonScreen *lesson, Content *content);
+void lab_screen_content(const LabScreen *lab, Content *content);
 
 /* Draws a lab's screen except for the figure and the terminal. Returns the area left for the side panel. */
-Rect lab_screen_draw(const LabScreen *lab, LessonScreen *lesson);
+Rect lab_screen_draw(const LabScreen *lab);
 
 #endif

@@ -86,8 +86,9 @@ static void mark_names(const Model *model, Content *content, uint32_t first)
     }
 }
 
-void lab_screen_content(const LabScreen *lab, const LessonScreen *lesson, Content *content)
+void lab_screen_content(const LabScreen *lab, Content *content)
 {
+    const LessonScreen *lesson = lab->lesson;
     static const char *const paces[] = {[PACE_REAL] = "",
                                         [PACE_FAST] = "fast-forward",
                                         [PACE_SLOW] = "slow motion",
@@ -102,9 +103,9 @@ void lab_screen_content(const LabScreen *lab, const LessonScreen *lesson, Conten
         return;
     }
     snprintf(content->clock, sizeof(content->clock), "%s", paces[lab->pace]);
-    bool is_verdict_first = lesson_screen_is_bare(lesson) && concerns_previous_task(state);
+    bool is_verdict_first = surface_is_bare(&lesson->surface) && concerns_previous_task(state);
     if (is_verdict_first) add_verdict(state, content);
-    if (state->phase != LAB_MET || !lesson_screen_is_bare(lesson))
+    if (state->phase != LAB_MET || !surface_is_bare(&lesson->surface))
         content_add(content, CONTENT_SENTENCE, lab_state_row(state, state->task, "text", 0));
     if (!is_verdict_first) add_verdict(state, content);
     if (state->phase == LAB_WORKING && lab->hint > 0) add_hint(lab, content);

@@ -3,6 +3,7 @@
  * Feedback and hints answer what was typed, so they stand below the prompt, and take their room from the terminal. */
 #include "viz/screens/run/lab.h"
 
+#include "viz/screens/lesson/parts.h"
 #include "viz/scene/markup.h"
 #include "viz/screens/run/parts.h"
 #include "viz/ui/rect.h"
@@ -38,7 +39,7 @@ static void draw_mark(Diagram *page, Point at, ContentMark mark)
 
 static TextStyle goal_style(const LessonScreen *lesson, uint32_t goal)
 {
-    const Theme *colors = &lesson->page.colors;
+    const Theme *colors = &lesson->surface.page.colors;
     if (goal == lesson->beat) return (TextStyle){TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD};
     return (TextStyle){TEXT_SIZE_SMALL,
                        .color = goal < lesson->beat ? colors->text2 : colors->text3};
@@ -47,7 +48,7 @@ static TextStyle goal_style(const LessonScreen *lesson, uint32_t goal)
 /* Draws the row of goals. If their names do not fit, only the present goal is named. */
 static void draw_strip(LessonScreen *lesson, const ContentItem *goals, uint32_t count)
 {
-    Diagram *page = &lesson->page;
+    Diagram *page = &lesson->surface.page;
     float widths[LAB_GOALS_MAX], spare = CONTENT_WIDTH, x = MARGIN,
                                  links = fmaxf((float)count - 1, 1);
     for (uint32_t i = 0; i < count; i++) {
@@ -78,11 +79,12 @@ static void draw_strip(LessonScreen *lesson, const ContentItem *goals, uint32_t 
 
 static void draw_symbol(LessonScreen *lesson, const ContentItem *item, Point at)
 {
-    Diagram *page = &lesson->page;
+    Diagram *page = &lesson->surface.page;
     if (item->mark != CONTENT_UNMARKED) draw_mark(page, at, item->mark);
     else if (item->kind == CONTENT_NOTE) draw_mark(page, at, CONTENT_CHOSEN);
     else
-        keycap_draw(lesson, at, item->kind == CONTENT_HINT ? count_text(item->number).chars : "!",
+        keycap_draw(&lesson->surface, at,
+                    item->kind == CONTENT_HINT ? count_text(item->number).chars : "!",
                     page->colors.panel);
 }
 
@@ -90,14 +92,14 @@ static void draw_insert_button(LessonScreen *lesson, Rect note)
 {
     Rect button = {rect_right(note) - INSERT_WIDTH, rect_center(note).y - 20,
                    INSERT_WIDTH - PADDING, 40};
-    hit_add(&lesson->hits, note, LAB_ACTION_USE_HINT, 0);
-    button_draw(lesson, button, BUTTON_OUTLINED, "Insert", LAB_ACTION_USE_HINT);
+    hit_add(&lesson->surface.hits, note, LAB_ACTION_USE_HINT, 0);
+    button_draw(&lesson->surface, button, BUTTON_OUTLINED, "Insert", LAB_ACTION_USE_HINT);
 }
 
 /* Draws feedback or a hint at the bottom of *room. `line` is the command of a hint, as markup, or empty. */
 static void draw_note(LessonScreen *lesson, const ContentItem *item, TraceText line, Rect *room)
 {
-    Diagram *page = &lesson->page;
+    Diagram *page = &lesson->surface.page;
     const Theme *colors = &page->colors;
     float width = room->w - NOTE_MARGIN - PADDING - (line.size > 0 ? INSERT_WIDTH : 0);
     Prose prose = {TEXT_SIZE_SMALL, 27, width, FONT_SANS_MEDIUM, colors->text};
@@ -105,17 +107,18 @@ static void draw_note(LessonScreen *lesson, const ContentItem *item, TraceText l
     Color edge = item->mark == CONTENT_RIGHT   ? colors->text
                  : item->mark == CONTENT_WRONG ? colors->danger_text
                                                : colors->line2;
-    float height = (float)prose_lines(lesson, prose, live_text(&item->text)) * prose.line;
-    float code_height = line.size > 0 ? (float)prose_lines(lesson, code, line) * code.line : 0;
+    float height = (float)prose_lines(&lesson->surface, prose, live_text(&item->text)) * prose.line;
+    float code_height =
+        line.size > 0 ? (float)prose_lines(&lesson->surface, code, line) * code.line : 0;
     Rect rect = rect_take_bottom(room, height + code_height + 2 * PADDING);
     Point at = {rect.x + NOTE_MARGIN, rect.y + PADDING};
     rect_take_bottom(room, GAP);
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "note");
     draw_rect(&page->list, rect, 12, colors->panel, stroke_solid(edge, 2));
     draw_symbol(lesson, item, (Point){rect.x + NOTE_MARGIN / 2, at.y + prose.line / 2});
-    prose_draw(lesson, prose, at, live_text(&item->text));
+    prose_draw(&lesson->surface, prose, at, live_text(&item->text));
     if (line.size == 0) return;
-    prose_draw(lesson, code, (Point){at.x, at.y + height}, line);
+    prose_draw(&lesson->surface, code, (Point){at.x, at.y + height}, line);
     draw_insert_button(lesson, rect);
 }
 
@@ -123,14 +126,15 @@ static void draw_note(LessonScreen *lesson, const ContentItem *item, TraceText l
 
 static void draw_task(LessonScreen *lesson, const ContentItem *item, Color color)
 {
-    Prose prose = {28, 42, lesson->is_export ? CONTENT_WIDTH : TASK.w, FONT_SANS_MEDIUM, color};
+    Prose prose = {28, 42, lesson->surface.is_export ? CONTENT_WIDTH : TASK.w, FONT_SANS_MEDIUM,
+                   color};
     TraceText text = live_text(&item->text);
     while (prose.size > TEXT_SIZE_SMALL &&
-           (float)prose_lines(lesson, prose, text) * prose.line > TASK.h) {
+           (float)prose_lines(&lesson->surface, prose, text) * prose.line > TASK.h) {
         prose.size -= 2;
         prose.line = floorf(prose.size * 1.4f);
     }
-    prose_draw(lesson, prose, (Point){TASK.x, TASK.y + 4}, text);
+    prose_draw(&lesson->surface, prose, (Point){TASK.x, TASK.y + 4}, text);
 }
 
 /* Draws a lab's button. Each has a fixed place, so that a repeated click cannot hit "Restart goal" by accident. */
@@ -144,18 +148,19 @@ static void draw_button(LessonScreen *lesson, const ContentItem *item)
     ButtonKind kind = !item->action                   ? BUTTON_DISABLED
                       : item->mark == CONTENT_PRIMARY ? BUTTON_FILLED
                                                       : BUTTON_OUTLINED;
-    button_draw(lesson, rect, kind, text_chars(&item->text),
+    button_draw(&lesson->surface, rect, kind, text_chars(&item->text),
                 (ViewAction)(item->action ? item->action : RUN_NOTHING));
 }
 
-Rect lab_screen_draw(const LabScreen *lab, LessonScreen *lesson)
+Rect lab_screen_draw(const LabScreen *lab)
 {
-    const Theme *colors = &lesson->page.colors;
+    LessonScreen *lesson = lab->lesson;
+    const Theme *colors = &lesson->surface.page.colors;
     uint32_t goals = lab->state.goal_count;
     Rect room = PANEL;
     Content content = {0};
     Text line = {0};
-    lab_screen_content(lab, lesson, &content);
+    lab_screen_content(lab, &content);
     header_draw_lab(lesson, content.clock,
                     !lab->is_preparing && !lab_state_is_concealed(&lab->state));
     draw_strip(lesson, content.items.items, goals);

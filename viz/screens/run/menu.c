@@ -215,6 +215,5 @@ void menu_step(Menu *menu, int direction)
 void menu_deinit(Menu *menu)
 {
     content_deinit(&menu->content);
-    diagram_deinit(&menu->surface.page);
-    hit_deinit(&menu->surface.hits);
+    surface_deinit(&menu->surface);
 }

@@ -4,7 +4,7 @@
 #ifndef RUN_MENU_H
 #define RUN_MENU_H
 
-#include "viz/screens/lesson/content.h"
+#include "viz/screens/lesson/surface.h"
 
 typedef enum MenuKind {
     MENU_NODE,
@@ -26,7 +26,7 @@ typedef struct Menu {
     uint32_t row;     /* the item highlighted by the pointer or the arrow keys, from 1; 0 if none */
     const char *note; /* a message shown instead of the rows, or NULL */
     Rect anchor;      /* the host or the button that the menu belongs to, in the layout's px */
-    LessonScreen surface; /* only its page and its clickable areas are used */
+    Surface surface;
 } Menu;
 
 /* Replaces the rows by those that are possible now. The setup's rows are added by the caller. */
@@ -37,7 +37,7 @@ int64_t menu_next_speed(int64_t permille, int direction);
 /* Highlights the next or previous row that has an action. */
 void menu_step(Menu *menu, int direction);
 /* Draws the menu over a screen that is laid out in `grid`, and fills menu->surface.hits. */
-void menu_frame(DrawList *list, Menu *menu, const LessonScreen *lesson, Rect grid, Rect window);
+void menu_frame(DrawList *list, Menu *menu, const Surface *surface, Rect grid, Rect window);
 void menu_deinit(Menu *menu);
 
 #endif

@@ -1,7 +1,6 @@
 /* menu_draw.c -- draws a menu beside its host or button; see menu.h. Its labels are plain text, without markup. */
 #include "viz/screens/run/menu.h"
 
-#include "viz/screens/lesson/parts.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -96,11 +95,11 @@ static void draw_items(Menu *menu, Rect rest)
     }
 }
 
-void menu_frame(DrawList *list, Menu *menu, const LessonScreen *lesson, Rect grid, Rect window)
+void menu_frame(DrawList *list, Menu *menu, const Surface *surface, Rect grid, Rect window)
 {
     Diagram *page = &menu->surface.page;
     HitList *hits = &menu->surface.hits;
-    diagram_begin(page, lesson->source.metrics, &lesson->page.palette);
+    diagram_begin(page, surface->source->metrics, &surface->page.palette);
     hit_clear(hits);
     page->is_dense = true;
     page->background = page->colors.raised;

@@ -1,10 +1,9 @@
 /* parts.h -- These functions draw the parts of the run screen: figure, controls, caption, time bar, side panel and end
- * card. They draw into lesson->page, in layout px, which are later scaled to the window. */
+ * card. They draw into surface->page, in layout px, which are later scaled to the window. */
 #ifndef RUN_PARTS_H
 #define RUN_PARTS_H
 
 #include "sim/analysis/metrics/requests.h"
-#include "viz/screens/lesson/parts.h"
 #include "viz/screens/run/screen.h"
 #include "viz/ui/ui.h"
 
@@ -13,12 +12,12 @@
 
 /* Begins the frame of the protocol layer, which may change the caption that has been read. */
 void run_protocol_read(RunScreen *screen);
-/* Draws the figure into lesson->figure, and returns the area in which it is laid out. That may be larger than
+/* Draws the figure into surface->figure, and returns the area in which it is laid out. That may be larger than
  * `room`. */
 Rect run_figure_draw(RunScreen *screen, Rect room);
 
 /* Draws the play button, the clock and the speed at their places in a wide window. */
-void run_transport_draw(LessonScreen *surface, const UiState *ui, const char *clock);
+void run_transport_draw(Surface *surface, const UiState *ui, const char *clock);
 
 /* These functions of controls.c list the buttons of one part of the screen. */
 void controls_add_setup(const RunScreen *screen, Content *content);
@@ -57,7 +56,7 @@ void run_caption_content(const RunScreen *screen, Content *content);
 /* Draws the time bar: a section for each episode, and the requests below. A narrow bar has no labels and no totals. */
 void time_bar_draw(RunScreen *screen, Rect rect);
 /* Draws the cursor at `x` over a chart of requests, dims what comes after it, and lets the user drag it. */
-void time_bar_draw_cursor(LessonScreen *surface, Rect rect, float x);
+void time_bar_draw_cursor(Surface *surface, Rect rect, float x);
 void time_bar_content(const RunScreen *screen, Content *content);
 
 /* The most rows in the chart of the clients' requests over time, which a walkthrough shows in its time bar. */

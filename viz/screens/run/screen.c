@@ -57,7 +57,7 @@ bool run_screen_has_terminal(const RunScreen *screen)
 static float step_button_width(RunScreen *screen, const ContentItem *item, float height)
 {
     if (item->action == LESSON_BACK) return height;
-    return button_width(screen->lesson, text_chars(&item->text), (ViewAction)item->action);
+    return button_width(screen->surface, text_chars(&item->text), (ViewAction)item->action);
 }
 
 /* Returns the width that the caption leaves to the buttons for the steps. */
@@ -65,7 +65,7 @@ static float steps_width(RunScreen *screen)
 {
     Content content = {0};
     float width = 0;
-    if (!screen->lesson->is_export) controls_add_steps(screen, &content);
+    if (!screen->surface->is_export) controls_add_steps(screen, &content);
     for (uint32_t i = 0; i < content.items.count; i++)
         width += step_button_width(screen, &content.items.items[i], BUTTON_HEIGHT) + 16;
     content_deinit(&content);
@@ -74,7 +74,7 @@ static float steps_width(RunScreen *screen)
 
 static RunLayout wide_layout(RunScreen *screen)
 {
-    bool has_buttons = !screen->lesson->is_export;
+    bool has_buttons = !screen->surface->is_export;
     float left = has_buttons ? 244 : MARGIN;
     Rect stage = {MARGIN, STAGE_TOP, CONTENT_WIDTH, STAGE_BOTTOM - STAGE_TOP};
     /* The buttons also run below the side panel, so that they keep their places when it opens. */
@@ -97,7 +97,7 @@ static RunLayout wide_layout(RunScreen *screen)
 /* In an upright window, the side panel is a sheet below the stage. */
 static RunLayout phone_layout(RunScreen *screen)
 {
-    bool has_buttons = !screen->lesson->is_export;
+    bool has_buttons = !screen->surface->is_export;
     Rect room = rect_inset(screen->grid, 16, 6);
     RunLayout layout = {.is_phone = true, .figure = RUN_PHONE_AREA};
     layout.header = rect_inset(rect_take_top(&room, screen->setup[0] ? ROW : 28), 12, 0);
@@ -123,8 +123,8 @@ static RunLayout phone_layout(RunScreen *screen)
 static void draw_row(RunScreen *screen, ControlList *list, Rect *row, TextAlign align)
 {
     Content content = {0};
-    if (!screen->lesson->is_export && row->h > 0) list(screen, &content);
-    content_draw_row(screen->lesson, &content, row, align);
+    if (!screen->surface->is_export && row->h > 0) list(screen, &content);
+    content_draw_row(screen->surface, &content, row, align);
     content_deinit(&content);
 }
 
@@ -141,36 +141,35 @@ static void take_label(Diagram *page, Rect *row, TextStyle style, const char *te
 
 static void draw_header(RunScreen *screen, RunLayout *layout)
 {
-    LessonScreen *lesson = screen->lesson;
-    Diagram *page = &lesson->page;
+    Surface *surface = screen->surface;
+    Diagram *page = &surface->page;
     Rect *row = &layout->header, *panels = layout->is_phone ? &layout->panels : row;
     TextStyle style = {.size = layout->is_phone ? TEXT_SIZE_DENSE : TEXT_SIZE_SMALL,
                        .align = ALIGN_RIGHT,
                        .color = page->colors.text3};
     char beat[32];
     snprintf(beat, sizeof(beat), "Beat %u", screen->step + 1);
-    if (lesson->is_export) take_label(page, row, style, beat);
-    if (lesson->is_export || (layout->is_phone && panels->h > 0))
-        take_label(page, lesson->is_export ? row : panels,
+    if (surface->is_export) take_label(page, row, style, beat);
+    if (surface->is_export || (layout->is_phone && panels->h > 0))
+        take_label(page, surface->is_export ? row : panels,
                    (TextStyle){style.size, .is_mono = true,
-                               .align = lesson->is_export ? ALIGN_RIGHT : ALIGN_LEFT},
+                               .align = surface->is_export ? ALIGN_RIGHT : ALIGN_LEFT},
                    controls_clock(screen).chars);
-    if (lesson->is_export && !layout->is_phone)
+    if (surface->is_export && !layout->is_phone)
         take_label(page, row, style, controls_status(screen).chars);
     draw_row(screen, controls_add_panels, panels, ALIGN_RIGHT);
     style.align = ALIGN_LEFT;
-    take_label(page, row, (TextStyle){style.size, .weight = WEIGHT_SEMIBOLD},
-               lesson_screen_title(lesson).chars);
+    take_label(page, row, (TextStyle){style.size, .weight = WEIGHT_SEMIBOLD}, screen->title.chars);
     draw_row(screen, controls_add_setup, row, ALIGN_LEFT);
     take_label(page, row, style, screen->is_paused_lesson ? "Lesson paused" : "");
     take_label(page, row, style, screen->file);
     style.color = page->colors.text2;
     take_label(page, row, style, controls_step_title(screen).chars);
-    if (lesson->is_export && protocol_has_line(&screen->protocol))
+    if (surface->is_export && protocol_has_line(&screen->protocol))
         protocol_draw_line(&screen->protocol, page, *row);
 }
 
-static void draw_play_and_speed(LessonScreen *surface, const UiState *ui, Point at, Rect speed)
+static void draw_play_and_speed(Surface *surface, const UiState *ui, Point at, Rect speed)
 {
     Diagram *page = &surface->page;
     Content content = {0};
@@ -186,7 +185,7 @@ static void draw_play_and_speed(LessonScreen *surface, const UiState *ui, Point 
     content_deinit(&content);
 }
 
-void run_transport_draw(LessonScreen *surface, const UiState *ui, const char *clock)
+void run_transport_draw(Surface *surface, const UiState *ui, const char *clock)
 {
     draw_play_and_speed(surface, ui, (Point){54, 664}, (Rect){88, 664, 156, ROW});
     diagram_label(&surface->page, (Point){92, 640}, (TextStyle){.is_mono = true}, "%s", clock);
@@ -203,7 +202,7 @@ static void draw_steps(RunScreen *screen, RunLayout *layout)
         float width = step_button_width(screen, &content.items.items[i], layout->steps.h);
         if (layout->is_phone && action == RUN_REPLAY) continue;
         if (layout->is_phone && action == LESSON_NEXT) width -= 24;
-        button_draw(screen->lesson, rect_take_right(&layout->steps, width),
+        button_draw(screen->surface, rect_take_right(&layout->steps, width),
                     i + 1 == content.items.count ? BUTTON_FILLED : BUTTON_OUTLINED, label, action);
         rect_take_right(&layout->steps, layout->is_phone ? 6 : 12);
     }
@@ -221,39 +220,39 @@ static void draw_transport(RunScreen *screen, RunLayout *layout)
         return;
     }
     time_bar_draw(screen, layout->bar);
-    if (screen->lesson->is_export) return;
+    if (screen->surface->is_export) return;
     if (layout->is_phone)
-        draw_play_and_speed(screen->lesson, screen->ui, layout->play, layout->speed);
-    else run_transport_draw(screen->lesson, screen->ui, controls_clock(screen).chars);
+        draw_play_and_speed(screen->surface, screen->ui, layout->play, layout->speed);
+    else run_transport_draw(screen->surface, screen->ui, controls_clock(screen).chars);
 }
 
 /* --- the screen --- */
 
 static void begin_page(RunScreen *screen, const ShardPalette *palette)
 {
-    diagram_begin(&screen->lesson->page, screen->lesson->source.metrics, palette);
-    screen->lesson->page.is_dense = true;
+    diagram_begin(&screen->surface->page, screen->source->metrics, palette);
+    screen->surface->page.is_dense = true;
 }
 
 static void draw_stage(RunScreen *screen, Rect room)
 {
     Rect area = run_figure_draw(screen, room);
     screen->stage = figure_frame(room);
-    screen->lesson->to_room = transform_fit(figure_frame(area), screen->stage);
+    screen->surface->to_room = transform_fit(figure_frame(area), screen->stage);
     begin_page(screen, &screen->figure.still.palette);
 }
 
 static void draw_parts(RunScreen *screen, RunLayout layout)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     float more = run_caption_height(screen, layout.caption) - layout.caption.h;
     layout.figure.h = fmaxf(layout.figure.h - more, 0);
     layout.actions.y -= more;
     screen->panel.h = fmaxf(screen->panel.h - more, 0);
     Rect above = rect_inset(layout.figure, -8, -4);
-    rect_take_top(&layout.figure, fminf(banner_height(screen->lesson, above.w), layout.figure.h));
+    rect_take_top(&layout.figure, fminf(banner_height(screen->surface, above.w), layout.figure.h));
     draw_stage(screen, layout.figure);
-    banner_draw(screen->lesson, above);
+    banner_draw(screen->surface, above);
     draw_header(screen, &layout);
     draw_row(screen, controls_add_views, &layout.actions, ALIGN_LEFT);
     draw_row(screen, controls_add_actions, &layout.actions, ALIGN_RIGHT);
@@ -271,31 +270,31 @@ static void draw_parts(RunScreen *screen, RunLayout layout)
 
 static void draw_all(RunScreen *screen, Rect window)
 {
-    LessonScreen *lesson = screen->lesson;
+    Surface *surface = screen->surface;
     screen->panel = (Rect){0};
     if (!screen->lab) run_caption_read(screen);
     run_protocol_read(screen);
-    begin_page(screen, &(ShardPalette){.theme = theme_get(lesson->source.theme)});
-    if (lesson_screen_is_bare(lesson)) {
-        draw_stage(screen, lesson->bare_area);
-        lesson->to_room = transform_then(lesson->to_room, transform_fit(screen->stage, window));
+    begin_page(screen, &(ShardPalette){.theme = theme_get(screen->source->theme)});
+    if (surface_is_bare(surface)) {
+        draw_stage(screen, surface->bare_area);
+        surface->to_room = transform_then(surface->to_room, transform_fit(screen->stage, window));
         screen->stage = window;
     } else if (screen->lab) {
         draw_stage(screen, FIGURE_TERMINAL);
-        screen->panel = lab_screen_draw(screen->lab, lesson);
-        banner_draw(lesson, FIGURE_TERMINAL);
+        screen->panel = lab_screen_draw(screen->lab);
+        banner_draw(surface, FIGURE_TERMINAL);
     } else {
         draw_parts(screen, window.h > window.w ? phone_layout(screen) : wide_layout(screen));
     }
     if (screen->panel.h > 0 && !run_screen_has_terminal(screen))
         details_draw(screen, screen->panel);
-    diagram_finish(&lesson->page);
+    diagram_finish(&surface->page);
 }
 
 /* Says over the last picture how far the replay is. */
 static void draw_progress(DrawList *list, RunScreen *screen)
 {
-    const Theme *theme = theme_get(screen->lesson->source.theme);
+    const Theme *theme = theme_get(screen->source->theme);
     Rect stage = transform_rect(screen->to_window, screen->stage);
     Point center = rect_center(stage);
     float size = fminf(TEXT_SIZE_LABEL * screen->to_window.scale, stage.w / 24);
@@ -309,56 +308,56 @@ static void mark_messages(DrawList *list, RunScreen *screen, Transform to_window
     for (uint32_t i = 0; i < screen->protocol.messages.count; i++) {
         const DrawnMessage *message = &screen->protocol.messages.items[i];
         Rect bounds = transform_rect(to_window, rect_inset(message->bounds, -6, -6));
-        hit_add(&screen->lesson->hits, bounds, RUN_EXAMINE, (int64_t)message->transit.seq);
+        hit_add(&screen->surface->hits, bounds, RUN_EXAMINE, (int64_t)message->transit.seq);
         if (message->transit.seq == screen->ui->chosen_message)
             draw_rect(list, bounds, bounds.h / 2, COLOR_NONE,
-                      stroke_solid(screen->lesson->page.colors.text, 2 * to_window.scale));
+                      stroke_solid(screen->surface->page.colors.text, 2 * to_window.scale));
     }
 }
 
 static Rect grid_of(const RunScreen *screen, Rect window)
 {
-    if (lesson_screen_is_bare(screen->lesson)) return window;
+    if (surface_is_bare(screen->surface)) return window;
     if (window.h <= window.w || screen->lab) return LESSON_GRID;
     return (Rect){0, 0, PHONE.w, fmaxf(PHONE.h, PHONE.w * window.h / window.w)};
 }
 
 void run_screen_frame(DrawList *list, RunScreen *screen, float width, float height)
 {
-    LessonScreen *lesson = screen->lesson;
+    Surface *surface = screen->surface;
     Rect window = {0, 0, width, height};
-    hit_clear(&lesson->hits);
+    surface->source = screen->source;
+    hit_clear(&surface->hits);
     if (!screen->is_frozen) screen->grid = grid_of(screen, window);
     screen->to_window = transform_fit(screen->grid, window);
     if (!screen->is_frozen) draw_all(screen, window);
     Transform figure = run_screen_figure_transform(screen);
-    for (uint32_t i = 0; i < lesson->hits.items.count; i++)
-        lesson->hits.items.items[i].rect =
-            transform_rect(screen->to_window, lesson->hits.items.items[i].rect);
-    draw_rect(list, window, 0, lesson->page.colors.stage, STROKE_NONE);
-    draw_copy(list, &lesson->figure, 0, lesson->figure.items.count, figure, 1);
-    if (!screen->is_frozen && !lesson->is_export)
-        live_figure_mark(list, &lesson->hits, &screen->figure.still, screen->ui, figure);
-    if (!screen->is_frozen && !lesson->is_export) run_end_mark(list, screen, figure);
-    if (!screen->is_frozen && screen->ui->paused && !lesson->is_export &&
+    for (uint32_t i = 0; i < surface->hits.items.count; i++)
+        surface->hits.items.items[i].rect =
+            transform_rect(screen->to_window, surface->hits.items.items[i].rect);
+    draw_rect(list, window, 0, surface->page.colors.stage, STROKE_NONE);
+    draw_copy(list, &surface->figure, 0, surface->figure.items.count, figure, 1);
+    if (!screen->is_frozen && !surface->is_export)
+        live_figure_mark(list, &surface->hits, &screen->figure.still, screen->ui, figure);
+    if (!screen->is_frozen && !surface->is_export) run_end_mark(list, screen, figure);
+    if (!screen->is_frozen && screen->ui->paused && !surface->is_export &&
         !cut_is_active(&screen->cut))
         mark_messages(list, screen, figure);
-    draw_copy(list, &lesson->page.list, 0, lesson->page.list.items.count, screen->to_window, 1);
+    draw_copy(list, &surface->page.list, 0, surface->page.list.items.count, screen->to_window, 1);
     if (screen->is_frozen && screen->status[0]) draw_progress(list, screen);
 }
 
 Transform run_screen_figure_transform(const RunScreen *screen)
 {
-    return transform_then(screen->lesson->to_room, screen->to_window);
+    return transform_then(screen->surface->to_room, screen->to_window);
 }
 
 void run_screen_content(RunScreen *screen, Content *content)
 {
     content->has_terminal = run_screen_has_terminal(screen);
-    work_notice_content(screen->lesson, content);
-    banner_content(screen->lesson, content);
+    banner_content(screen->surface, content);
     if (screen->lab) {
-        lab_screen_content(screen->lab, screen->lesson, content);
+        lab_screen_content(screen->lab, content);
         if (screen->lab->is_preparing) return;
         content_add_button(content, CARD_TITLE, LESSON_WORK, CARD_OPEN);
         if (!lab_state_is_concealed(&screen->lab->state)) controls_add_panels(screen, content);

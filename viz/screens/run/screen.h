@@ -2,12 +2,11 @@
  * side panel. It serves scripted runs, traces, free play, paused lessons, labs and real clients
  * (docs/internals/view.md).
  *
- * It borrows the drawing surface and the list of clickable areas from the LessonScreen. viz/app/run.c sets the moment
- * that is shown. */
+ * viz/app/run.c sets the moment that is shown. */
 #ifndef RUN_SCREEN_H
 #define RUN_SCREEN_H
 
-#include "viz/screens/lesson/content.h"
+#include "viz/screens/lesson/surface.h"
 #include "viz/screens/run/cut.h"
 #include "viz/screens/run/live_figure.h"
 #include "viz/screens/run/protocol/protocol.h"
@@ -35,12 +34,16 @@ typedef struct PanelCanvas {
 } PanelCanvas;
 
 typedef struct RunScreen {
-    LessonScreen *lesson;
+    Surface *surface;
+    const MotionSource *source;
     const UiState *ui;
     const struct LabScreen *lab; /* NULL unless a goal of a lab is shown */
     /* The run has no end, and is simulated only while the present is shown, as in free play. */
     bool is_endless;
-    bool is_paused_lesson;
+    bool is_paused_lesson, is_paused_lab, has_next_lesson;
+    FigureText title;
+    const char *file_name;
+    const char *notice; /* a message about the learner's stored work, or NULL */
     bool can_undo, has_acted;
     bool is_restored; /* the saved actions have been replayed, and the user has not acted since */
     char setup[96];   /* the label of free play's setup; "" in any other run */

@@ -90,7 +90,7 @@ static void draw_code(Diagram *page, Slice rest, Rect rect, uint32_t columns, Te
 /* Returns the time of a line, unless it would reveal what follows an open question. */
 static SimTime time_of(const RunScreen *screen, const ScriptLine *line)
 {
-    bool is_hidden = screen->hidden_after > 0 && line->time > screen->lesson->source.model->time;
+    bool is_hidden = screen->hidden_after > 0 && line->time > screen->source->model->time;
     return is_hidden ? SIM_TIME_NEVER : line->time;
 }
 
@@ -98,7 +98,7 @@ static void draw_script_line(RunScreen *screen, uint32_t number, Rect rect, uint
                              SimTime *dated)
 {
     const ScriptLine *line = &screen->script.lines.items[number - 1];
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     const Theme *colors = &page->colors;
     Slice text = text_of(&screen->script, number);
     SimTime time = time_of(screen, line);
@@ -115,7 +115,7 @@ static void draw_script_line(RunScreen *screen, uint32_t number, Rect rect, uint
     if (is_setup || strncmp(text.chars + strspn(text.chars, " \t"), "--", 2) == 0)
         style.color = colors->text3;
     if (time != SIM_TIME_NEVER)
-        hit_add(&screen->lesson->hits, rect, DOCK_ACTION_MOMENT, (int64_t)time);
+        hit_add(&screen->surface->hits, rect, DOCK_ACTION_MOMENT, (int64_t)time);
     Rect gutter = rect_take_left(&rect, GUTTER + PADDING);
     Rect margin = rect_take_left(&rect, screen->script.can_edit ? NUMBER_WIDTH : 0);
     if (line->number > 0 && line->number < 1000)
@@ -136,7 +136,7 @@ static void draw_script_line(RunScreen *screen, uint32_t number, Rect rect, uint
 static void draw_lines(RunScreen *screen, Rect room)
 {
     ScriptPanel *panel = &screen->script;
-    float letter = diagram_text_width(&screen->lesson->page, code_style, "0000000000") / 10;
+    float letter = diagram_text_width(&screen->surface->page, code_style, "0000000000") / 10;
     float margin = GUTTER + PADDING + (panel->can_edit ? NUMBER_WIDTH : 0);
     uint32_t columns = (uint32_t)fmaxf((room.w - margin) / letter - 1, 2 * INDENT);
     SimTime dated = SIM_TIME_NEVER;
@@ -152,7 +152,7 @@ static void draw_lines(RunScreen *screen, Rect room)
 
 static void draw_name_field(RunScreen *screen, Rect row)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     const EditLine *name = &screen->script.name;
     TextStyle style = code_style;
     Text before = {0};
@@ -184,13 +184,13 @@ static void draw_header_row(RunScreen *screen, Rect row)
     if (panel->can_save)
         content_add_button(&buttons, panel->is_naming ? "Save" : "Save as", RUN_SAVE_SCRIPT, 0)
             ->mark = CONTENT_PRIMARY;
-    if (!screen->lesson->is_export) content_draw_row(screen->lesson, &buttons, &row, ALIGN_RIGHT);
+    if (!screen->surface->is_export) content_draw_row(screen->surface, &buttons, &row, ALIGN_RIGHT);
     content_deinit(&buttons);
     if (panel->is_naming) draw_name_field(screen, row);
     else if (row.w > GUTTER)
-        diagram_label(&screen->lesson->page, (Point){row.x, rect_center(row).y},
+        diagram_label(&screen->surface->page, (Point){row.x, rect_center(row).y},
                       (TextStyle){18, WEIGHT_SEMIBOLD, .width = row.w}, "%s",
-                      screen->setup[0] ? "Script" : screen->lesson->file_name);
+                      screen->setup[0] ? "Script" : screen->file_name);
 }
 
 static const char *footer_of(const RunScreen *screen)
@@ -200,7 +200,7 @@ static const char *footer_of(const RunScreen *screen)
         return "A trace does not contain its script. Open the scenario to follow its source while "
                "it runs.";
     if (panel->notice.size > 0) return panel->notice.chars;
-    if (screen->lesson->is_export || run_screen_is_upright(screen)) return "";
+    if (screen->surface->is_export || run_screen_is_upright(screen)) return "";
     return panel->can_edit   ? "Saving the file reloads it. A click on a line goes to its time."
            : panel->can_save ? "Each action adds a line. A click on a line goes to its time."
                              : "A click on a line goes to its time.";
@@ -208,7 +208,7 @@ static const char *footer_of(const RunScreen *screen)
 
 void script_panel_draw(RunScreen *screen, Rect rect)
 {
-    const Theme *colors = &screen->lesson->page.colors;
+    const Theme *colors = &screen->surface->page.colors;
     Text footer = {0};
     rect = rect_inset(rect, 4, 8);
     draw_header_row(screen, rect_inset(rect_take_top(&rect, BUTTON_ROW), PADDING, 0));
@@ -217,9 +217,9 @@ void script_panel_draw(RunScreen *screen, Rect rect)
     Prose prose = {TEXT_SIZE_DENSE, 21, rect.w - 2 * PADDING, FONT_SANS_MEDIUM,
                    screen->script.notice.size > 0 ? colors->text : colors->text2};
     if (footer.size > 0) {
-        float height = (float)prose_lines(screen->lesson, prose, live_text(&footer)) * prose.line;
+        float height = (float)prose_lines(screen->surface, prose, live_text(&footer)) * prose.line;
         Rect row = rect_take_bottom(&rect, fminf(height, rect.h));
-        prose_draw(screen->lesson, prose, (Point){row.x + PADDING, row.y}, live_text(&footer));
+        prose_draw(screen->surface, prose, (Point){row.x + PADDING, row.y}, live_text(&footer));
     }
     draw_lines(screen, rect);
     text_deinit(&footer);

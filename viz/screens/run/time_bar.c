@@ -33,7 +33,7 @@ static const char *const short_labels[] = {
 
 static float tab_width(const RunScreen *screen, const char *label)
 {
-    return ceilf(diagram_text_width(&screen->lesson->page, label_style, label)) + 2 * PADDING;
+    return ceilf(diagram_text_width(&screen->surface->page, label_style, label)) + 2 * PADDING;
 }
 
 static float weight_of(const Chapter *chapter)
@@ -45,7 +45,7 @@ static float weight_of(const Chapter *chapter)
 static void name_rows(const RunScreen *screen, FigureText names[STRIP_ROWS_MAX])
 {
     StripRow rows[STRIP_ROWS_MAX] = {{.name = "no"}, {.name = "requests"}};
-    bool is_single = strip_rows(screen->lesson->source.index->measure, rows) == 1;
+    bool is_single = strip_rows(screen->source->index->measure, rows) == 1;
     char owner[OBJECT_TEXT_SIZE + 4];
     snprintf(owner, sizeof(owner), "of %s", rows[0].name);
     names[0] = figure_text(trace_text(is_single ? "requests" : rows[0].name));
@@ -67,7 +67,7 @@ static float list_chapters(RunScreen *screen, bool is_wide)
     float used = 0;
     /* While the picture of free play is a frame behind the simulation, the next chapter must not appear early. */
     bool is_trailing = screen->is_endless && !screen->ui->paused &&
-                       screen->ui->known_to <= screen->lesson->source.model->time + RUN_TRAIL_MAX;
+                       screen->ui->known_to <= screen->source->model->time + RUN_TRAIL_MAX;
     array_clear(&screen->chapters);
     for (uint32_t i = 0; i < count; i++) {
         Chapter chapter = {.width =
@@ -187,7 +187,7 @@ static const Chapter *present_chapter(const RunScreen *screen)
 static void draw_tab(RunScreen *screen, const Episode *episode, Rect rect, bool is_wide,
                      bool is_present)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     const Theme *colors = &page->colors;
     uint32_t count;
     CountText number =
@@ -235,20 +235,20 @@ static void draw_tabs(RunScreen *screen, Rect row, bool is_wide)
         taken = rect_right(rect) + GAP;
         draw_tab(screen, &episodes[i], rect, is_wide, &episodes[i] == run_screen_episode(screen));
         float width = tab_width(screen, episodes[i].label);
-        if (is_wide && !screen->ui->mouse_gone && !lesson_screen_is_bare(screen->lesson) &&
+        if (is_wide && !screen->ui->mouse_gone && !surface_is_bare(screen->surface) &&
             width > rect.w && rect_contains(rect, mouse))
             draw_tab(
                 screen, &episodes[i],
                 (Rect){fminf(rect.x, rect_right(row) - width), rect.y - rect.h - 2, width, rect.h},
                 true, true);
         while (screen->steps.items[step].episode < i) step++;
-        hit_add(&screen->lesson->hits, rect, LESSON_GO_TO, step);
+        hit_add(&screen->surface->hits, rect, LESSON_GO_TO, step);
     }
 }
 
 static void draw_times(RunScreen *screen, Rect row)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     TextStyle style = {.size = TEXT_SIZE_DENSE, .color = page->colors.text3};
     float taken = 0;
     for (uint32_t i = 0; i < screen->chapters.count; i++) {
@@ -281,7 +281,7 @@ static float x_in(const Chapter *chapter, SimTime time)
 
 static void draw_row_names(RunScreen *screen, Rect rect)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     TextStyle style = {
         .size = TEXT_SIZE_DENSE, .width = rect.w - PADDING, .color = page->colors.text2};
     FigureText names[STRIP_ROWS_MAX];
@@ -291,7 +291,7 @@ static void draw_row_names(RunScreen *screen, Rect rect)
                       "%s", names[k].chars);
 }
 
-void time_bar_draw_cursor(LessonScreen *surface, Rect rect, float x)
+void time_bar_draw_cursor(Surface *surface, Rect rect, float x)
 {
     Diagram *page = &surface->page;
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "cursor");
@@ -306,8 +306,8 @@ void time_bar_draw_cursor(LessonScreen *surface, Rect rect, float x)
 /* Marks where a migration has ended within its chapter. */
 static void draw_migration_ends(RunScreen *screen, Rect rect)
 {
-    Diagram *page = &screen->lesson->page;
-    const Migrations *migrations = &screen->lesson->source.index->facts->migrations;
+    Diagram *page = &screen->surface->page;
+    const Migrations *migrations = &screen->source->index->facts->migrations;
     uint32_t count;
     const Episode *episodes = episodes_list(screen->episodes, &count);
     for (uint32_t i = 0; i < screen->chapters.count; i++) {
@@ -329,9 +329,9 @@ static void draw_migration_ends(RunScreen *screen, Rect rect)
 /* Marks the first failed expectation of each chapter. */
 static void draw_failed_expectations(RunScreen *screen, Rect rect)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     uint64_t last = screen->hidden_after > 0 ? screen->hidden_after : UINT64_MAX;
-    Records all = records_between(&screen->lesson->source.index->records, TRACE_EXPECT, 0, last);
+    Records all = records_between(&screen->source->index->records, TRACE_EXPECT, 0, last);
     const Chapter *chapter = screen->chapters.items, *marked = NULL;
     for (TraceRecord record; records_take_first(&all, &record);) {
         while (chapter + 1 < screen->chapters.items + screen->chapters.count &&
@@ -346,8 +346,8 @@ static void draw_failed_expectations(RunScreen *screen, Rect rect)
 
 static void draw_requests(RunScreen *screen, Rect rect)
 {
-    Diagram *page = &screen->lesson->page;
-    const MotionSource *source = &screen->lesson->source;
+    Diagram *page = &screen->surface->page;
+    const MotionSource *source = screen->source;
     StripRow rows[STRIP_ROWS_MAX] = {{0}};
     uint32_t clients = strip_rows(source->index->measure, rows);
     uint32_t count = clients > 0 ? clients : 1;
@@ -360,8 +360,8 @@ static void draw_requests(RunScreen *screen, Rect rect)
                        (Rect){chapter->x, rect.y + (float)k * height, chapter->width, height - 2});
     }
     draw_migration_ends(screen, rect);
-    time_bar_draw_cursor(screen->lesson, rect,
-                         x_in(present_chapter(screen), screen->lesson->source.model->time));
+    time_bar_draw_cursor(screen->surface, rect,
+                         x_in(present_chapter(screen), screen->source->model->time));
     draw_failed_expectations(screen, rect);
 }
 
@@ -369,7 +369,7 @@ static void draw_requests(RunScreen *screen, Rect rect)
  * real clients, whose waiting requests have no records yet. */
 static RequestTotals totals_of(const RunScreen *screen)
 {
-    const MotionSource *source = &screen->lesson->source;
+    const MotionSource *source = screen->source;
     /* The caption counts up to the last whole tenth of a second, and the totals must not be ahead of it. */
     SimTime until = source->model->time;
     if (!run_screen_is_end(screen)) until -= until % COUNT_PERIOD;
@@ -395,7 +395,7 @@ static RequestTotals totals_of(const RunScreen *screen)
 
 static void draw_totals(RunScreen *screen, Rect rect)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     RequestTotals totals = totals_of(screen);
     const struct {
         const char *word;
@@ -421,7 +421,7 @@ static void draw_totals(RunScreen *screen, Rect rect)
 
 static bool has_requests(const RunScreen *screen)
 {
-    return requests_client_count(screen->lesson->source.index->measure) > 0;
+    return requests_client_count(screen->source->index->measure) > 0;
 }
 
 void time_bar_content(const RunScreen *screen, Content *content)
@@ -437,9 +437,9 @@ void time_bar_content(const RunScreen *screen, Content *content)
 
 static void draw_continuation(RunScreen *screen, Rect rect)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     bool is_live = screen->is_endless || screen->ui->is_served;
-    if (is_live) hit_add(&screen->lesson->hits, rect, LESSON_GO_TO, -1);
+    if (is_live) hit_add(&screen->surface->hits, rect, LESSON_GO_TO, -1);
     TextStyle style = {.size = TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .color = page->colors.text3};
     diagram_label(page, rect_center(rect), style, "%s", is_live ? "Present" : "continues");
     draw_rect(&page->list, rect, 4, COLOR_NONE, stroke_dashed(page->colors.line2, 1.5F, 4, 5));
@@ -455,7 +455,7 @@ void time_bar_draw(RunScreen *screen, Rect rect)
         draw_totals(screen, rect_inset(rect_take_right(&rect, TOTALS_WIDTH), 16, 0));
     if (is_wide && last->kind != EPISODE_END)
         draw_continuation(screen, rect_inset(rect_take_right(&rect, CONTINUATION_WIDTH), 6, 28));
-    bool has_names = is_wide && metrics_has_operations(screen->lesson->source.index->measure);
+    bool has_names = is_wide && metrics_has_operations(screen->source->index->measure);
     Rect names = rect_take_left(&rect, has_names ? names_width(screen) : 0);
     place_chapters(screen, rect, used);
     draw_tabs(screen, rect_take_top(&rect, is_wide ? 25 : 6), is_wide);
@@ -468,7 +468,7 @@ void time_bar_draw(RunScreen *screen, Rect rect)
 
 const DrawList *time_bar_draw_alone(RunScreen *screen, float width)
 {
-    Diagram *page = &screen->lesson->page;
+    Diagram *page = &screen->surface->page;
     diagram_begin(page, page->metrics, &screen->figure.still.palette);
     time_bar_draw(screen, (Rect){6, 2, width - 12, 90});
     return &page->list;

@@ -92,18 +92,19 @@ static void run_ahead(App *app)
 void lesson_bind_screen(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
-    Rect area = lesson_screen_is_bare(screen) ? screen->bare_area : FIGURE_AREA;
+    Rect area = surface_is_bare(&screen->surface) ? screen->surface.bare_area : FIGURE_AREA;
     screen->source = (MotionSource){&app->model,   &app->index, &screen->beats, &app->metrics,
                                     app->ui.theme, area,        area,           false};
+    screen->surface.source = &screen->source;
     screen->file_name = text_file_name(app->source.name);
 }
 
 void lesson_set_bare(App *app, Rect area)
 {
     LessonScreen *screen = &app->lesson.screen;
-    if (area.w == screen->bare_area.w && area.h == screen->bare_area.h) return;
-    screen->bare_area = area;
-    if (!lesson_screen_is_bare(screen)) area = FIGURE_AREA;
+    if (area.w == screen->surface.bare_area.w && area.h == screen->surface.bare_area.h) return;
+    screen->surface.bare_area = area;
+    if (!surface_is_bare(&screen->surface)) area = FIGURE_AREA;
     screen->source.area = screen->source.beat_area = screen->turn.source.beat_area = area;
     screen->is_planned = false;
     app->dirty = true;
@@ -273,9 +274,9 @@ void lesson_frame(App *app)
     lesson_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
     app->time = app->model.time;
     if (lesson_can_pause(app) && screen->beat < screen->beats.count &&
-        !lesson_screen_is_bare(screen))
-        live_figure_mark(&app->list, &screen->hits, lesson_screen_still(screen), &app->ui,
-                         transform_then(screen->to_room, to_window));
+        !surface_is_bare(&screen->surface))
+        live_figure_mark(&app->list, &screen->surface.hits, lesson_screen_still(screen), &app->ui,
+                         transform_then(screen->surface.to_room, to_window));
 }
 
 static bool is_moving(App *app)

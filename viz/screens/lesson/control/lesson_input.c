@@ -21,7 +21,7 @@ static Prediction *present_prediction(LessonScreen *screen)
 
 static uint32_t choice_count(const LessonScreen *screen)
 {
-    return lesson_question(screen, screen->beats.items[screen->beat].question).count;
+    return lesson_question(screen->source.index, screen->beats.items[screen->beat].question).count;
 }
 
 void lesson_answer(App *app, int choice)
@@ -183,7 +183,8 @@ static bool input(void *self, Shell *shell, const Input *event)
 {
     App *app = self;
     LessonScreen *screen = &app->lesson.screen;
-    const Hit *hit = event->kind == INPUT_MOUSE_MOVE ? hit_at(&screen->hits, event->at) : NULL;
+    const Hit *hit =
+        event->kind == INPUT_MOUSE_MOVE ? hit_at(&screen->surface.hits, event->at) : NULL;
     HostId hovered = hit && hit->action == RUN_SELECT ? (HostId)hit->argument : HOST_NONE;
     (void)shell;
     app->dirty |= hovered != app->ui.hovered;
@@ -208,7 +209,7 @@ static void frame(void *self, Shell *shell)
     app_begin_frame(app);
     lesson_frame(app);
     shell->drawn =
-        (ScreenFrame){&app->list, &app->lesson.screen.hits,
+        (ScreenFrame){&app->list, &app->lesson.screen.surface.hits,
                       transform_rect(transform_fit(LESSON_GRID, shell->window), LESSON_MARGIN)};
 }
 

@@ -275,7 +275,8 @@ void turn_open(App *app)
     turn_read(&turn->turn, app->source.trace, beat->begin.seq);
     if (turn->turn.cards.count > TURN_CARDS_MAX) turn->turn.cards.count = TURN_CARDS_MAX;
     TurnKind kind = turn->turn.kind;
-    bool has_field = (kind == TURN_TEXT || kind == TURN_EXERCISE) && !lesson_screen_is_bare(screen);
+    bool has_field =
+        (kind == TURN_TEXT || kind == TURN_EXERCISE) && !surface_is_bare(&screen->surface);
     turn->focus = has_field ? FIELD_READY : FIELD_UNFOCUSED;
     turn->source = screen->source;
     turn->source.beats = &turn->beats;

@@ -18,7 +18,7 @@ EditLine *turn_field(App *app)
 static bool drag_slider(App *app, const Input *input)
 {
     const LessonScreen *screen = &app->lesson.screen;
-    const Hit *hit = hit_find(&screen->hits, LESSON_TURN, TURN_SLIDE);
+    const Hit *hit = hit_find(&screen->surface.hits, LESSON_TURN, TURN_SLIDE);
     bool is_held = (input->buttons & BUTTON_LEFT) != 0;
     Point from = input->kind == INPUT_MOUSE_DOWN ? input->at : input->from;
     if (!hit || !(is_held || input->kind == INPUT_MOUSE_UP) || !rect_contains(hit->rect, from))
@@ -57,8 +57,8 @@ static bool press_return(App *app)
 {
     const LessonScreen *screen = &app->lesson.screen;
     const TurnScreen *turn = &screen->turn;
-    if (hit_find(&screen->hits, LESSON_TURN, TURN_SUBMIT)) turn_act(app, TURN_SUBMIT, 0);
-    else if (hit_find(&screen->hits, LESSON_TURN, TURN_RETRY)) turn_act(app, TURN_RETRY, 0);
+    if (hit_find(&screen->surface.hits, LESSON_TURN, TURN_SUBMIT)) turn_act(app, TURN_SUBMIT, 0);
+    else if (hit_find(&screen->surface.hits, LESSON_TURN, TURN_RETRY)) turn_act(app, TURN_RETRY, 0);
     else if (turn->turn.kind == TURN_CARDS && turn->answers[turn->card] > 0)
         turn_act(app, TURN_GO_TO_CARD, turn->card + 1);
     else return false;

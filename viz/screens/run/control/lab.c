@@ -284,7 +284,7 @@ bool lab_open(App *app)
         app->index.limit = 0;
         hand_take_run(app, 0);
         app->lab = mem_alloc(NULL, sizeof(*app->lab));
-        *app->lab = (LabPlayer){0};
+        *app->lab = (LabPlayer){.screen.lesson = &app->lesson.screen};
         learner_resume(app);
     }
     if (app->lesson.is_stale) {

@@ -22,9 +22,9 @@ static Rect grid_of(const App *app)
 }
 
 /* Returns the surface of the screen below the menu. */
-static const LessonScreen *surface_of(const App *app)
+static const Surface *surface_of(const App *app)
 {
-    return app->branches ? &app->branches->picture.surface : &app->lesson.screen;
+    return app->branches ? &app->branches->picture.surface : &app->lesson.screen.surface;
 }
 
 static void fill(App *app)
@@ -87,7 +87,7 @@ static void frame(void *self, Shell *shell)
 {
     App *app = self;
     fill(app);
-    if (lesson_screen_is_bare(&app->lesson.screen)) return;
+    if (surface_is_bare(&app->lesson.screen.surface)) return;
     menu_frame(shell->drawn.list, &app->menu, surface_of(app), grid_of(app), shell->window);
     shell->drawn.hits = &app->menu.surface.hits;
 }

@@ -25,7 +25,7 @@ static Point in_figure(const App *app, Point at)
 
 static HostId host_at(const App *app, Point at)
 {
-    const Hit *hit = hit_at(&app->lesson.screen.hits, at);
+    const Hit *hit = hit_at(&app->lesson.screen.surface.hits, at);
     return hit && hit->action == RUN_SELECT ? (HostId)hit->argument : HOST_NONE;
 }
 
@@ -45,7 +45,7 @@ void run_click_figure(App *app, Point in_window)
 static Gesture begin_gesture(App *app, Point at)
 {
     RunScreen *screen = &app->run.screen;
-    const Hit *hit = hit_at(&app->lesson.screen.hits, at);
+    const Hit *hit = hit_at(&app->lesson.screen.surface.hits, at);
     if (lab_is_shown(app) || screen->is_frozen) return GESTURE_NONE;
     if (hit && hit->action == RUN_SCRUB) return GESTURE_SCRUB;
     if (hit && hit->action != RUN_SELECT) return GESTURE_NONE;
@@ -161,7 +161,7 @@ static void hover(App *app, const Input *input)
     bool is_gone = input->kind == INPUT_LEAVE;
     HostId host = is_gone || app->run.gesture == GESTURE_CUT ? HOST_NONE : host_at(app, input->at);
     Rect panel = transform_rect(screen->to_window, screen->panel);
-    const HitList *hits = &app->lesson.screen.hits;
+    const HitList *hits = &app->lesson.screen.surface.hits;
     app->dirty |= hit_at(hits, input->at) != hit_at(hits, ui->mouse) || host != ui->hovered ||
                   rect_contains(panel, input->at) || rect_contains(panel, ui->mouse);
     ui->hovered = host;

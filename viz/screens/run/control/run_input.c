@@ -173,7 +173,7 @@ static bool use_panel(App *app, Hit hit)
 {
     switch (hit.action) {
     case RUN_TOGGLE_SCRIPT:
-        if (!lesson_screen_is_bare(&app->lesson.screen)) toggle_panel(app, DOCK_SOURCE);
+        if (!surface_is_bare(&app->lesson.screen.surface)) toggle_panel(app, DOCK_SOURCE);
         else if (app->source.script) app->lesson.request = REQUEST_EDITOR;
         break;
     case RUN_TOGGLE_DETAILS: toggle_panel(app, app->run.details_tab); break;
@@ -357,8 +357,8 @@ void run_screen_draw(void *self, Shell *shell)
     bool is_phone = run_screen_is_upright(&app->run.screen);
     Rect margin =
         lab_is_shown(app) ? LESSON_MARGIN : (Rect){0, is_phone ? 6 : 11, is_phone ? 28 : 32, 32};
-    shell->drawn =
-        (ScreenFrame){&app->list, &app->lesson.screen.hits, transform_rect(to_window, margin)};
+    shell->drawn = (ScreenFrame){&app->list, &app->lesson.screen.surface.hits,
+                                 transform_rect(to_window, margin)};
 }
 
 static void act(void *app, Shell *shell, Hit hit)

@@ -147,7 +147,7 @@ bool script_input_act(App *app, Hit hit)
     else if (!panel->can_save) app_message(app, "This run cannot be saved as a scenario.");
     else if (app->run.pending.action || learner_is_replaying(app))
         app_message(app, "The run is being replayed. Try again in a moment.");
-    else if (lesson_screen_is_bare(&app->lesson.screen)) app->lesson.request = REQUEST_EDITOR;
+    else if (surface_is_bare(&app->lesson.screen.surface)) app->lesson.request = REQUEST_EDITOR;
     else if (hit.action == RUN_SAVE_SCRIPT) (panel->is_naming ? save : begin_naming)(app);
     else copy(app);
     return true;

@@ -82,7 +82,7 @@ void app_terminal_open(App *app)
 
 bool app_terminal_takes_input(const App *app)
 {
-    return app_terminal_is_open(app) && !lesson_screen_is_bare(&app->lesson.screen);
+    return app_terminal_is_open(app) && !surface_is_bare(&app->lesson.screen.surface);
 }
 
 bool app_terminal_is_past(const App *app)

@@ -97,7 +97,7 @@ void app_terminal_draw(App *app, Rect rect, Transform to_window, const ShardPale
                            .has_focus = app_terminal_has_focus(app),
                            .is_running = status.is_running || is_pending,
                            .shows_full = self->options.shows_full,
-                           .is_export = app->ui.is_export || app->lesson.screen.is_export};
+                           .is_export = app->ui.is_export || app->lesson.screen.surface.is_export};
     if (!is_pending) terminal_text_clear(&self->echo);
     show_reply(app, status);
     choose_footer(app, &scene, &explanation);

@@ -191,7 +191,7 @@ static void press(App *app, const Input *input)
 /* Is a request to open the terminal waiting for the lesson's replay? Never in a web page, which has its own field. */
 static bool is_opening(const App *app)
 {
-    return lesson_pause_opens_terminal(app) && !lesson_screen_is_bare(&app->lesson.screen);
+    return lesson_pause_opens_terminal(app) && !surface_is_bare(&app->lesson.screen.surface);
 }
 
 /* If the user has asked to connect to a node, enters that redis-cli command now, before what the user has typed. */

@@ -116,7 +116,7 @@ static bool insert_node(App *app, HostId host)
 /* Inserts a clicked node into the line that is being typed. Any other click takes the focus from the terminal. */
 static bool click_on_screen(App *app, const Input *input)
 {
-    const Hit *hit = hit_at(&app->lesson.screen.hits, input->at);
+    const Hit *hit = hit_at(&app->lesson.screen.surface.hits, input->at);
     bool is_inserted = hit && hit->action == RUN_SELECT && input->button == BUTTON_LEFT &&
                        !input->is_drag && insert_node(app, (HostId)hit->argument);
     if (is_inserted) app->run.gesture = GESTURE_NONE;

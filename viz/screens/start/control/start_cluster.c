@@ -68,8 +68,8 @@ bool start_point_at_cluster(Start *start, const Input *input)
 {
     App *app = start->cluster;
     if (!app || start->screen.page != START_HOME) return false;
-    const Hit *hit =
-        hit_at(&app->lesson.screen.hits, transform_invert(cluster_to_window(start), input->at));
+    const Hit *hit = hit_at(&app->lesson.screen.surface.hits,
+                            transform_invert(cluster_to_window(start), input->at));
     HostId host = hit && hit->action == RUN_SELECT ? (HostId)hit->argument : HOST_NONE;
     if (host != HOST_NONE && app->model.state.hosts.items[host].status == PROCESS_NEVER)
         host = HOST_NONE;
