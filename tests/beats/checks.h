@@ -91,6 +91,9 @@ void print_times(Checker *checker); /* of the whole lesson */
 /* Checks the walkthrough of a run without beats. It replaces the checks of lessons. */
 void check_walkthrough(Checker *checker, const AppOptions *options);
 
+/* Checks the words, the text sizes and the steadiness of the whole run screen, in each step of a run. */
+void check_run_screen(Checker *checker, bool is_damaged);
+
 /* These check Page Up and Page Down, that a replayed beat ends in the same frame, and that questions hide answers. */
 void check_remote(Checker *checker);
 void check_playback(Checker *checker, uint32_t beat);

@@ -10,6 +10,8 @@
  *   build/beats FILE --area all             the lesson screen and both of these areas, from one run
  *   build/beats FILE --bands any|planned    the bands of the cluster figure at each episode instead
  *   build/beats FILE --labels FIRST         the chips and node labels of a walkthrough instead, from seed FIRST on
+ *   build/beats FILE --screen FIRST         the whole run screen instead, from seed FIRST on. With --damaged as
+ *                                           the last option, one frame breaks each rule.
  *   build/beats FILE --times                measures the lesson for the teaching plan instead
  *   build/beats COURSE.txt                  checks the terms of its parts, and measures it for the teaching plan
  *   build/beats FILE --strip BEAT PREFIX    writes PREFIX-1.png to PREFIX-9.png: the motion of a beat,
@@ -328,16 +330,17 @@ static int refuse(const char *text)
 int main(int argc, char **argv)
 {
     static App app;
-    static const char usage[] = "usage: beats FILE [--seeds N] [--set NAME=VALUE]... [--faults N "
-                                "[--share K] [--pictures PREFIX]] "
-                                "[--bands any|planned] [--labels FIRST] "
-                                "[--area portrait|narrow|all] [--times] [--strip BEAT PREFIX]";
+    static const char usage[] =
+        "usage: beats FILE [--seeds N] [--set NAME=VALUE]... [--faults N "
+        "[--share K] [--pictures PREFIX]] "
+        "[--bands any|planned] [--labels FIRST] [--screen FIRST [--damaged]] "
+        "[--area portrait|narrow|all] [--times] [--strip BEAT PREFIX]";
     AppOptions options = {0};
     Error err = {{0}};
-    uint32_t seeds = 1, strip = 0, labels = 0;
+    uint32_t seeds = 1, strip = 0, labels = 0, screen = 0;
     FaultOptions faults = {0};
     const char *prefix = NULL, *bands = NULL;
-    bool measures = false;
+    bool measures = false, is_damaged = false;
     uint32_t area = AREA_SCREEN, area_count = 1;
     for (int i = 2; i < argc; i += 2) {
         char *value = i + 1 < argc ? argv[i + 1] : NULL,
@@ -350,6 +353,10 @@ int main(int argc, char **argv)
             bands = value;
         } else if (value && strcmp(argv[i], "--labels") == 0) {
             labels = (uint32_t)strtoul(value, NULL, 10);
+        } else if (value && strcmp(argv[i], "--screen") == 0) {
+            screen = (uint32_t)strtoul(value, NULL, 10);
+        } else if (!value && strcmp(argv[i], "--damaged") == 0) {
+            is_damaged = true;
         } else if (value && strcmp(argv[i], "--share") == 0) {
             faults.share = (uint32_t)strtoul(value, NULL, 10);
         } else if (value && strcmp(argv[i], "--pictures") == 0) {
@@ -384,7 +391,10 @@ int main(int argc, char **argv)
                        .first_area = area,
                        .area_count = area_count};
     bool is_course = strstr(argv[1], ".txt") != NULL;
-    for (checker.seed = labels > 0 ? labels : 1; checker.seed <= seeds; checker.seed++) {
+    for (checker.seed = labels > 0   ? labels
+                        : screen > 0 ? screen
+                                     : 1;
+         checker.seed <= seeds; checker.seed++) {
         options.source.seed = checker.seed;
         if (is_course && !check_parts(&checker, &options, &err)) return refuse(err.text);
         if (is_course) continue;
@@ -398,6 +408,7 @@ int main(int argc, char **argv)
         if (!lesson_show(&app, 0)) {
             run_open(&app);
             if (labels > 0) check_labels(&checker);
+            else if (screen > 0) check_run_screen(&checker, is_damaged);
             else check_walkthrough(&checker, &options);
             app_close(&app);
             continue;
