@@ -195,12 +195,11 @@ static void dump_procedure(const Model *model, Text *out)
 {
     const ProcedureModel *procedure = &model->procedure;
     if (procedure->seq == 0) return;
-    text_append(out, "%s: step %u of %u%s, %" PRIu64 " s left\n", procedure->name,
-                procedure->now + 1, procedure->steps.count,
+    text_append(out, "%s: step %u of %u%s\n", procedure->name, procedure->now + 1,
+                procedure->steps.count,
                 procedure->ended == 0 ? ""
                 : procedure->done     ? ", done"
-                                      : ", broken off",
-                procedure->left / SIM_SEC);
+                                      : ", broken off");
 }
 
 void model_dump(const Model *model, Text *out)
@@ -221,32 +220,4 @@ void model_dump(const Model *model, Text *out)
     dump_operation(model, out);
     dump_migration(model, out);
     dump_procedure(model, out);
-}
-
-static void dump_span(const LaneSpan *span, Text *out)
-{
-    text_append(out, span->mark == LANE_EXPECTED ? " ~" : " ");
-    text_append_time(out, span->from);
-    if (span->mark == LANE_BAR) {
-        text_append(out, "-");
-        text_append_time(out, span->to);
-    }
-    text_append(out, " '%s'%s%s", span->text, span->danger ? "!" : "", span->open ? ">" : "");
-    if (span->shard != SHARD_NONE) text_append(out, "(%u)", span->shard);
-}
-
-void lanes_dump(const Lanes *lanes, Text *out)
-{
-    for (uint32_t i = 0; i < lanes->lanes.count; i++) {
-        const Lane *lane = &lanes->lanes.items[i];
-        text_append(out, "%s:", lane->label);
-        for (uint32_t j = 0; j < lane->spans.count; j++) dump_span(&lane->spans.items[j], out);
-        for (uint32_t j = 0; j < lane->values.count; j++)
-            text_append(out, " %u", lane->values.items[j]);
-        text_append(out, "\n");
-    }
-    for (uint32_t i = 0; i < lanes->density.count; i++) {
-        text_append(out, "%s%u", i ? " " : "density: ", lanes->density.items[i]);
-    }
-    if (lanes->density.count > 0) text_append(out, "\n");
 }

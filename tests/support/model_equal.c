@@ -103,8 +103,7 @@ static bool same_migration(const MigrationModel *a, const MigrationModel *b)
     for (uint32_t i = 0; i < a->nodes.count; i++) {
         if (!same_migration_node(&a->nodes.items[i], &b->nodes.items[i])) return false;
     }
-    return SAME(slot) && SAME(keys) && SAME(source) && SAME(target) && SAME(ended) &&
-           SAME(imported) && SAME(migrated) && SAME(closed) && SAME(first_migrated) && SAME(since);
+    return SAME(slot) && SAME(source) && SAME(target) && SAME(ended);
 }
 
 static bool same_procedure(const ProcedureModel *a, const ProcedureModel *b)
@@ -115,12 +114,12 @@ static bool same_procedure(const ProcedureModel *a, const ProcedureModel *b)
         bool is_same = one->kind == other->kind && one->host == other->host &&
                        one->other == other->other && one->slots == other->slots &&
                        one->shard == other->shard && one->begun == other->begun &&
-                       one->ended == other->ended && one->guess == other->guess;
+                       one->ended == other->ended;
         if (!is_same) return false;
     }
     return SAME(seq) && SAME(steps_seq) && SAME(waits_seq) && SAME(ended_seq) && SAME(begun) &&
-           SAME(ended) && SAME(done) && SAME(before) && SAME(now) && SAME(left) &&
-           SAME(is_left_known) && strcmp(a->name, b->name) == 0 &&
+           SAME(ended) && SAME(done) && SAME(before) && SAME(now) &&
+           strcmp(a->name, b->name) == 0 &&
            memcmp(a->restarted, b->restarted, sizeof(a->restarted)) == 0;
 }
 

@@ -145,29 +145,12 @@ static uint32_t no_replica(Reading *r, const Claim *c)
 
 /* --- who reaches whom --- */
 
-/* The last suspicion falls on the tick after the moment that is told (protocol.md §5.6). */
-static uint32_t stops_itself(Reading *r, const Claim *c)
-{
-    HostId host = fact_host(&r->facts, c->word[0]);
-    if (host == HOST_NONE) return 0;
-    SimTime due = (SimTime)(strtod(c->word[1], NULL) * 1e9);
-    if (due < r->facts.state->time) return CLAIM_MANY; /* the label stays a while */
-    SimTime at = fact_stops_at(&r->facts, host, due);
-    return claim_if(at == SIM_TIME_NEVER || (at + 20 * SIM_MS >= due && at <= due + 250 * SIM_MS));
-}
-
 /* Islands that bear their names were read already (read_name). */
 static uint32_t no_such_island(Reading *r, const Claim *c)
 {
     (void)r;
     (void)c;
     return 0;
-}
-
-/* A lane of the timeline; after the cut it keeps the names that the islands had. */
-static uint32_t lane_of_island(Reading *r, const Claim *c)
-{
-    return claim_if(r->facts.groups == 1 || fact_group(&r->facts, c->word[0]) >= 0);
 }
 
 /* Somebody on the island named last counts like that. */
@@ -312,9 +295,6 @@ const ClaimRow claim_rows[] = {
     {"Island #", no_such_island, true},
     {"island #", no_such_island, true},
     {"island # by some", no_such_island, true},
-    {"$ state", lane_of_island, false},
-    {"$ stops writes (timer due $)", stops_itself,
-     true}, /* the Timeline tab seldom has room for it */
 };
 
 const uint32_t claim_row_count = sizeof(claim_rows) / sizeof(*claim_rows);

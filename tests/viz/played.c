@@ -14,7 +14,7 @@ void script_view_open(ScriptView *played, const char *script)
 void script_view_follow(ScriptView *played, const char *script)
 {
     script_view_open(played, script);
-    played->view.ui.known_to = played->view.ui.view_to = trace_end(played->view.trace);
+    played->view.ui.known_to = trace_end(played->view.trace);
 }
 
 void script_view_close(ScriptView *played)

@@ -130,7 +130,7 @@ static void look_at_figure(Claims *claims, FigureKind kind, const char *options)
 
 static void look(Claims *claims, SimTime time)
 {
-    static const DockTab tabs[] = {DOCK_SLOTS, DOCK_AGREEMENT, DOCK_TIMELINE};
+    static const DockTab tabs[] = {DOCK_SLOTS, DOCK_AGREEMENT};
     TextMetrics metrics = draw_metrics_plain();
     App *app = &claims->app;
     play_jump(app, time);

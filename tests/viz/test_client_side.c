@@ -31,56 +31,6 @@ static bool says(const ScriptView *play, const char *words)
     return draw_occurs(&play->view.list, quoted) == 1;
 }
 
-/* Three writes fail while an operator moves many slots; a fourth one has two keys and counts once. */
-static void errors_of_clients_have_a_lane_beside_many_slots(void)
-{
-    Story story = story_open(3, 5000);
-    Lanes lanes = {0};
-    Model model;
-    HostId shop = story_client(&story, "shop", "");
-    story_owner(&story, 0, "0-16383", 1);
-    story_states(&story, STATE_OK);
-    story_at(&story, 1000);
-    uint32_t operation =
-        (uint32_t)story_record(&story, TRACE_OPERATION_BEGUN, HOST_NONE,
-                               (TraceRecord){.u.OPERATION_BEGUN = {.name = trace_text("reshard")}});
-    story_record(&story, TRACE_OPERATION_PLAN, HOST_NONE,
-                 (TraceRecord){
-                     .u.OPERATION_PLAN = {.operation = operation, .slots = trace_text("0-9=0>1")}});
-    for (uint16_t slot = 0; slot < 3; slot++) {
-        story_at(&story, 2000 + slot * 100u);
-        story_record(&story, TRACE_OPERATION_MOVED, HOST_NONE,
-                     (TraceRecord){.u.OPERATION_MOVED = {
-                                       .operation = operation, .slot = slot, .from = 0, .to = 1}});
-        story_record(
-            &story, TRACE_WRITE_ENDED, shop,
-            (TraceRecord){
-                .u.WRITE_ENDED = {.to = HOST_NONE, .end = WRITE_REFUSED, .key = trace_text("k")}});
-    }
-    story_record(
-        &story, TRACE_WRITES_ENDED, shop,
-        (TraceRecord){.u.WRITES_ENDED = {.to = HOST_NONE, .end = WRITE_UNKNOWN, .keys = 2}});
-    for (uint32_t i = 0; i < 2; i++)
-        story_record(
-            &story, TRACE_WRITE_ENDED, shop,
-            (TraceRecord){
-                .u.WRITE_ENDED = {.to = HOST_NONE, .end = WRITE_UNKNOWN, .key = trace_text("k")}});
-    story_at(&story, 4000);
-    model_init(&model, story.trace);
-    model_seek(&model, 3500 * SIM_MS);
-    LaneOptions options = {.to = 4 * SIM_SEC, .bins = 4, .slot = -1, .max_lanes = 4};
-    lanes_build(&lanes, &model, &options);
-    const Lane *lane = &lanes.lanes.items[lanes.lanes.count - 1];
-    CU_ASSERT_STRING_EQUAL(lane->label, "Client errors");
-    CU_ASSERT_EQUAL_FATAL(lane->values.count, 4);
-    CU_ASSERT_EQUAL(lane->values.items[1], 0);
-    CU_ASSERT_EQUAL(lane->values.items[2], 4);
-    CU_ASSERT_STRING_EQUAL(lanes.lanes.items[0].label, "Slots out"); /* no lane says "ok" */
-    lanes_deinit(&lanes);
-    model_deinit(&model);
-    story_close(&story);
-}
-
 /* --- the tab Metrics --- */
 
 static void draw_metrics(ScriptView *play, SimTime time)
@@ -118,7 +68,7 @@ static void metrics_count_all_operations(void)
     draw_metrics(&play, 4500 * SIM_MS);
     snprintf(words, sizeof(words), "%u",
              count_events(&play, 4 * SIM_SEC, false) - count_events(&play, 4 * SIM_SEC, true));
-    CU_ASSERT_TRUE(says(&play, "Served requests") && says(&play, "p99 latency"));
+    CU_ASSERT_TRUE(says(&play, "Requests per second") && says(&play, "p99 latency"));
     CU_ASSERT_TRUE(says(&play, words));
     CU_ASSERT_TRUE(says(&play, "*shop*") && says(&play, "*n1*"));
     CU_ASSERT_TRUE(says(&play, "The busiest slots in the last 4 s") && says(&play, "Cluster bus"));
@@ -142,7 +92,7 @@ static void metrics_tell_of_a_failover(void)
     CU_ASSERT_TRUE_FATAL(errors > 1);
     draw_metrics(&play, 12 * SIM_SEC);
     snprintf(words, sizeof(words), "\"%u\"", errors);
-    CU_ASSERT_TRUE(says(&play, "Served writes") && says(&play, "Failed requests"));
+    CU_ASSERT_TRUE(says(&play, "Writes per second") && says(&play, "Failed requests"));
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, words) > 0);
     script_view_close(&play);
 }
@@ -228,48 +178,11 @@ static void the_lens_follows_the_selected_client(void)
 
 /* --- the timeline --- */
 
-static void expect_lanes(ScriptView *play, SimTime time, const char *want)
-{
-    Lanes *lanes = &play->view.screen.canvas.lanes;
-    Text got = {0};
-    StoryView *view = &play->view;
-    view->ui.view_from = 0;
-    view->ui.view_to = 40 * SIM_SEC;
-    story_view_tab(view, DOCK_TIMELINE, time);
-    for (uint32_t i = 0; i < lanes->lanes.count; i++) array_clear(&lanes->lanes.items[i].values);
-    array_clear(&lanes->density);
-    lanes_dump(lanes, &got);
-    EXPECT_TEXT_IN("lanes", text_chars(&got), want);
-    text_deinit(&got);
-}
-
-/* What the nodes say of the slot, and not when the view was told: the times are those of the records. */
-static void one_slot_has_four_lanes(void)
-{
-    ScriptView play;
-    script_view_open(&play, reads);
-    expect_lanes(&play, 4 * SIM_SEC,
-                 "Slot 1179: 0.000-3.001 'n1'(0) 3.001-4.000 'importing'>(0)\n"
-                 "Keys at n1 | n2:\n"
-                 "cart redirects:\n"
-                 "Believed owner: 0.000-4.000 'n1'>(0)\n");
-    expect_lanes(&play, 20 * SIM_SEC,
-                 "Slot 1179: 0.000-3.001 'n1'(0) 3.001-5.001 'importing'(0) "
-                 "5.001-17.003 'importing, migrating'(0) 17.003-20.000 'n2'>(1)\n"
-                 "Keys at n1 | n2:\n"
-                 "cart redirects: 9.199 'ASK' 17.050 'MOVED'\n"
-                 "Believed owner: 0.000-17.003 'n1'(0) 17.003-17.004 'n2, propagating'(0) "
-                 "17.004-20.000 'n2, known to all nodes and cart'>(1)\n");
-    script_view_close(&play);
-}
-
 void test_client_side_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the client's side of a reshard", NULL, NULL);
     CU_add_test(suite, "as a client has it", the_lens_shows_the_map_of_a_client);
     CU_add_test(suite, "which client", the_lens_follows_the_selected_client);
-    CU_add_test(suite, "one slot on the timeline", one_slot_has_four_lanes);
-    CU_add_test(suite, "errors on the timeline", errors_of_clients_have_a_lane_beside_many_slots);
     CU_add_test(suite, "metrics: failures", metrics_count_failures_as_the_time_bar_does);
     CU_add_test(suite, "metrics: operations", metrics_count_all_operations);
     CU_add_test(suite, "metrics: a failover", metrics_tell_of_a_failover);

@@ -86,14 +86,14 @@ static void console_shows_the_talk_from_both_sides(void)
     story_request(&story, shop, 2, "GET a", "$blue");
     story_view_open(&view, story.trace, 1920, 1080);
     view.ui.selected = shop;
-    story_view_tab(&view, DOCK_REQUESTS, SIM_SEC);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"n2 10.0.0.2:6379> \""), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"(error) MOVED 15495 10.0.0.3:6379\""), 1);
+    story_view_tab(&view, DOCK_COMMANDS, SIM_SEC);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"shop at n2>\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"MOVED 15495 10.0.0.3:6379\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"\"blue\"\""), 1);
 
     view.ui.selected = 2;
-    story_view_tab(&view, DOCK_REQUESTS, SIM_SEC);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"shop at 10.0.0.3:6379> \""), 1);
+    story_view_tab(&view, DOCK_COMMANDS, SIM_SEC);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"shop at n3>\""), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "MOVED"), 0);
     story_view_close(&view);
     story_close(&story);

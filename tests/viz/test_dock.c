@@ -214,12 +214,12 @@ static void console_shows_calls_of_the_selected_node_only(void)
     fixture_call(&view.fixture, 1, "CLUSTER NONSENSE");
     view.view.ui.selected = 1;
 
-    cluster_view_draw(&view, DOCK_REQUESTS);
+    cluster_view_draw(&view, DOCK_COMMANDS);
 
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "CLUSTER NONSENSE"), 1);
     CU_ASSERT_EQUAL(draw_occurs(&view.view.list, "CLUSTER MYID"), 0);
-    CU_ASSERT_TRUE(draw_occurs(&view.view.list, "\"10.0.0.2:6379> \"") >= 1);
-    CU_ASSERT_TRUE(draw_occurs(&view.view.list, "FF8A45FF \"(error) ERR") >= 1);
+    CU_ASSERT_TRUE(draw_occurs(&view.view.list, "\"n2>\"") >= 1);
+    CU_ASSERT_TRUE(draw_occurs(&view.view.list, "FF8A45FF \"ERR") >= 1);
     cluster_view_close(&view);
 }
 

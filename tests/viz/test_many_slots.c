@@ -64,45 +64,6 @@ static void slots_are_many_as_they_are_played(void)
 
 /* --- the timeline --- */
 
-static const Lane *lane_called(const Lanes *lanes, const char *label)
-{
-    for (uint32_t i = 0; i < lanes->lanes.count; i++) {
-        if (strcmp(lanes->lanes.items[i].label, label) == 0) return &lanes->lanes.items[i];
-    }
-    CU_FAIL_FATAL("no such lane");
-    return NULL;
-}
-
-/* Every source has a bar; the curves end with what the model counts. */
-static void the_timeline_has_sources_arrivals_and_redirects(void)
-{
-    ScriptView play;
-    open_reshard(&play);
-    Lanes lanes = {0};
-    LaneOptions options = {
-        .to = trace_end(play.view.model.trace), .bins = 50, .slot = -1, .max_lanes = 4};
-    model_seek(&play.view.model, ended);
-    lanes_build(&lanes, &play.view.model, &options);
-    const OperationModel *operation = &play.view.model.operation;
-    CU_ASSERT_EQUAL(lane_called(&lanes, "Slots out")->spans.count, 3);
-
-    for (int back = 0; back < 2; back++) { /* the same lanes, then an earlier moment */
-        model_seek(&play.view.model, back ? middle() : ended);
-        lanes_build(&lanes, &play.view.model, &options);
-        const Lane *reach = lane_called(&lanes, "Slots of n4");
-        CU_ASSERT_EQUAL(reach->values.items[reach->values.count - 1], operation->moved);
-        CU_ASSERT_EQUAL(reach->high, operation->planned);
-        const Lane *sent_on = lane_called(&lanes, "MOVED, ASK");
-        uint32_t last, sum = 0;
-        uint32_t first = run_index_redirects(&play.view.index, play.view.model.state.seq, 0, &last);
-        for (uint32_t i = 0; i < sent_on->values.count; i++) sum += sent_on->values.items[i];
-        CU_ASSERT_EQUAL(sum, last - first);
-        CU_ASSERT_TRUE(sum > 10);
-    }
-    lanes_deinit(&lanes);
-    script_view_close(&play);
-}
-
 /* --- metrics --- */
 
 /* The numbers are those of the last whole second, counted here from the records. */
@@ -138,8 +99,6 @@ void test_many_slots_suite(void)
 {
     CU_pSuite suite = CU_add_suite("view: many slots that move", NULL, NULL);
     CU_add_test(suite, "slots are many as they are played", slots_are_many_as_they_are_played);
-    CU_add_test(suite, "the timeline has sources, arrivals and redirects",
-                the_timeline_has_sources_arrivals_and_redirects);
     CU_add_test(suite, "the metrics tell the last whole second",
                 the_metrics_tell_the_last_whole_second);
 }

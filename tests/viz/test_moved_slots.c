@@ -2,7 +2,6 @@
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/story.h"
-#include "viz/scene/moving_slot.h"
 
 #include <CUnit/CUnit.h>
 
@@ -33,52 +32,6 @@ static void atomic_migration_is_no_split_brain(void)
     CU_ASSERT(claimed_twice > 0);
     CU_ASSERT_EQUAL(contested, 0);
     bench_close(&bench);
-}
-
-static void open_interrupted(Bench *bench)
-{
-    static const AppOptions options = {.source.seed = 1};
-    Error err = {{0}};
-    CU_ASSERT_TRUE_FATAL(
-        app_open(&bench->app, "tests/viz/scenarios/interrupted-migration.lua", &options, &err));
-    app_resize(&bench->app, 1920, 1080, 1);
-    play_jump(&bench->app, source_reach(&bench->app.source, SIM_TIME_MAX));
-    run_open(&bench->app);
-    run_show_panel(&bench->app, DOCK_TIMELINE);
-    bench->app.ui.view_to = 2 * bench->app.time;
-    frame(bench);
-}
-
-/* Slot 1179 went from n1 to n2, and is on its way back. */
-static void lanes_name_the_owner_of_each_time(void)
-{
-    Bench bench;
-    uint32_t lanes = 0;
-    open_interrupted(&bench);
-    for (uint32_t i = 0; i < bench.app.run.screen.canvas.lanes.lanes.count; i++) {
-        const Lane *lane = &bench.app.run.screen.canvas.lanes.lanes.items[i];
-        if (strcmp(lane->label, "Slot 1179") != 0 && strcmp(lane->label, "Believed owner") != 0)
-            continue;
-        lanes++;
-        CU_ASSERT_FATAL(lane->spans.count >= 2);
-        CU_ASSERT_STRING_EQUAL(lane->spans.items[0].text, "n1");
-        CU_ASSERT_STRING_EQUAL(lane->spans.items[1].text, "n2");
-        CU_ASSERT(lane->spans.items[1].from > SIM_SEC);
-    }
-    CU_ASSERT_EQUAL(lanes, 2);
-    app_close(&bench.app);
-}
-
-static void keys_count_without_a_mark(void)
-{
-    Bench bench;
-    MovingSlot moving;
-    open_interrupted(&bench);
-    CU_ASSERT_TRUE(moving_slot_find(&bench.app.model, &bench.app.ui, &moving));
-    CU_ASSERT_FALSE(moving.importing);
-    CU_ASSERT_EQUAL(moving.source_keys, 5);
-    CU_ASSERT_EQUAL(moving.target_keys, 7);
-    app_close(&bench.app);
 }
 
 static void selecting_a_new_node_keeps_the_slot_map(void)
@@ -170,7 +123,6 @@ static void a_plan_names_all_nodes_at_once(void)
     story_view_seek(&view, 31 * SIM_SEC);
 
     CU_ASSERT_EQUAL(view.model.migration.nodes.count, 4);
-    CU_ASSERT_EQUAL(view.model.migration.since, 30 * SIM_SEC);
     story_view_close(&view);
     story_close(&story);
 }
@@ -179,10 +131,8 @@ void test_moved_slots_suite(void)
 {
     CU_pSuite suite = CU_add_suite("view: moved slots", NULL, NULL);
     CU_ADD_TEST(suite, atomic_migration_is_no_split_brain);
-    CU_ADD_TEST(suite, lanes_name_the_owner_of_each_time);
     CU_ADD_TEST(suite, newcomer_has_its_shard_before_its_first_slot);
     CU_ADD_TEST(suite, a_plan_names_all_nodes_at_once);
-    CU_ADD_TEST(suite, keys_count_without_a_mark);
     CU_ADD_TEST(suite, selecting_a_new_node_keeps_the_slot_map);
     CU_ADD_TEST(suite, every_owner_has_a_label_on_the_map);
 }

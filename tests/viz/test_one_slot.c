@@ -3,7 +3,6 @@
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/played.h"
 #include "viz/panels/dock/dock.h"
-#include "viz/scene/moving_slot.h"
 
 #include <CUnit/CUnit.h>
 
@@ -33,21 +32,16 @@ static void keys_are_counted_at_both_ends(void)
     static const struct {
         uint64_t ms;
         uint32_t source, target;
-    } rows[] = {{2500, 0, 0}, {3500, 3, 0}, {5900, 2, 1},
-                {7900, 1, 2}, {9900, 0, 3}, {11900, 0, 3}};
+    } rows[] = {{2500, 0, 0}, {3500, 3, 0}, {5900, 2, 1}, {7900, 1, 2}, {9900, 0, 3}};
     ScriptView play;
     begin(&play, "", "");
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        MovingSlot slot;
+        OpenSlotModel slot;
         story_view_seek(&play.view, rows[i].ms * SIM_MS);
-        CU_ASSERT_TRUE_FATAL(moving_slot_find(&play.view.model, &play.view.ui, &slot));
+        CU_ASSERT_TRUE_FATAL(model_slot_is_open(&play.view.model, 1179, HOST_NONE, &slot));
         CU_ASSERT_EQUAL(slot.source_keys, rows[i].source);
         CU_ASSERT_EQUAL(slot.target_keys, rows[i].target);
     }
-    MovingSlot slot;
-    story_view_seek(&play.view, trace_end(play.view.trace));
-    CU_ASSERT_TRUE(moving_slot_find(&play.view.model, &play.view.ui, &slot));
-    CU_ASSERT_TRUE(slot.is_over);
     script_view_close(&play);
 }
 
@@ -56,10 +50,6 @@ static void broken_move_stays_in_the_picture(void)
 {
     ScriptView play;
     begin(&play, "", ", dies_after = 12");
-    MovingSlot slot;
-    story_view_seek(&play.view, trace_end(play.view.trace));
-    CU_ASSERT_TRUE_FATAL(moving_slot_find(&play.view.model, &play.view.ui, &slot));
-    CU_ASSERT_TRUE(slot.is_broken && !slot.is_over);
     story_view_tab(&play.view, DOCK_SLOTS, trace_end(play.view.trace));
     CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "Slot 1179 is open: n1 → n2"), 1);
     script_view_close(&play);

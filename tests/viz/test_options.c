@@ -26,6 +26,23 @@ static bool parse(Parsed *parsed, const char *command)
     return options_parse(argc, argv, &parsed->line, &parsed->options, &parsed->err);
 }
 
+static void released_names_of_tabs_open_their_successors(void)
+{
+    static const struct {
+        const char *command;
+        DockTab tab;
+    } rows[] = {{"view a.lua --tab timeline", DOCK_EVENTS},
+                {"view a.lua --tab requests", DOCK_COMMANDS},
+                {"view a.lua --tab slots", DOCK_SLOTS},
+                {"view a.lua --tab log", DOCK_LOG}};
+    Parsed parsed = {0};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        CU_ASSERT(parse(&parsed, rows[i].command));
+        CU_ASSERT_EQUAL(parsed.options.app.tab, rows[i].tab);
+    }
+    command_line_deinit(&parsed.line);
+}
+
 static void invalid_arguments_name_the_cause(void)
 {
     static const struct {
@@ -133,6 +150,7 @@ void test_options_suite(void);
 void test_options_suite(void)
 {
     CU_pSuite suite = CU_add_suite("options", NULL, NULL);
+    CU_ADD_TEST(suite, released_names_of_tabs_open_their_successors);
     CU_add_test(suite, "invalid arguments", invalid_arguments_name_the_cause);
     CU_add_test(suite, "--from", from_accepts_every_form_of_time);
     CU_add_test(suite, "choices", choices_match_the_enumerations);

@@ -13,24 +13,6 @@ static const char script[] =
     "c:create()\n"
     "wait '60s'\n";
 
-static void click_at_a_label_lands_on_its_moment(void)
-{
-    Bench bench;
-    bench_open_at(&bench, script, 6 * SIM_SEC + 123456);
-    bench.app.ui.paused = true; /* so that the crash keeps this odd time */
-    press(&bench, KEY_TAB);
-    press(&bench, 'k');
-    run_show_panel(&bench.app, DOCK_TIMELINE);
-    go(&bench, 9 * SIM_SEC);
-
-    click(&bench, draw_text_at(&bench.app.list, "n1 killed"), BUTTON_LEFT);
-
-    CU_ASSERT_EQUAL(bench.app.time, 6 * SIM_SEC + 123456);
-    CU_ASSERT_EQUAL(status(&bench, 0), PROCESS_DEAD);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.app.list, "\"n1 killed\""), 1); /* it is still there */
-    bench_close(&bench);
-}
-
 /* The Node tab describes the message that was clicked, also when it has arrived. */
 static void a_clicked_message_is_described(void)
 {
@@ -66,6 +48,5 @@ static void a_clicked_message_is_described(void)
 void test_pointing_suite(void)
 {
     CU_pSuite suite = CU_add_suite("app: pointing", NULL, NULL);
-    CU_ADD_TEST(suite, click_at_a_label_lands_on_its_moment);
     CU_ADD_TEST(suite, a_clicked_message_is_described);
 }

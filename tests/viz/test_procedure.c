@@ -75,7 +75,7 @@ static Story half_way(void)
     return story;
 }
 
-static void time_left_is_guessed_from_steps_of_the_same_kind(void)
+static void the_model_follows_the_steps(void)
 {
     Story story = half_way();
     Model model;
@@ -85,9 +85,8 @@ static void time_left_is_guessed_from_steps_of_the_same_kind(void)
     model_seek(&model, 500 * SIM_MS);
     CU_ASSERT_EQUAL(procedure->seq, 0);
 
-    model_seek(&model, 5 * SIM_SEC); /* no step is done: nobody can say */
+    model_seek(&model, 5 * SIM_SEC); /* no step is done */
     CU_ASSERT_EQUAL(procedure->now, 0);
-    CU_ASSERT_FALSE(procedure->is_left_known);
 
     model_seek(&model, 26 * SIM_SEC);
     CU_ASSERT_EQUAL(procedure->steps.count, 9);
@@ -95,8 +94,6 @@ static void time_left_is_guessed_from_steps_of_the_same_kind(void)
     CU_ASSERT_EQUAL(procedure->steps.items[3].shard, 1);
     CU_ASSERT_TRUE(bitset_has(procedure->restarted, 3) && bitset_has(procedure->restarted, 0));
     CU_ASSERT_FALSE(bitset_has(procedure->restarted, 4));
-    CU_ASSERT_TRUE(procedure->is_left_known);
-    CU_ASSERT_EQUAL(procedure->left, (9 + 3 * 11 + 2 * 1) * SIM_SEC);
     ProcedureCount count = procedure_count(procedure);
     CU_ASSERT_EQUAL(count.done, 2); /* nodes, not steps */
     CU_ASSERT_EQUAL(count.all, 6);
@@ -104,8 +101,7 @@ static void time_left_is_guessed_from_steps_of_the_same_kind(void)
     story_close(&story);
 }
 
-/* What takes n times as many slots takes n times as long. */
-static void slots_that_move_count_by_their_number(void)
+static void a_move_belongs_to_the_shard_of_its_target(void)
 {
     Story story = served();
     Model model;
@@ -117,8 +113,6 @@ static void slots_that_move_count_by_their_number(void)
 
     model_seek(&model, 10 * SIM_SEC);
 
-    CU_ASSERT_EQUAL(model.procedure.steps.items[1].guess, 30 * SIM_SEC);
-    CU_ASSERT_FALSE(model.procedure.is_left_known); /* nobody has left yet */
     CU_ASSERT_EQUAL(model.procedure.steps.items[1].shard, 2);
     model_deinit(&model);
     story_close(&story);
@@ -171,8 +165,8 @@ static void only_the_shard_under_way_has_its_hue(void)
 void test_procedure_suite(void)
 {
     CU_pSuite suite = CU_add_suite("view: operations in steps", NULL, NULL);
-    CU_ADD_TEST(suite, time_left_is_guessed_from_steps_of_the_same_kind);
-    CU_ADD_TEST(suite, slots_that_move_count_by_their_number);
+    CU_ADD_TEST(suite, the_model_follows_the_steps);
+    CU_ADD_TEST(suite, a_move_belongs_to_the_shard_of_its_target);
     CU_ADD_TEST(suite, another_one_goes_on_where_a_killed_one_was);
     CU_ADD_TEST(suite, only_the_shard_under_way_has_its_hue);
 }

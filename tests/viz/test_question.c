@@ -40,9 +40,9 @@ static void nothing_stands_still_after_an_answer(void)
     bench_close(&bench);
 }
 
-/* What is asked about often happens at the moment of the question. The timeline tells nothing of it
+/* What is asked about often happens at the moment of the question. The Events tab tells nothing of it
  * while the last sentence is read, nor when somebody goes back from the open question. */
-static void timeline_does_not_give_the_answer_away(void)
+static void the_event_list_does_not_give_the_answer_away(void)
 {
     Bench bench;
     bench_open(&bench,
@@ -52,7 +52,7 @@ static void timeline_does_not_give_the_answer_away(void)
                "predict { 'Who will die?', choices = { 'n1', 'n2' }, answer = 1 }\n"
                "c.n1:kill()\n"
                "wait '5s'\n");
-    run_show_panel(&bench.app, DOCK_TIMELINE);
+    run_show_panel(&bench.app, DOCK_EVENTS);
     bool has_read = false;
     for (int i = 0; i < 200 && !bench.app.ui.question_open; i++) {
         bench_play(&bench, 100);
@@ -209,7 +209,7 @@ void test_question_suite(void)
     CU_pSuite suite = CU_add_suite("questions", NULL, NULL);
     CU_add_test(suite, "no standstill after an answer", nothing_stands_still_after_an_answer);
     CU_add_test(suite, "fault by hand voids", fault_by_hand_voids_what_the_script_thought);
-    CU_add_test(suite, "the timeline keeps silent", timeline_does_not_give_the_answer_away);
+    CU_add_test(suite, "the timeline keeps silent", the_event_list_does_not_give_the_answer_away);
     CU_add_test(suite, "a question passed over", a_question_can_be_passed_over);
     CU_add_test(suite, "hands are counted", hands_are_counted_for_each_choice);
     CU_ADD_TEST(suite, no_tab_shows_what_follows_an_open_question);

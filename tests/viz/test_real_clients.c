@@ -68,44 +68,6 @@ static void the_inspector_lists_trouble_first(void)
     story_close(&story);
 }
 
-/* The worst of all programs and nodes; no lane while they are well. */
-static void the_timeline_tells_when_they_had_trouble(void)
-{
-    Story story = served(6);
-    Model model;
-    Lanes lanes = {0};
-    Text got = {0};
-    LaneOptions options = {.to = 10 * SIM_SEC, .slot = -1, .max_lanes = 8};
-    model_init(&model, story.trace);
-    story_at(&story, 1000);
-    tell(&story, "shop", 0, (TraceREAL_CLIENTS){.connections = 2, .answers = 9});
-    tell(&story, "shop", 1, (TraceREAL_CLIENTS){.connections = 2, .waiting = 2});
-    story_at(&story, 2000);
-    tell(&story, "search", 0, (TraceREAL_CLIENTS){.connections = 2, .errors = 3});
-    story_at(&story, 3000);
-    tell(&story, "search", 0, (TraceREAL_CLIENTS){.connections = 2});
-    tell(&story, "shop", 1, (TraceREAL_CLIENTS){.lost = 2});
-    tell(&story, "search", 1, (TraceREAL_CLIENTS){.lost = 1});
-    story_at(&story, 4000);
-    story_note(&story, TRACE_SAY, "x");
-
-    model_seek(&model, 900 * SIM_MS);
-    lanes_build(&lanes, &model, &options);
-    lanes_dump(&lanes, &got);
-    CU_ASSERT_PTR_NULL(strstr(text_chars(&got), "Real clients"));
-    text_clear(&got);
-    model_seek(&model, 4 * SIM_SEC);
-    lanes_build(&lanes, &model, &options);
-    lanes_dump(&lanes, &got);
-    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&got),
-                                  "Real clients: 1.000-2.000 'waiting' 2.000-3.000 "
-                                  "'errors'! 3.000 '3 lost at n2'\n"));
-    text_deinit(&got);
-    lanes_deinit(&lanes);
-    model_deinit(&model);
-    story_close(&story);
-}
-
 /* --- what can be done --- */
 
 static const char script[] = "local c = cluster { primaries = 3, replicas = 1, formed = true }\n"
@@ -190,7 +152,6 @@ void test_real_clients_suite(void)
 {
     CU_pSuite suite = CU_add_suite("view: real clients", NULL, NULL);
     CU_ADD_TEST(suite, the_inspector_lists_trouble_first);
-    CU_ADD_TEST(suite, the_timeline_tells_when_they_had_trouble);
     CU_ADD_TEST(suite, the_marks_of_real_requests_follow_the_recorded_counts);
     CU_ADD_TEST(suite, a_node_is_added_and_a_remark_is_made);
     CU_ADD_TEST(suite, a_served_run_is_not_carried_ahead);

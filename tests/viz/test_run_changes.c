@@ -531,7 +531,7 @@ static void escape_goes_back_one_level_each_time(void)
     pause_lesson();
     click_on(&bench, RUN_SELECT, N1);
     type(&bench, "i");
-    click_on(&bench, RUN_MENU, MENU_TABS);
+    click_on(&bench, RUN_MENU, MENU_SPEED);
     escape_to_the_lesson(4);
 
     pause_lesson();

@@ -101,19 +101,6 @@ static void expect_equal(const Model *model, const Model *forward, const char *h
     }
 }
 
-/* The lanes of a window around the model's moment, as text. */
-static void put_lanes(Lanes *lanes, const Model *model, Text *out)
-{
-    SimTime from = model->time > 9 * SIM_SEC ? model->time - 9 * SIM_SEC : 0;
-    LaneOptions options = {.from = from - from % SIM_SEC,
-                           .to = from - from % SIM_SEC + 12 * SIM_SEC,
-                           .bins = 60,
-                           .slot = 866,
-                           .max_lanes = 8};
-    lanes_build(lanes, model, &options);
-    lanes_dump(lanes, out);
-}
-
 static void random_times(SimTime *times, SimTime end, uint64_t seed)
 {
     Rng rng = rng_derive(seed, "scrub", 0);
@@ -143,7 +130,7 @@ static void scrub(const Trace *trace, bool in_order)
     model_deinit(&forward);
 }
 
-/* Strictly backwards, one moment after the other, with the lanes, as text. */
+/* Strictly backwards, one moment after the other, as text. */
 static void scrub_backwards(const Trace *trace)
 {
     static SimTime times[MOMENTS];
@@ -151,29 +138,24 @@ static void scrub_backwards(const Trace *trace)
     qsort(times, MOMENTS, sizeof(*times), by_time);
 
     Text *dumps = calloc(MOMENTS, sizeof(Text));
-    Lanes lanes = {0};
     Model forward, backward;
     model_init(&forward, trace);
     for (uint32_t i = 0; i < MOMENTS; i++) {
         model_seek(&forward, times[i]);
         model_dump(&forward, &dumps[i]);
-        put_lanes(&lanes, &forward, &dumps[i]);
     }
     model_deinit(&forward);
-    lanes_deinit(&lanes);
     model_init(&backward, trace);
     uint32_t different = 0;
     for (uint32_t i = MOMENTS; i-- > 0;) {
         Text dump = {0};
         model_seek(&backward, times[i]);
         model_dump(&backward, &dump);
-        put_lanes(&lanes, &backward, &dump);
         different += strcmp(text_chars(&dump), text_chars(&dumps[i])) != 0;
         text_deinit(&dump);
         text_deinit(&dumps[i]);
     }
     CU_ASSERT_EQUAL(different, 0);
-    lanes_deinit(&lanes);
     model_deinit(&backward);
     free(dumps);
 }
@@ -223,30 +205,14 @@ static void scrub_random(uint64_t seed)
     Trace *trace = trace_random_make(seed, 2500, 300);
     Rng rng = rng_derive(seed, "scrub", 1);
     Model jumping, forward;
-    Lanes lanes = {0}, straight = {0};
     model_init(&jumping, trace);
     model_init(&forward, trace);
     for (uint64_t seq = 0; seq <= trace_count(trace); seq += 1 + rng_below(&rng, 60)) {
-        Text moved = {0}, want = {0};
         model_seek_record(&jumping, rng_below64(&rng, trace_count(trace) + 1));
-        put_lanes(&lanes, &jumping, &moved);
-        text_clear(&moved);
         model_seek_record(&jumping, seq);
         model_seek_record(&forward, seq);
         expect_equal(&jumping, &forward, "of a random trace");
-        put_lanes(&lanes, &jumping, &moved);
-        put_lanes(&straight, &forward, &want);
-        bool same = strcmp(text_chars(&moved), text_chars(&want)) == 0;
-        if (!same) {
-            fprintf(stderr, "seed %d, record %d\n--- moved\n%s--- forward\n%s", (int)seed, (int)seq,
-                    text_chars(&moved), text_chars(&want));
-        }
-        CU_ASSERT_TRUE_FATAL(same);
-        text_deinit(&moved);
-        text_deinit(&want);
     }
-    lanes_deinit(&lanes);
-    lanes_deinit(&straight);
     model_deinit(&jumping);
     model_deinit(&forward);
     trace_destroy(trace);

@@ -8,6 +8,7 @@
 
 #include <CUnit/CUnit.h>
 
+#include <stdlib.h>
 #include <string.h>
 
 void test_tabs_suite(void);
@@ -210,9 +211,61 @@ static void a_small_window_opens_the_tabs_with_the_mouse(void)
     app_resize(&bench.app, 1280, 720, 1.5f);
     go(&bench, 2 * SIM_SEC);
     click_text(&bench, "Details");
-    click_on(&bench, RUN_MENU, MENU_TABS);
     click_text(&bench, "Events");
     CU_ASSERT_TRUE(tabs_is_shown(&bench.app, DOCK_EVENTS));
+    bench_close(&bench);
+}
+
+static void details_has_one_width_and_one_row_of_tabs(void)
+{
+    Bench bench;
+    bench_open_at(&bench, CLUSTER CRASH, 2 * SIM_SEC);
+    click_text(&bench, "Details");
+    float width = bench.app.run.screen.panel.w, y = draw_text_at(&bench.app.list, "Node").y;
+    for (uint32_t i = 0; details_tab_at(i) != DOCK_COUNT; i++) {
+        if (details_tab_at(i) == DOCK_TABLE) continue;
+        click_hit(&bench, DOCK_ACTION_TAB, details_tab_at(i));
+        CU_ASSERT(tabs_is_shown(&bench.app, details_tab_at(i)));
+        CU_ASSERT_DOUBLE_EQUAL(bench.app.run.screen.panel.w, width, 0);
+        CU_ASSERT_DOUBLE_EQUAL(draw_text_at(&bench.app.list, "Commands").y, y, 0);
+    }
+    bench_close(&bench);
+}
+
+static long metric(const Bench *bench, const char *name)
+{
+    Content content = {0};
+    long value = -1;
+    details_content(&bench->app.run.screen, &content);
+    for (uint32_t i = 0; i < content.items.count; i++) {
+        const ContentItem *item = &content.items.items[i];
+        if (strcmp(text_chars(&item->text), name) == 0)
+            value = strtol(text_chars(&item->value), NULL, 10);
+    }
+    content_deinit(&content);
+    return value;
+}
+
+static void metrics_count_requests_and_show_a_loss_at_its_moment(void)
+{
+    Bench bench;
+    bench_open_at(&bench,
+                  CLUSTER "local shop = c:client { rate = 20 } wait '1s'\n"
+                          "isolate { c.n1, shop } wait '8s' heal() wait '15s'",
+                  24 * SIM_SEC);
+    act(&bench, DOCK_ACTION_TAB, DOCK_METRICS);
+    const Discards *discards = &bench.app.index.facts->discards;
+    long lost = metric(&bench, "Discarded writes");
+    SimTime time = 9 * SIM_SEC;
+    CU_ASSERT_FATAL(lost > 0);
+    while (discards_within(discards, HOST_NONE, (Stretch){0, time}) == 0) time += 100 * SIM_US;
+
+    go(&bench, time);
+    CU_ASSERT_EQUAL(metric(&bench, "Discarded writes"), lost);
+    CU_ASSERT_EQUAL(metric(&bench, "Writes at risk"), 0);
+    go(&bench, 2 * SIM_SEC);
+    CU_ASSERT(metric(&bench, "Served requests") > 10 && metric(&bench, "Waiting requests") > 0);
+    CU_ASSERT_EQUAL(metric(&bench, "Failed requests"), 0);
     bench_close(&bench);
 }
 
@@ -440,6 +493,8 @@ void test_tabs_suite(void)
     CU_ADD_TEST(suite, tabs_are_legible_throughout_a_failover);
     CU_ADD_TEST(suite, the_log_follows_the_cursor_and_a_change_of_the_past);
     CU_ADD_TEST(suite, a_small_window_opens_the_tabs_with_the_mouse);
+    CU_ADD_TEST(suite, details_has_one_width_and_one_row_of_tabs);
+    CU_ADD_TEST(suite, metrics_count_requests_and_show_a_loss_at_its_moment);
     CU_ADD_TEST(suite, the_filter_takes_letters_and_selects_events);
     CU_ADD_TEST(suite, events_are_named_as_at_their_own_time);
     CU_ADD_TEST(suite, a_click_goes_to_the_event_and_the_list_follows_the_cursor);

@@ -222,9 +222,8 @@ static void a_trace_shows_its_terminal_and_its_requests(void)
     CU_ASSERT(app_terminal_is_open(app) && !app_terminal_has_focus(app));
     CU_ASSERT_EQUAL(panel_count(&bench, "\"(integer) 16287\""), 1);
     click_on(&bench, RUN_TOGGLE_DETAILS, 0);
-    click_on(&bench, RUN_MENU, MENU_TABS);
-    click_on(&bench, DOCK_ACTION_TAB, DOCK_REQUESTS);
-    CU_ASSERT_EQUAL(draw_occurs(&app->list, "\"(integer) 16287\""), 1);
+    click_on(&bench, DOCK_ACTION_TAB, DOCK_COMMANDS);
+    CU_ASSERT_EQUAL(draw_occurs(&app->list, "\"16287\""), 1);
     click_on(&bench, RUN_TOGGLE_TERMINAL, 0);
     CU_ASSERT_EQUAL(app->ui.dock, DOCK_CONSOLE);
     bench_close(&bench);

@@ -183,28 +183,6 @@ static void theme_colors_are_opaque(void)
     }
 }
 
-static void theme_darkens_thin_strokes_only_in_the_light(void)
-{
-    Color yellow = theme_get(THEME_LIGHT)->shard[3];
-
-    CU_ASSERT_EQUAL(theme_stroke(theme_get(THEME_DARK), yellow), yellow);
-    CU_ASSERT_EQUAL(theme_stroke(theme_get(THEME_CONTRAST), yellow), yellow);
-    CU_ASSERT_EQUAL(theme_stroke(theme_get(THEME_LIGHT), yellow), 0x958D29FF);
-}
-
-/* A line in a hue stands out from the stage: 3 to 1, as WCAG asks of what is no text. */
-static void theme_strokes_stand_out_from_the_stage(void)
-{
-    for (int name = 0; name < THEME_COUNT; name++) {
-        const Theme *t = theme_get((ThemeName)name);
-        for (int shard = 0; shard < SHARD_HUES; shard++) {
-            double got = contrast(theme_stroke(t, t->shard[shard]), t->stage);
-            if (got < LINE_CONTRAST) printf("\n  theme %d, %c: %.2f", name, 'A' + shard, got);
-            CU_ASSERT_TRUE(got >= LINE_CONTRAST);
-        }
-    }
-}
-
 /* "Towards white" is away from the ground, "towards black" into it. */
 static void theme_white_stands_out_from_the_panel(void)
 {
@@ -224,7 +202,5 @@ void test_theme_suite(void)
     CU_ADD_TEST(suite, theme_shards_are_the_same_in_all_themes);
     CU_ADD_TEST(suite, theme_neutral_tints_go_one_way);
     CU_ADD_TEST(suite, theme_colors_are_opaque);
-    CU_ADD_TEST(suite, theme_darkens_thin_strokes_only_in_the_light);
-    CU_ADD_TEST(suite, theme_strokes_stand_out_from_the_stage);
     CU_ADD_TEST(suite, theme_white_stands_out_from_the_panel);
 }

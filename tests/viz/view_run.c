@@ -32,14 +32,11 @@ void view_run_open(ViewRun *run, uint32_t primaries, uint32_t replicas)
                         .hovered_slot = -1,
                         .speed_permille = 1000,
                         .mouse_gone = true,
-                        .known_to = trace_end(trace),
-                        .view_from = run->killed - SIM_SEC,
-                        .view_to = trace_end(trace) + 2 * SIM_SEC};
+                        .known_to = trace_end(trace)};
 }
 
 void view_run_close(ViewRun *run)
 {
-    lanes_deinit(&run->lanes);
     model_deinit(&run->model);
     draw_deinit(&run->list);
     fixture_close(&run->fixture);

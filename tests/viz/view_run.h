@@ -11,7 +11,6 @@ typedef struct ViewRun {
     SimTime killed; /* when the first primary died */
     Model model;
     DrawList list;
-    Lanes lanes;
     TextMetrics metrics;
     UiState ui;
 } ViewRun;

@@ -110,7 +110,6 @@ void app_start(App *app, const AppOptions *options)
     ui->mouse_gone = true;
     ui->theme = app->shell->theme;
     ui->lens = options->lens;
-    ui->view_to = 12 * SIM_SEC;
     ui->tabs = &app->tabs.ui;
     app->run.screen.surface = &app->lesson.screen.surface;
     app->run.screen.source = &app->lesson.screen.source;

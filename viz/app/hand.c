@@ -28,7 +28,6 @@ void hand_take_run(App *app, SimTime time)
     model_deinit(&app->model);
     model_init(&app->model, app->source.trace);
     run_forget(app);
-    lanes_deinit(&app->run.screen.canvas.lanes);
     run_index_clear(&app->index);
     for (uint32_t i = app->answers.count; i-- > 0;) {
         if (app->answers.items[i].seq > count) array_remove(&app->answers, i);
@@ -41,7 +40,7 @@ void hand_take_run(App *app, SimTime time)
     app_terminal_forget_run(app);
     tabs_forget_run(app);
     learner_take_run(app);
-    app->ui.seen_to = app->ui.chosen_message = 0;
+    app->ui.chosen_message = 0;
     app->ui.bus = source_bus_log(&app->source);
     play_jump(app, time);
 }

@@ -267,6 +267,13 @@ static bool check_combination(const CommandLine *line, Options *o, Error *err)
     return true;
 }
 
+/* The last two values of --tab, "requests" and "timeline", are other names of Commands and Events. */
+static DockTab tab_of(uint64_t choice)
+{
+    if (choice <= DOCK_SLOTS) return (DockTab)choice;
+    return choice == DOCK_SLOTS + 1 ? DOCK_COMMANDS : DOCK_EVENTS;
+}
+
 bool options_parse(int argc, char *const *argv, CommandLine *line, Options *o, Error *err)
 {
     bool has_command = argc > 1 && strcmp(argv[0], COMMAND_PROGRAM) == 0;
@@ -284,7 +291,7 @@ bool options_parse(int argc, char *const *argv, CommandLine *line, Options *o, E
                                       .level = (uint8_t)v[OPTION_LEVEL].number,
                                       .setting_count = line->settings.count},
                            .theme = (ThemeName)v[OPTION_THEME].number,
-                           .tab = (DockTab)v[OPTION_TAB].number,
+                           .tab = tab_of(v[OPTION_TAB].number),
                            .has_tab = v[OPTION_TAB].given,
                            .lens = (Lens)v[OPTION_LENS].number,
                            .select = v[OPTION_SELECT].text,

@@ -42,7 +42,6 @@ static void settle(App *app)
     run_read_to(app, now_of(app));
     screen->step = walk_steps_find(&screen->steps, now_of(app), screen->step);
     app->time = app->model.time;
-    if (app->time > app->ui.seen_to) app->ui.seen_to = app->time;
     if (run_screen_episode(screen)->kind == EPISODE_END && !lesson_is_available(app))
         app->lesson.has_reached_end = true;
     if (app->time > 0) screen->is_loading = false; /* the initial state is now complete */

@@ -116,15 +116,3 @@ const Theme *theme_get(ThemeName name)
     SIM_ASSERT((unsigned)name < THEME_COUNT);
     return &themes[name];
 }
-
-/* No channel reaches half: a thin line of it drowns in a dark ground. */
-static bool is_deep(Color hue)
-{
-    return hue >> 24 < 0x80 && (hue >> 16 & 0xFF) < 0x80 && (hue >> 8 & 0xFF) < 0x80;
-}
-
-Color theme_stroke(const Theme *theme, Color hue)
-{
-    if (theme->name == THEME_LIGHT) return color_mix(hue, OPAQUE(0x000000), 0.38f);
-    return is_deep(hue) ? color_mix(hue, OPAQUE(0xFFFFFF), 0.30f) : hue;
-}

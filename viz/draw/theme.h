@@ -26,8 +26,5 @@ typedef struct Theme {
 } Theme;
 
 const Theme *theme_get(ThemeName name);
-/* Returns the colour for a thin stroke of a hue. It is 38% darker in the light theme; in the other themes, dark hues
- * are 30% lighter. */
-Color theme_stroke(const Theme *theme, Color hue);
 
 #endif

@@ -190,6 +190,5 @@ void history_open(History *history, const TraceRecord *record)
     }
     if (marks != 0) history_open_marks(history, marks, record);
     history_opened_slot(history, record);
-    history_slot_news(history, record);
     history_claim(history, record->host, record);
 }

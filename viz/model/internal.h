@@ -21,23 +21,11 @@
 #define MODEL_CLOCK_BASE_MS UINT64_C(100000000)
 
 typedef enum MarkKind {
-    MARK_STARTED,
-    MARK_EXITED,
     MARK_LAST_ROLE, /* a process exits; Mark.other: its primary, or NODE_NONE */
-    MARK_FROZEN,
-    MARK_THAWED,
-    /* A host's node timeout changes; Mark.value: the new timeout in ms. The initial timeout is in HostTrack. */
-    MARK_TIMEOUT,
-    MARK_SUSPECTED, /* a node flags Mark.other PFAIL; only the first few such nodes are kept */
-    MARK_FAILED,    /* a node flags the peer Mark.other as FAIL */
-    MARK_CLEARED,   /* a node clears PFAIL or FAIL on Mark.other; the first few are kept */
     MARK_DELAYED,   /* a replica schedules an election; Mark.value: its delay */
     MARK_ASKED,     /* a replica requests votes; Mark.value: the epoch */
-    MARK_WON,       /* a replica wins an election; Mark.value: the epoch */
-    MARK_EXPIRED,   /* an election expires; Mark.value: the epoch */
     MARK_VOTE,      /* a primary votes for the candidate Mark.other in the epoch Mark.value */
     MARK_ROLE,      /* a node changes role; Mark.other: its primary, Mark.value: a RoleReason */
-    MARK_STATE,     /* a node's cluster_state changes; Mark.value: the new ClusterState */
     /* A host's set of writable slots changes; Mark.value: the id of the new set in the pool History.accepted. */
     MARK_CLAIM,
     MARK_CARRIES,   /* the node Mark.other now belongs to the shard Mark.value */
@@ -46,12 +34,7 @@ typedef enum MarkKind {
     MARK_SETTLED,   /* two nodes of one cluster no longer accept writes for any one slot */
     /* An atomic migration pauses writes; Mark.value: the SlotsId of the slots, or SLOTS_EMPTY when writes resume. */
     MARK_PAUSED,
-    MARK_JOINED,       /* Mark.value: 1 once a node has reached cluster_state:ok, 0 after a reset */
-    MARK_COPY_REFUSED, /* a replica cannot load the RDB file of its primary, Mark.other */
-    /* A client was redirected; Mark.value: the slot. This kind does not cause the timeline to be rebuilt. */
-    MARK_REDIRECTED,
-    /* A client operation failed. This kind does not cause the timeline to be rebuilt. */
-    MARK_ERROR,
+    MARK_JOINED, /* Mark.value: 1 once a node has reached cluster_state:ok, 0 after a reset */
     MARK_KIND_COUNT
 } MarkKind;
 
@@ -72,9 +55,6 @@ typedef struct OpenTrack {
 } OpenTrack;
 
 typedef struct HostTrack { /* a host's state at the last record that the History has read */
-    uint64_t seq;          /* the record that added the host */
-    char name[24], zone[24];
-    uint32_t node_timeout_ms;
     ProcessStatus status;
     NodeId node;
     NodeId primary; /* the node's primary, according to the node itself */
@@ -92,11 +72,8 @@ typedef struct HostTrack { /* a host's state at the last record that the History
 typedef struct NodeTrack {
     HostId host;
     uint16_t shard;
-    uint16_t ordinal;     /* 1 for the first node created on its host, and so on */
-    uint32_t doubted;     /* roughly how many other nodes flag this node PFAIL */
-    uint32_t cleared;     /* how many times peers have unflagged this node since its last PFAIL */
-    uint64_t adopted_seq; /* the record at which another host took over this node's ID; 0 if none */
-    HostId former_host;   /* the node's host before another one took over its ID */
+    uint32_t doubted; /* roughly how many other nodes flag this node PFAIL */
+    uint32_t cleared; /* how many times peers have unflagged this node since its last PFAIL */
 } NodeTrack;
 
 typedef struct StepList { /* an operation's planned steps, until a later list replaces them */
@@ -136,73 +113,16 @@ typedef struct MigrationPair { /* slots begin to move from one host to another *
 
 typedef struct OpenedSlot { /* one period in which a slot is MIGRATING or IMPORTING */
     uint64_t seq;
-    /* When the slot became IMPORTING, became MIGRATING, and stopped being IMPORTING. A seq of 0 means "not yet". */
-    Moment imported, migrated, closed;
+    bool is_closed;
     uint16_t slot;
     HostId target;
-    uint32_t keys; /* number of the slot's keys that are at the target so far */
 } OpenedSlot;
-
-/* The events of a migrating slot (slot_news.c). SlotNews.host is the host that acts. */
-typedef enum SlotNewsKind {
-    NEWS_IMPORTS,
-    NEWS_IMPORTS_NOT,
-    NEWS_MIGRATES,
-    NEWS_MIGRATES_NOT,
-    NEWS_KEYS,
-    NEWS_OWNED, /* the target regards itself as the owner */
-    /* All running nodes now know the migrated slot's new owner; SlotNews.host is the node that learned it last. */
-    NEWS_KNOWN,
-    NEWS_ASK,    /* the first ASK redirect to the target */
-    NEWS_MOVED,  /* the first MOVED redirect to the target */
-    NEWS_LEARNT, /* a client's slot map now names the target */
-    /* A node learns the migrated slot's new owner; kept only for the first few nodes. */
-    NEWS_HEARD
-} SlotNewsKind;
-
-typedef struct SlotNews { /* one event of a migrating slot */
-    uint64_t seq;
-    SimTime time;
-    uint32_t keys; /* for NEWS_KEYS: the host's keys in the slot */
-    HostId host;
-    uint16_t slot;
-    uint8_t kind;
-} SlotNews;
-
-#define SLOTS_WATCHED 4u
-typedef struct WatchedSlot { /* a recently migrating slot, and which nodes know its new owner */
-    bool is_used, is_owned, is_known, has_ask, has_moved;
-    uint16_t slot;
-    HostId target;
-    uint32_t heard_count;
-    uint64_t heard[BITSET_WORDS_HOSTS];
-} WatchedSlot;
 
 typedef struct MigrationPulse { /* slot migration starts after a period without any, or stops */
     uint64_t seq;
     SimTime time;
     bool goes_on;
 } MigrationPulse;
-
-/* How a node serves real clients (programs outside the simulator), from best to worst: replies, waits or errors. */
-typedef enum RealLuck { REAL_WELL, REAL_WAITS, REAL_REFUSED } RealLuck;
-typedef struct RealAtNode {
-    uint64_t program; /* hash of the real client's name */
-    HostId host;
-    RealLuck luck;
-} RealAtNode;
-typedef struct RealMark { /* real clients' worst outcome changed, or they lost connections */
-    uint64_t seq;
-    SimTime time;
-    uint32_t lost;
-    HostId host;
-    RealLuck luck;
-} RealMark;
-typedef struct RealTrack {
-    ARRAY_OF(RealAtNode) pairs;
-    ARRAY_OF(RealMark) marks;
-    RealLuck luck; /* the worst current outcome of any real client at any node */
-} RealTrack;
 
 typedef struct History {
     const Trace *trace;
@@ -213,8 +133,6 @@ typedef struct History {
     TraceState outline;
     Migrations migrations;
     ARRAY_OF(uint64_t) interesting; /* notable records, such as faults and elections */
-    /* The records that require the timeline's lanes to be rebuilt. A record may be listed twice. */
-    ARRAY_OF(uint64_t) changes;
     Marks marks[MARK_KIND_COUNT];
     ARRAY_OF(OperationTrack) operations;
     ARRAY_OF(VersionNews) versions;
@@ -222,11 +140,6 @@ typedef struct History {
     ARRAY_OF(MigrationPair) pairs;
     ARRAY_OF(MigrationPulse) pulses;
     ARRAY_OF(OpenedSlot) opened;
-    ARRAY_OF(SlotNews) slot_news;
-    WatchedSlot watched[SLOTS_WATCHED];
-    uint32_t next_watched, running; /* `running`: the number of running processes */
-    ClientParts parts;
-    uint64_t answered_seq; /* the record at which the first client request ended; 0 if none has */
     /* Counts the MIGRATING and IMPORTING states, atomic migrations and reshards in progress; 0 if no slot is moving. */
     uint32_t open_marks;
     BitPool *accepted;            /* the sets of slots for which nodes accept writes */
@@ -234,8 +147,6 @@ typedef struct History {
     uint32_t contested;           /* number of slots for which several nodes accept writes */
     bool is_split;                /* two nodes of one cluster accept writes for the same slot */
     uint16_t shards;              /* number of letters (A, B, ...) given to shards so far */
-    RealTrack real;
-    Text scratch;
 } History;
 
 void history_init(History *history, const Trace *trace);
@@ -244,8 +155,6 @@ void history_deinit(History *history);
 void history_extend(History *history, uint64_t seq);
 /* Reads the next record, which the caller has already decoded. */
 void history_take(History *history, const TraceRecord *record);
-/* Returns the index of the first event at or after `time`, among the first `count` events in `marks`. */
-uint32_t marks_from(const Marks *marks, SimTime time, uint32_t count);
 
 /* Recomputes the slots for which a host accepts writes, and gives it a shard if it needs one (history_claims.c). */
 void history_claim(History *history, HostId host, const TraceRecord *record);
@@ -269,22 +178,12 @@ void track_steps(OperationTrack *track, const TraceRecord *record);
 void track_steps_deinit(OperationTrack *track);
 /* Returns the multi-step operation that is running at record `seq`, or else the most recent one, or else NULL. */
 const OperationTrack *history_procedure(const History *history, uint64_t seq);
-/* Replaces *procedure with the state of the multi-step operation at a moment that the History has already read. */
-void procedure_at(const Model *model, uint64_t seq, SimTime time, ProcedureModel *procedure);
 /* Notes that slots begin to move from `source` to `target`. */
 void history_pair(History *history, HostId source, HostId target, const TraceRecord *record);
 /* Adds `change` to the count of migrations in progress (History.open_marks), and notes when it leaves or reaches 0. */
 void history_open_marks(History *history, int32_t change, const TraceRecord *record);
 /* Updates History.opened from a SLOT_OPENED, SLOT_KEYS or SLOT_CLOSED record. */
 void history_opened_slot(History *history, const TraceRecord *record);
-/* Adds the event in a SLOT_OPENED, SLOT_KEYS or SLOT_CLOSED record to History.slot_news, the log of migrating slots. */
-void history_slot_news(History *history, const TraceRecord *record);
-void history_hears(History *history, const TraceRecord *record); /* reads a PEER_SLOTS record */
-void history_set_status(History *history, const TraceRecord *record, ProcessStatus status);
-void history_sent_on(History *history, const TraceRecord *record); /* reads a REDIRECTED record */
-void history_client_learns(History *history, const TraceRecord *record, const char *changes);
-void history_real(History *history, const TraceRecord *record); /* reads a REAL_CLIENTS record */
-void history_real_deinit(History *history);
 void history_mark(History *history, MarkKind kind, const TraceRecord *record, NodeId other,
                   uint64_t value);
 
@@ -302,10 +201,6 @@ struct ModelCache {
     uint64_t rules_hash, claims_hash;
     bool fresh; /* the Model's derived fields must all be computed anew */
 };
-
-/* Writes the name of one side of a partition, such as "zone a + zone b". `island_of` gives each host's side. */
-void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t island,
-                  NameStyle style, char out[ISLAND_NAME_SIZE]);
 
 /* Each model_derive_* function computes one part of a Model from its TraceState. model.c calls them in this order. */
 void model_derive_rows(Model *model);

@@ -79,16 +79,11 @@ static bool is_first(const TraceState *state, const uint16_t *island_of, uint32_
     return true;
 }
 
-/* "room 2" beside "room 1" is "2". */
-static const char *after_shared_word(const char *zone, const char *first)
+void model_island_name(const Model *model, uint16_t island, char out[ISLAND_NAME_SIZE])
 {
-    const char *space = strchr(zone, ' ');
-    return space && strncmp(zone, first, (size_t)(space - zone) + 1) == 0 ? space + 1 : zone;
-}
-
-void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t island,
-                  NameStyle style, char out[ISLAND_NAME_SIZE])
-{
+    const TraceState *state = &model->state;
+    uint16_t island_of[HOSTS_MAX] = {0};
+    for (uint32_t i = 0; i < model->hosts.count; i++) island_of[i] = model->hosts.items[i].island;
     char zone[ZONE_NAME_SIZE];
     size_t used = 0;
     const HostState *first = NULL, *parted = NULL; /* nodes; parted: not all of its zone is there */
@@ -99,25 +94,12 @@ void islands_name(const TraceState *state, const uint16_t *island_of, uint16_t i
         if (!is_first(state, island_of, i)) continue;
         if (!is_whole(state, island_of, i)) parted = host;
         model_zone_name(host->zone, zone);
-        used += (size_t)snprintf(
-            out + used, ISLAND_NAME_SIZE - used, "%s%s",
-            !used                  ? ""
-            : style == NAMES_LABEL ? "+"
-                                   : " + ",
-            used && style == NAMES_LABEL ? after_shared_word(host->zone, first->zone) : zone);
+        used +=
+            (size_t)snprintf(out + used, ISLAND_NAME_SIZE - used, "%s%s", used ? " + " : "", zone);
     }
     if (used > 0 && !parted && used < ISLAND_NAME_SIZE) return;
     if (first) snprintf(out, ISLAND_NAME_SIZE, "%s's side", first->name);
     else snprintf(out, ISLAND_NAME_SIZE, "Side %u", island + 1u);
-}
-
-void model_island_name(const Model *model, uint16_t island, char out[ISLAND_NAME_SIZE])
-{
-    uint32_t hosts = model->hosts.count;
-    uint16_t *island_of = mem_alloc(NULL, (hosts + 1) * sizeof(*island_of));
-    for (uint32_t i = 0; i < hosts; i++) island_of[i] = model->hosts.items[i].island;
-    islands_name(&model->state, island_of, island, NAMES_SENTENCE, out);
-    mem_free(NULL, island_of, (hosts + 1) * sizeof(*island_of));
 }
 
 /* --- majorities --- */

@@ -45,7 +45,7 @@ static OpenedSlot *find_opened(History *history, uint16_t slot)
 {
     for (uint32_t i = history->opened.count, n = 0; i-- > 0 && n < OPENED_BACK; n++) {
         OpenedSlot *opened = &history->opened.items[i];
-        if (opened->slot == slot && opened->closed.seq == 0) return opened;
+        if (opened->slot == slot && !opened->is_closed) return opened;
     }
     return NULL;
 }
@@ -61,24 +61,14 @@ void history_opened_slot(History *history, const TraceRecord *record)
             opened = &history->opened.items[history->opened.count - 1];
         }
         if (payload->importing) opened->target = record->host;
-        Moment *moment = payload->importing ? &opened->imported : &opened->migrated;
-        if (moment->seq == 0) *moment = (Moment){record->seq, record->time};
-    } else if (record->type == TRACE_SLOT_KEYS) {
-        OpenedSlot *opened = find_opened(history, record->u.SLOT_KEYS.slot);
-        if (opened && opened->target == record->host) opened->keys = record->u.SLOT_KEYS.keys;
-    } else {
+    } else if (record->type == TRACE_SLOT_CLOSED) {
         OpenedSlot *opened = find_opened(history, record->u.SLOT_CLOSED.slot);
         bool is_end = opened && (opened->target == HOST_NONE || opened->target == record->host);
-        if (is_end) opened->closed = (Moment){record->seq, record->time};
+        if (is_end) opened->is_closed = true;
     }
 }
 
 /* --- deriving --- */
-
-static SimTime time_of(Moment moment, uint64_t seq)
-{
-    return moment.seq && moment.seq <= seq ? moment.time : SIM_TIME_NEVER;
-}
 
 /* Of this migration, which began with record `from`. */
 static void derive_slot(const History *history, uint64_t from, uint64_t seq,
@@ -89,18 +79,6 @@ static void derive_slot(const History *history, uint64_t from, uint64_t seq,
     const OpenedSlot *last = &history->opened.items[count - 1];
     if (last->seq < from) return;
     migration->slot = last->slot;
-    migration->imported = time_of(last->imported, seq);
-    migration->migrated = time_of(last->migrated, seq);
-    migration->closed = time_of(last->closed, seq);
-    if (migration->closed != SIM_TIME_NEVER) migration->keys = last->keys;
-}
-
-/* What came first since record `from`. */
-static SimTime first_migrated(const History *history, uint64_t from, uint64_t seq)
-{
-    uint32_t first = array_until(&history->opened, from - 1);
-    if (first == array_until(&history->opened, seq)) return SIM_TIME_NEVER;
-    return time_of(history->opened.items[first].migrated, seq);
 }
 
 static const MigrationPulse *last_pulse(const History *history, uint64_t seq)
@@ -147,17 +125,14 @@ void model_derive_migration(Model *model)
     array_clear(&migration->nodes);
     *migration = (MigrationModel){
         .nodes = migration->nodes, .slot = SLOT_COUNT, .source = HOST_NONE, .target = HOST_NONE};
-    migration->imported = migration->migrated = migration->closed = SIM_TIME_NEVER;
-    migration->since = migration->first_migrated = SIM_TIME_NEVER;
     uint32_t round = 0;
     if (count == 0) return;
     while (!history->pairs.items[--first].is_first) {
     }
-    uint32_t begun = first;
     for (uint32_t i = first; i < count; i++) {
         const MigrationPair *pair = &history->pairs.items[i];
         bool begins = pair->after_rest && (i == first || pair->seq != pair[-1].seq);
-        if (begins && is_reversed(model, i, count, round)) round++, begun = i;
+        if (begins && is_reversed(model, i, count, round)) round++;
         add_node(model, pair->source, false, pair->time, round);
         add_node(model, pair->target, true, pair->time, round);
     }
@@ -165,9 +140,6 @@ void model_derive_migration(Model *model)
     migration->source = last->source;
     migration->target = last->target;
     derive_slot(history, history->pairs.items[first].seq, model->state.seq, migration);
-    const MigrationPair *begin = &history->pairs.items[begun];
-    migration->since = begin->time;
-    migration->first_migrated = first_migrated(history, begin->seq, model->state.seq);
     const MigrationPulse *pulse = last_pulse(history, model->state.seq);
     migration->ended = pulse && !pulse->goes_on ? pulse->time : SIM_TIME_NEVER;
 }

@@ -175,8 +175,6 @@ typedef struct ProcedureStep {
     uint32_t slots;
     uint16_t shard;       /* the shard that this step of the operation acts on, or SHARD_NONE */
     SimTime begun, ended; /* SIM_TIME_NEVER means "not yet" */
-    /* The step's expected duration, from the operation's completed steps of the same kind; 0 if there are none. */
-    SimSpan guess;
 } ProcedureStep;
 typedef struct ProcedureModel {
     uint64_t seq; /* the record that began the multi-step operation; 0 if there was none */
@@ -189,8 +187,6 @@ typedef struct ProcedureModel {
     uint32_t before;      /* steps already done by interrupted operations of the same name */
     ARRAY_OF(ProcedureStep) steps;
     uint32_t now; /* index of the operation's current step; steps.count when all are done */
-    SimSpan left; /* estimated time remaining for all steps; 0 if unknown, or if nothing remains */
-    bool is_left_known; /* false if `left` omits a step of a kind that has never been timed */
     uint64_t restarted[BITSET_WORDS_HOSTS]; /* hosts that the operation has restarted */
 } ProcedureModel;
 
@@ -209,12 +205,6 @@ typedef struct MigrationModel { /* the most recent migration */
     /* The sources and targets, in the order in which they joined the migration; empty if there was no migration. */
     ARRAY_OF(MigrationNode) nodes;
     uint16_t slot; /* the slot that began to migrate last; SLOT_COUNT if there is none yet */
-    uint32_t keys; /* keys of `slot` at the target when it stopped importing the slot */
-    /* When `slot` was set to IMPORTING on the target, to MIGRATING on the source, and closed on the target.
-     * SIM_TIME_NEVER means "not yet". */
-    SimTime imported, migrated, closed;
-    /* When the migration began or last reversed its direction, and when the first slot after that became MIGRATING. */
-    SimTime since, first_migrated;
     HostId source, target; /* of the latest slot migration; HOST_NONE if unknown */
     /* When the last slot stopped migrating; SIM_TIME_NEVER while the migration continues. */
     SimTime ended;
@@ -315,8 +305,6 @@ static inline bool model_open_slot_seen(const OpenSlotModel *entry, HostId obser
 }
 /* Returns true, and sets *found, if `slot` is MIGRATING or IMPORTING on `observer` (HOST_NONE: on any node). */
 bool model_slot_is_open(const Model *model, uint16_t slot, HostId observer, OpenSlotModel *found);
-/* The last recorded number of keys that a host has in a migrating slot, even after the slot has been closed there. */
-uint32_t model_slot_keys(const Model *model, uint16_t slot, HostId host);
 /* Returns the next (direction +1) or previous (-1) notable record from `seq`, or 0: a fault, PFAIL, FAIL, an election,
  * a change of role or cluster_state, or a step or question of the script. */
 uint64_t model_interesting(Model *model, uint64_t seq, int direction);
@@ -337,90 +325,6 @@ typedef struct ServiceSpan {
 typedef ARRAY_OF(ServiceSpan) ServiceSpans;
 /* Replaces *spans with the hosts that accepted writes for a slot, from its first owner up to `until`. */
 void model_service(const Model *model, uint16_t slot, SimTime until, ServiceSpans *spans);
-
-/* --- the timeline --- */
-
-typedef enum LaneMark {
-    LANE_BAR,
-    LANE_TICK,
-    LANE_EXPECTED, /* the expiry of a timer that is already set; may be in the future */
-    LANE_PLANNED   /* a bar in the future: the estimated time of an operation's step */
-} LaneMark;
-
-typedef enum LaneTexture { LANE_PLAIN, LANE_DOTS, LANE_STRIPES } LaneTexture;
-
-typedef struct LaneSpan {
-    LaneMark mark;
-    SimTime from, to; /* equal unless the span is a bar, which has a duration */
-    char text[96];
-    bool danger;
-    bool open;      /* the bar has not ended, and is drawn up to now */
-    uint16_t shard; /* the shard whose colour the span has; SHARD_NONE for a neutral colour */
-    LaneTexture texture;
-    uint16_t toward; /* a migration target's shard; its colour dots or stripes the bar */
-} LaneSpan;
-
-/* The quantity that a lane (row) of the timeline plots as a curve, in addition to its bars and ticks. */
-typedef enum LaneCurve {
-    CURVE_NONE,
-    CURVE_ARRIVED,        /* slots that an operation has moved to a target so far */
-    CURVE_KEYS,           /* keys of the migrating slot: at the target, and in total */
-    CURVE_REDIRECTS,      /* client redirects in each interval of the timeline */
-    CURVE_REDIRECTS_SLOT, /* client redirects for the migrating slot only */
-    CURVE_ERRORS,         /* client operations that failed */
-    /* viz/scene/measured.h, not the model, supplies the values of CURVE_REQUESTS and CURVE_SLOWEST. */
-    CURVE_REQUESTS, /* the number of client operations */
-    CURVE_SLOWEST   /* p99 latency */
-} LaneCurve;
-
-typedef struct Lane {
-    char label[24];           /* "" if this lane continues the one above */
-    char short_label[24];     /* used where `label` does not fit */
-    ARRAY_OF(LaneSpan) spans; /* the lane's bars and ticks, sorted by start time */
-    LaneCurve curve;
-    HostId curve_host;         /* for CURVE_ARRIVED: the migration target; HOST_NONE for all */
-    uint16_t curve_shard;      /* the shard whose colour the curve has, or SHARD_NONE */
-    uint32_t high;             /* the curve's value at the top edge of the lane */
-    ARRAY_OF(uint32_t) values; /* the curve: one value for each interval up to now */
-    uint16_t under_shard;      /* for CURVE_KEYS: the source's shard, for the rear curve's colour */
-    /* For CURVE_KEYS: the keys at source and target together, drawn behind `values`. */
-    ARRAY_OF(uint32_t) under;
-} Lane;
-
-typedef struct LaneMoving { /* a single migrating slot, which gets its own rows in the timeline */
-    bool is_shown;
-    bool hides_owner; /* hide which nodes know the new owner, as a question asks about it */
-    uint16_t slot;
-    HostId source, target;
-    SimTime since;
-} LaneMoving;
-
-typedef struct LaneOptions {
-    SimTime from, to; /* the time range of the timeline */
-    SimTime until;    /* 0, or a time after the model's up to which the timeline shows events */
-    uint32_t bins;    /* number of intervals in which the timeline counts records; 0 for none */
-    int slot;         /* a slot whose successive owners get a row in the timeline; -1 for none */
-    LaneMoving moving;
-    uint32_t max_lanes; /* most rows of the timeline; the least important ones are left out */
-} LaneOptions;
-
-typedef struct LanesCache LanesCache;
-
-/* The lanes (rows) of the timeline: faults, suspicions, roles and cluster_state (one lane per island during a
- * partition), and the density of records. A zeroed struct is empty. Except for expected and planned spans, the lanes
- * show nothing after model->time or options->until. */
-typedef struct Lanes {
-    ARRAY_OF(Lane) lanes; /* elements beyond `count` keep their memory for reuse */
-    ARRAY_OF(uint32_t) density;
-    LanesCache *cache;
-} Lanes;
-/* Fills the timeline's lanes (rows). This is cheap if little has changed since the last call. Lanes cache data of one
- * run, so call lanes_deinit before using them for another. */
-void lanes_build(Lanes *lanes, const Model *model, const LaneOptions *options);
-void lanes_deinit(Lanes *lanes);
-/* Writes the timeline as text: one line per lane, with times in seconds, and then the counts of records. "!" marks
- * danger, ">" a bar that has not ended, and "~" an expected event. */
-void lanes_dump(const Lanes *lanes, Text *out);
 
 /* Whether the trace records the conditions of servers, such as pauses. Also true for a test's model without a trace. */
 static inline bool model_has_observations(const Model *model)

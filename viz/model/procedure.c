@@ -124,40 +124,10 @@ static void add_before(const Until *until, const OperationTrack *track, Procedur
     procedure->before = procedure->steps.count;
 }
 
-static uint32_t size_of(const ProcedureStep *step)
+void model_derive_procedure(Model *model)
 {
-    return step->kind == STEP_MOVE && step->slots > 0 ? step->slots : 1;
-}
-
-/* How long a step takes: as long as those of its kind on average; slots take as long as they are many. */
-static void guess(ProcedureModel *procedure)
-{
-    SimSpan took[STEP_REMOVE + 1] = {0};
-    uint64_t sizes[STEP_REMOVE + 1] = {0};
-    for (uint32_t i = 0; i < procedure->now; i++) {
-        const ProcedureStep *step = &procedure->steps.items[i];
-        took[step->kind] += step->ended - step->begun;
-        sizes[step->kind] += size_of(step);
-    }
-    procedure->is_left_known = true;
-    for (uint32_t i = 0; i < procedure->steps.count; i++) {
-        ProcedureStep *step = &procedure->steps.items[i];
-        if (sizes[step->kind] > 0)
-            step->guess = took[step->kind] / sizes[step->kind] * size_of(step);
-        else if (i >= procedure->now) procedure->is_left_known = false;
-    }
-}
-
-static SimSpan step_left(const ProcedureModel *procedure, SimTime now)
-{
-    if (procedure->ended || procedure->now >= procedure->steps.count) return 0;
-    const ProcedureStep *step = &procedure->steps.items[procedure->now];
-    SimSpan since = step->begun == SIM_TIME_NEVER ? 0 : now - step->begun;
-    return step->guess > since ? step->guess - since : 0;
-}
-
-void procedure_at(const Model *model, uint64_t seq, SimTime time, ProcedureModel *procedure)
-{
+    ProcedureModel *procedure = &model->procedure;
+    uint64_t seq = model->state.seq;
     const OperationTrack *track = history_procedure(&model->cache->history, seq);
     Until until = {model, seq};
     array_clear(&procedure->steps);
@@ -174,19 +144,9 @@ void procedure_at(const Model *model, uint64_t seq, SimTime time, ProcedureModel
     }
     add_before(&until, track, procedure);
     add_track(&until, track, procedure);
-    guess(procedure);
     for (uint32_t i = 0; i < procedure->now; i++) {
         const ProcedureStep *step = &procedure->steps.items[i];
         if (step->kind == STEP_RESTART && step->host < HOSTS_MAX)
             bitset_add(procedure->restarted, step->host);
     }
-    if (procedure->ended) return;
-    procedure->left = step_left(procedure, time);
-    for (uint32_t i = procedure->now + 1; i < procedure->steps.count; i++)
-        procedure->left += procedure->steps.items[i].guess;
-}
-
-void model_derive_procedure(Model *model)
-{
-    procedure_at(model, model->state.seq, model->time, &model->procedure);
 }

@@ -49,7 +49,7 @@
     OPTION(LENS, CHOICE, "--lens", "NAME", "point of view", .choices = "truth, node, client"), \
     OPTION(TAB, CHOICE, "--tab", "NAME", "side panel", \
            .choices = "inspector, why, agreement, metrics, console, source, commands, sequence, events, log, " \
-                      "requests, slots, timeline")
+                      "slots, requests, timeline")
 #define APPEARANCE \
     OPTION(SIZE, TEXT, "--size", "WxH", "the size in pixels", .fallback = "1920x1080"), \
     OPTION(SCALE, TEXT, "--scale", "F", "text scale of plots, results and the exam, from 0.5 to 4"), \

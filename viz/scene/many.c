@@ -40,13 +40,6 @@ const OperationModel *many_slots(const Model *model, const UiState *ui)
     return is_fast(model, ui) ? operation : NULL;
 }
 
-bool many_had(const Model *model, const UiState *ui, uint16_t slot)
-{
-    const OperationModel *operation = &model->operation;
-    return operation->seq > 0 && operation->ended && operation->moved >= 2 &&
-           bitset_has(operation->moved_slots, slot) && is_fast(model, ui);
-}
-
 void many_clients(const Model *model, const UiState *ui, uint64_t clients[BITSET_WORDS_HOSTS])
 {
     memset(clients, 0, BITSET_WORDS_HOSTS * sizeof(*clients));

@@ -1,7 +1,4 @@
-/* many.h -- This module decides whether the panels show one migrating slot in detail, or many slots together.
- *
- * The detailed picture would flicker at more than MANY_A_SECOND slots per second of playback. Then the slot map, the
- * list of owners and the stage show all slots of the operation at once (docs/internals/view.md §14). */
+/* many.h -- This module finds migrations that are too fast to show slot by slot, and the clients that are active. */
 #ifndef SCENE_MANY_H
 #define SCENE_MANY_H
 
@@ -17,8 +14,6 @@
 /* Returns the migration whose slots are drawn together instead of one by one. Returns NULL if there is none, or if the
  * view shows one node's beliefs or one client's slot map. */
 const OperationModel *many_slots(const Model *model, const UiState *ui);
-/* Returns true if the last migration has ended, and moved this slot too fast for it to be shown individually. */
-bool many_had(const Model *model, const UiState *ui, uint16_t slot);
 
 /* A client is drawn as active if it has a slot map, and got a result or a redirect at most this long ago. */
 #define MANY_LATELY ((SimSpan)10 * SIM_SEC)

@@ -8,7 +8,7 @@ typedef struct Kept {
 } Kept;
 
 struct Measured {
-    Kept series, lanes, rates, tables[METRIC_SLOT + 1];
+    Kept series, rates, tables[METRIC_SLOT + 1];
     ClientImpact impact;
     SimTime impact_time;
     uint64_t impact_seq; /* of the index then */
@@ -23,7 +23,6 @@ void run_index_drop(RunIndex *index)
 {
     if (!index->measured) return;
     array_deinit(NULL, &index->measured->series.rows);
-    array_deinit(NULL, &index->measured->lanes.rows);
     array_deinit(NULL, &index->measured->rates.rows);
     for (uint32_t i = 0; i <= METRIC_SLOT; i++)
         array_deinit(NULL, &index->measured->tables[i].rows);
@@ -74,45 +73,9 @@ ClientImpact measured_impact(const UiState *ui, const Model *model)
         kept->impact = impact_of(index->measure, time);
     kept->impact_time = time;
     kept->impact_seq = index->seq;
+    /* Requests are counted per tick, but a loss must appear at the moment at which the caption reports it. */
+    const Discards *discards = &index->facts->discards;
+    kept->impact.discarded = discards_within(discards, HOST_NONE, (Stretch){0, model->time + 1});
+    kept->impact.at_risk = discards_at_risk(discards, model->time);
     return kept->impact;
-}
-
-/* Each bin has the numbers of the whole seconds in which its middle lies: bins themselves are no multiple of
- * the time in which requests are counted. */
-static void fill_lane(Lane *lane, const Kept *kept, const LaneOptions *options)
-{
-    const MetricsRows *rows = &kept->rows;
-    SimSpan bin = (options->to - options->from) / options->bins;
-    lane->high = 1;
-    for (uint32_t i = 0; i < options->bins; i++) {
-        SimTime middle = options->from + bin * i + bin / 2;
-        uint64_t index = (middle - kept->from) / kept->span;
-        if (index >= rows->count || kept->from + (index + 1) * kept->span > kept->to) break;
-        const MetricsRow *row = &rows->items[index];
-        uint64_t value = lane->curve == CURVE_REQUESTS ? row->operations + row->failed
-                                                       : row->p99 / (10 * SIM_US);
-        uint32_t shown = value > UINT32_MAX / 2 ? UINT32_MAX / 2 : (uint32_t)value;
-        array_push(NULL, &lane->values, shown);
-        if (shown > lane->high) lane->high = shown;
-    }
-    lane->high += lane->high / 4; /* it does not touch the lane above */
-}
-
-void measured_lanes(Lanes *lanes, const UiState *ui, const LaneOptions *options, SimTime now)
-{
-    const RunIndex *index = ui->index;
-    bool has_curves = false;
-    if (options->until > now) now = options->until;
-    SimTime until = now / SIM_SEC * SIM_SEC, from = options->from / SIM_SEC * SIM_SEC;
-    for (uint32_t i = 0; i < lanes->lanes.count; i++)
-        has_curves |= lanes->lanes.items[i].curve >= CURVE_REQUESTS;
-    if (!has_curves || !index || !index->measured || options->bins == 0 || until <= from) return;
-    SimSpan span = ((options->to - options->from) / options->bins / SIM_SEC + 1) * SIM_SEC;
-    Kept *kept = &index->measured->lanes;
-    if (is_new(kept, from, until, span))
-        metrics_series(index->measure, METRIC_ALL, 0, from, until, span, &kept->rows);
-    for (uint32_t i = 0; i < lanes->lanes.count; i++) {
-        Lane *lane = &lanes->lanes.items[i];
-        if (lane->curve >= CURVE_REQUESTS) fill_lane(lane, kept, options);
-    }
 }

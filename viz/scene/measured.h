@@ -15,7 +15,5 @@ const MetricsRows *measured_table(const UiState *ui, MetricKind kind, SimTime fr
 
 /* Returns the outage, the failed requests and the discarded writes of the run up to the model's moment. */
 ClientImpact measured_impact(const UiState *ui, const Model *model);
-/* Fills in the timeline's curves of requests and p99 latency, up to `now` or options->until, whichever is later. */
-void measured_lanes(Lanes *lanes, const UiState *ui, const LaneOptions *options, SimTime now);
 
 #endif

@@ -1,6 +1,4 @@
-/* procedure.h -- These functions describe a "procedure": a multi-step operation such as a rolling restart.
- *
- * Only the shard of the current step is coloured in the timeline; the others are grey. */
+/* procedure.h -- These functions describe a "procedure": a multi-step operation such as a rolling restart. */
 #ifndef SCENE_PROCEDURE_H
 #define SCENE_PROCEDURE_H
 

@@ -11,7 +11,7 @@
 
 /* What the view shows: the true state, one node's beliefs, or one client's slot map. */
 typedef enum Lens { LENS_TRUTH, LENS_NODE, LENS_CLIENT } Lens;
-/* What the side panel shows. The first eleven are in the order of the values of --tab. */
+/* What the side panel shows. Those up to DOCK_SLOTS are in the order of the values of --tab. */
 typedef enum DockTab {
     DOCK_INSPECTOR,
     DOCK_WHY,
@@ -23,9 +23,7 @@ typedef enum DockTab {
     DOCK_SEQUENCE,
     DOCK_EVENTS,
     DOCK_LOG,
-    DOCK_REQUESTS,
     DOCK_SLOTS,
-    DOCK_TIMELINE,
     DOCK_TABLE, /* the CLUSTER NODES of the selected node */
     DOCK_COUNT
 } DockTab;
@@ -54,9 +52,7 @@ typedef struct UiState {
     bool is_simplified; /* for a newcomer: fewer numbers and controls, a key and hints */
     int prediction;     /* the user's answer to the question, from 1; 0 if none yet */
     bool question_open; /* a question awaits its answer, so the future is hidden */
-    SimTime view_from, view_to; /* the range of time that the timeline shows */
-    SimTime known_to;           /* end of what has been simulated */
-    SimTime seen_to;            /* the latest virtual time shown so far; 0 means the current time */
+    SimTime known_to;   /* end of what has been simulated */
     Point mouse;
     char message[160]; /* the last message to the user, such as why an action was refused */
 

@@ -275,7 +275,12 @@ static void expand(const SlotWalk *walk, const Model *model, const char *text, T
         case 'C':
             append_count(out, bitpool_members(model->state.slots, walk->atomic_slots), "slot");
             break;
-        case 'K': append_count(out, model_slot_keys(model, walk->slot, walk->from), "key"); break;
+        case 'K': {
+            OpenSlotModel open = {0};
+            model_slot_is_open(model, walk->slot, walk->from, &open);
+            append_count(out, open.source_keys, "key");
+            break;
+        }
         default: text_append(out, "%c", *text);
         }
     }

@@ -1,5 +1,5 @@
-/* commands.c -- the tab "Commands": what operators have sent to the nodes, and the replies, newest
- * last. Commands by hand and those of redis-cli --cluster look the same.
+/* commands.c -- the tab "Commands": what the script, the terminal and redis-cli --cluster have sent, and the replies,
+ * newest last. If a node or client is selected, only its commands are listed.
  *
  * Below them, in grey, stands what redis-cli will send next (next_commands.h).
  *
@@ -17,7 +17,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define ROWS_MAX   64u
+#define ROWS_MAX   1000u
 #define PADDING_X  12.0f
 #define PADDING_Y  10.0f
 #define TIME_WIDTH 62.0f
@@ -27,9 +27,9 @@
 
 typedef struct CommandRow {
     SimTime time;
-    HostId host;
-    uint32_t count; /* so many times in a row, at several nodes */
-    uint64_t reply; /* record; 0: none yet */
+    HostId host, client; /* `client` is HOST_NONE unless a client machine sent the command */
+    uint32_t count;      /* so many times in a row, at several nodes */
+    uint64_t reply;      /* record; 0: none yet */
     char line[LINE_SIZE];
 } CommandRow;
 
@@ -110,16 +110,21 @@ static bool tell_reply(const Model *model, const CommandRow *row, char *out, siz
     snprintf(out, size, row->reply ? "" : "pending");
     if (!row->reply) return false;
     trace_get(model->trace, row->reply, &record);
-    TraceText reply = record.u.CALL_REPLIED.reply;
+    TraceText reply = record.type == TRACE_REQUEST_ENDED ? record.u.REQUEST_ENDED.reply
+                                                         : record.u.CALL_REPLIED.reply;
     if (reply.size == 0) return false;
     bool is_list = reply.chars[0] == '*', is_text = reply.chars[0] == '$';
-    bool is_reply = strchr("+-:$*", reply.chars[0]) != NULL;
+    bool is_reply = strchr("+-:$*_", reply.chars[0]) != NULL;
     int length = (int)reply.size - is_reply;
     if (is_list) {
         int count = 0;
         sscanf(reply.chars + 1, "%5d", &count);
         snprintf(out, size, has_subcommand(row, "getkeysinslot") ? "%d key%s" : "%d row%s", count,
                  count == 1 ? "" : "s");
+    } else if (reply.chars[0] == '_') {
+        snprintf(out, size, "(nil)");
+    } else if (is_text && reply.size + 2 <= size && !memchr(reply.chars, '\n', reply.size)) {
+        snprintf(out, size, "\"%.*s\"", length, reply.chars + 1);
     } else if (is_text) {
         snprintf(out, size, "%d bytes", length);
     } else {
@@ -138,6 +143,7 @@ static bool add_row(CommandRows *rows, uint32_t most, const CommandRow *row)
         CommandRow *later = &rows->items[rows->count - 1];
         if (strcmp(later->line, row->line) == 0) {
             later->count++;
+            if (later->host != row->host) later->host = HOST_NONE;
             later->time = row->time;
             return true;
         }
@@ -145,6 +151,11 @@ static bool add_row(CommandRows *rows, uint32_t most, const CommandRow *row)
     if (rows->count == ROWS_MAX || rows->count == most) return false;
     rows->items[rows->count++] = *row;
     return true;
+}
+
+static bool is_selected(const Scene *scene, HostId host)
+{
+    return scene->ui->selected == HOST_NONE || scene->ui->selected == host;
 }
 
 /* The last `most` rows up to the model's moment. */
@@ -156,9 +167,10 @@ static void find_rows(const Scene *scene, uint32_t most, CommandRows *rows)
     } replies[REPLIES] = {{0}};
     const RunIndex *index = scene->ui->index;
     rows->count = 0;
-    uint32_t at = index ? array_until(&index->orders, scene->model->state.seq) : 0;
+    uint32_t at = index ? array_until(&index->calls, scene->model->state.seq) : 0;
     while (at-- > 0) {
-        const IndexEntry *entry = &index->orders.items[at];
+        const IndexEntry *entry = &index->calls.items[at];
+        if (!is_selected(scene, entry->host) && !is_selected(scene, entry->to)) continue;
         uint32_t place = entry->call % REPLIES;
         if (entry->is_end) {
             replies[place].call = entry->call;
@@ -166,10 +178,17 @@ static void find_rows(const Scene *scene, uint32_t most, CommandRows *rows)
             continue;
         }
         TraceRecord record;
-        CommandRow row = {.time = entry->time, .host = entry->host, .count = 1};
-        if (replies[place].call == entry->call) row.reply = replies[place].seq;
         trace_get(scene->model->trace, entry->seq, &record);
-        emit_command(scene->model, record.u.CALL_SENT.command, row.line);
+        if (record.type == TRACE_COMMAND) continue; /* a fault or another input of the simulator */
+        bool is_request = record.type == TRACE_REQUEST_SENT;
+        CommandRow row = {.time = entry->time,
+                          .host = is_request ? entry->to : entry->host,
+                          .client = is_request ? entry->host : HOST_NONE,
+                          .count = 1};
+        if (replies[place].call == entry->call) row.reply = replies[place].seq;
+        emit_command(scene->model,
+                     is_request ? record.u.REQUEST_SENT.command : record.u.CALL_SENT.command,
+                     row.line);
         if (!add_row(rows, most, &row)) return;
     }
 }
@@ -186,13 +205,15 @@ static void draw_row(const Scene *scene, Rect line, const CommandRow *row, bool 
     char time[24];
     snprintf(time, sizeof(time), "%.3f", (double)row->time / 1e9);
     label_in(ui, rect_take_left(&rest, TIME_WIDTH), ALIGN_LEFT, 0, TYPE_TABLE, theme->text3, time);
-    Rect host = rect_take_left(&rest, HOST_WIDTH);
-    char prompt[40];
-    snprintf(prompt, sizeof(prompt), "%s>",
-             row->count > 1 ? "all" : panel_host(scene->model, row->host));
+    char prompt[64];
+    bool has_client = row->client != HOST_NONE;
+    snprintf(prompt, sizeof(prompt), "%s%s%s>",
+             has_client ? panel_host(scene->model, row->client) : "", has_client ? " at " : "",
+             row->host == HOST_NONE ? "all" : panel_host(scene->model, row->host));
+    Rect host = rect_take_left(&rest, fmaxf(HOST_WIDTH, label_width(ui, TYPE_TABLE, prompt) + 8));
     label_in(ui, host, ALIGN_LEFT, 0, TYPE_TABLE, theme->text3, prompt);
     float reply = label_width(ui, TYPE_TABLE, words);
-    if (reply > rest.w / 2) reply = rest.w / 2;
+    reply = fminf(reply, fmaxf(rest.w / 2, rest.w - label_width(ui, TYPE_TABLE, row->line) - 16));
     /* Until its reply comes, a long command gets the room of the word "pending". */
     if (!row->reply && label_width(ui, TYPE_TABLE, row->line) > rest.w) reply = 0;
     label_in(ui, rect_take_right(&rest, reply), ALIGN_LEFT, 0, TYPE_TABLE,
@@ -228,27 +249,30 @@ static void draw_next(const Scene *scene, Rect line, const NextCommand *next)
 void dock_commands(const Scene *scene, Rect rect)
 {
     NextCommand next[NEXT_MAX];
-    CommandRows rows;
+    CommandRows *rows = mem_alloc(NULL, sizeof(*rows));
     Rect inside = rect_inset(rect, PADDING_X, PADDING_Y);
     float pitch = type_style(TYPE_TABLE, scene->draw.projector).line + 1;
     uint32_t fits = inside.h > pitch ? (uint32_t)(inside.h / pitch) : 1;
     uint32_t skip = scene->ui->dock_first;
-    uint32_t coming = skip == 0 ? next_commands(scene->model, scene->ui->index, fits / 2, next) : 0;
+    uint32_t coming = skip == 0 && scene->ui->selected == HOST_NONE
+                          ? next_commands(scene->model, scene->ui->index, fits / 2, next)
+                          : 0;
     fits -= coming;
-    find_rows(scene, fits + skip, &rows);
-    if (rows.count == 0) {
-        dock_sentence(scene, rect, "No operator has sent a command yet.");
-        return;
-    }
-    if (skip + fits > rows.count) skip = rows.count > fits ? rows.count - fits : 0;
-    uint32_t shown = rows.count - skip < fits ? rows.count - skip : fits;
+    find_rows(scene, fits + skip, rows);
+    if (rows->count == 0)
+        dock_sentence(scene, rect,
+                      "No script or operator has sent a command here. The Node tab of a client "
+                      "lists its workload.");
+    if (skip + fits > rows->count) skip = rows->count > fits ? rows->count - fits : 0;
+    uint32_t shown = rows->count - skip < fits ? rows->count - skip : fits;
     for (uint32_t i = 0; i < shown; i++) {
         Rect line = {inside.x, inside.y + pitch * (float)i, inside.w, pitch};
         uint32_t at = skip + shown - 1 - i;
-        draw_row(scene, line, &rows.items[at], at == 0);
+        draw_row(scene, line, &rows->items[at], at == 0);
     }
-    for (uint32_t i = 0; i < coming; i++) {
+    for (uint32_t i = 0; i < coming && shown > 0; i++) {
         Rect line = {inside.x, inside.y + pitch * (float)(shown + i), inside.w, pitch};
         draw_next(scene, line, &next[i]);
     }
+    mem_free(NULL, rows, sizeof(*rows));
 }

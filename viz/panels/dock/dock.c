@@ -35,10 +35,9 @@ static void address_caption(const Scene *scene, Text *out)
     const Model *model = scene->model;
     HostId host = scene->ui->selected;
     if (real_is_program(host)) text_append(out, "%s", real_name(scene->ui, host));
-    if (scene->ui->chosen_message || host >= model->state.hosts.count) return;
+    if (host >= model->state.hosts.count) return;
     const HostState *state = &model->state.hosts.items[host];
     text_append(out, "%s", state->name);
-    if (scene->ui->dock == DOCK_LOG) return; /* the narrow panel has no room for the address */
     if (state->addr != ADDR_NONE) text_append(out, "  ");
     panel_address(model, host, out);
 }
@@ -49,19 +48,16 @@ void dock_caption(const Scene *scene, Text *out)
     case DOCK_INSPECTOR:
     case DOCK_TABLE:
     case DOCK_LOG:
-    case DOCK_REQUESTS: address_caption(scene, out); break;
+    case DOCK_COMMANDS: address_caption(scene, out); break;
     default: break;
     }
 }
 
 void dock_draw(const Scene *scene, Rect rect)
 {
-    static void (*const tabs[DOCK_COUNT])(const Scene *, Rect) = {[DOCK_INSPECTOR] = dock_inspector,
-                                                                  [DOCK_TABLE] = dock_inspector,
-                                                                  [DOCK_REQUESTS] = dock_requests,
-                                                                  [DOCK_COMMANDS] = dock_commands,
-                                                                  [DOCK_SEQUENCE] = dock_sequence,
-                                                                  [DOCK_EVENTS] = dock_events,
-                                                                  [DOCK_LOG] = dock_log};
+    static void (*const tabs[DOCK_COUNT])(const Scene *, Rect) = {
+        [DOCK_INSPECTOR] = dock_inspector, [DOCK_TABLE] = dock_inspector,
+        [DOCK_COMMANDS] = dock_commands,   [DOCK_SEQUENCE] = dock_sequence,
+        [DOCK_EVENTS] = dock_events,       [DOCK_LOG] = dock_log};
     if (tabs[scene->ui->dock]) tabs[scene->ui->dock](scene, rect);
 }

@@ -16,8 +16,7 @@ void dock_inspector(const Scene *scene, Rect rect); /* the selected node's CLUST
 /* Draws the details of the selected message, in place of the node inspector. */
 void dock_client(const Scene *scene, Rect rect, HostId client); /* details of a simulated client */
 void dock_program(const Scene *scene, Rect rect, HostId program); /* details of a real client */
-void dock_requests(const Scene *scene, Rect rect); /* requests and replies, as in redis-cli */
-void dock_commands(const Scene *scene, Rect rect); /* what operators have sent to the nodes */
+void dock_commands(const Scene *scene, Rect rect); /* what scripts and operators have sent */
 void dock_sequence(const Scene *scene, Rect rect); /* the messages of the selected hosts */
 void dock_events(const Scene *scene, Rect rect);   /* the trace's records, with a filter */
 void dock_log(const Scene *scene, Rect rect);      /* the selected node's server log */

@@ -5,7 +5,7 @@
 #include "sim/base/text/quote.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/record.h"
-#include "viz/screens/branch/spans.h"
+#include "viz/scene/panel.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -72,7 +72,7 @@ static void add_steps(Curve *curve)
 static Lane *add_lane(Curve *curve, const char *label, const char *short_label)
 {
     Lane *lane = &curve->lanes[curve->lane_count++];
-    *lane = spans_lane();
+    *lane = (Lane){0};
     snprintf(lane->label, sizeof(lane->label), "%s", label);
     snprintf(lane->short_label, sizeof(lane->short_label), "%s", short_label);
     return lane;
@@ -81,7 +81,8 @@ static Lane *add_lane(Curve *curve, const char *label, const char *short_label)
 static LaneSpan *add_span(const Curve *curve, Lane *lane, SimTime from, SimTime to,
                           const char *words)
 {
-    LaneSpan span = span_of(from, to < curve->end ? to : curve->end, words);
+    LaneSpan span = {from, to < curve->end ? to : curve->end, .shard = SHARD_NONE};
+    snprintf(span.text, sizeof(span.text), "%s", words);
     if (lane->spans.count > 0 && lane->spans.items[lane->spans.count - 1].to > from) {
         LaneSpan *last = &lane->spans.items[lane->spans.count - 1];
         last->to = from; /* the later one is the news */
@@ -193,7 +194,7 @@ void curve_close(Curve *curve)
     run_index_deinit(&curve->index);
     trace_destroy(curve->trace);
     array_deinit(NULL, &curve->steps);
-    for (uint32_t i = 0; i < curve->lane_count; i++) spans_free(&curve->lanes[i]);
+    for (uint32_t i = 0; i < curve->lane_count; i++) array_deinit(NULL, &curve->lanes[i].spans);
     draw_deinit(&curve->list);
     hit_deinit(&curve->hits);
     *curve = (Curve){0};

@@ -17,6 +17,18 @@ enum { /* the action codes of the screen's clickable areas */
 
 #define CURVE_LANES 4u
 
+typedef struct LaneSpan {
+    SimTime from, to;
+    char text[96];
+    bool danger;
+    uint16_t shard; /* the shard whose colour the bar has; SHARD_NONE for a neutral colour */
+} LaneSpan;
+
+typedef struct Lane { /* a row of the run below the curve */
+    char label[24], short_label[24];
+    ARRAY_OF(LaneSpan) spans; /* sorted by time */
+} Lane;
+
 typedef struct CurveStep {
     SimTime time;
     uint64_t record;

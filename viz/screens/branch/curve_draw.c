@@ -2,7 +2,8 @@
  * below, all on one scale. */
 #include "viz/screens/branch/curve.h"
 
-#include "viz/screens/branch/spans.h"
+#include "viz/scene/panel.h"
+#include "viz/screens/branch/curve_lanes.h"
 #include "viz/ui/axis.h"
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
@@ -40,7 +41,6 @@ typedef struct CurvePage {
     const Curve *curve;
     Ui ui;
     CurveLayout at;
-    UiState state; /* for the timeline */
     Plot plot;
     ARRAY_OF(Rect) taken; /* no word goes there */
 } CurvePage;
@@ -436,53 +436,23 @@ static void draw_list(const CurvePage *sheet)
 
 static void draw_run(CurvePage *sheet)
 {
-    const Curve *curve = sheet->curve;
-    const Plot *plot = &sheet->plot;
-    const CurveStep *step = curve_chosen(curve);
-    Rect handle = step ? plot_handle(plot) : (Rect){-1000, 0, 0, 0};
     draw_rect(sheet->ui.list, sheet->at.timeline, 0, sheet->ui.theme->panel, STROKE_NONE);
     ui_divider_h(&sheet->ui, 0, sheet->at.timeline.y, sheet->at.timeline.w);
-    plot_draw_axis(plot, handle);
-    for (uint32_t i = 0; i < curve->lane_count && i < plot->rows; i++) {
-        Rect row = plot_row(plot, i);
-        Rect label = {plot->label_left, row.y, plot->left - plot->label_left - 6, row.h};
-        label_in(&sheet->ui, label, ALIGN_LEFT, 0, TYPE_LABEL, sheet->ui.theme->text2,
-                 curve->projector ? curve->lanes[i].short_label : curve->lanes[i].label);
-        Lane lane = spans_lane();
-        for (uint32_t k = 0; k < curve->lanes[i].spans.count; k++)
-            spans_add(plot, &lane, &curve->lanes[i].spans.items[k], step ? step->time : 0);
-        plot_lane(plot, &lane, i);
-        spans_free(&lane);
-    }
-    if (step) plot_draw_handle(plot, handle);
+    curve_draw_lanes(&sheet->ui, sheet->curve, &sheet->plot);
 }
 
 static void set_plot(CurvePage *sheet)
 {
     const Curve *curve = sheet->curve;
     bool small = curve->projector;
-    const CurveStep *step = curve_chosen(curve);
-    sheet->state = (UiState){.width = curve->width,
-                             .height = curve->height,
-                             .theme = curve->theme,
-                             .selected = HOST_NONE,
-                             .hovered = HOST_NONE,
-                             .speed_permille = 1000};
-    sheet->plot = (Plot){.ui = sheet->ui,
-                         .model = &curve->model,
-                         .state = &sheet->state,
-                         .panel = sheet->at.timeline,
+    sheet->plot = (Plot){.panel = sheet->at.timeline,
                          .label_left = small ? SMALL_MARGIN : MARGIN,
                          .left = sheet->at.left,
                          .right = sheet->at.right,
                          .to = curve->end,
                          .top = sheet->at.timeline.y + (small ? 26 : 36),
                          .pitch = small ? 20 : 24,
-                         .rows = small ? 2 : CURVE_LANES,
-                         .told = curve->end,
-                         .told_x = sheet->at.right};
-    sheet->plot.ui.hits = NULL;
-    sheet->plot.now_x = step ? plot_x(&sheet->plot, step->time) : sheet->at.left;
+                         .rows = small ? 2 : CURVE_LANES};
 }
 
 void curve_frame(Curve *curve, const TextMetrics *metrics)

@@ -2,13 +2,13 @@
 #include "viz/screens/run/parts.h"
 
 #include "viz/panels/dock/dock.h"
-#include "viz/panels/timeline/timeline.h"
-#include "viz/screens/run/menu.h"
 
-#define NARROW  548.0F
-#define WIDE    748.0F
-#define TAB_ROW 44.0F
-#define PADDING 16.0F
+#define SCRIPT_WIDTH   548.0F
+#define DETAILS_WIDTH  680.0F
+#define TERMINAL_WIDTH 748.0F
+#define TAB_ROW        44.0F
+#define TAB_GAP        7.0F /* at each side of a name */
+#define PADDING        16.0F
 /* The scale of the canvas. The widgets' smallest text, of 11.5 px, then has 14 px in a window of 1280x720. */
 #define SCALE            1.22F
 #define CANVAS_WIDTH_MIN 440.0F /* in a narrower panel, the canvas shrinks */
@@ -16,10 +16,10 @@
 static const struct {
     DockTab tab;
     const char *name;
-} tabs[] = {{DOCK_INSPECTOR, "Node"},  {DOCK_WHY, "Why"},           {DOCK_SEQUENCE, "Messages"},
-            {DOCK_SLOTS, "Slots"},     {DOCK_LOG, "Log"},           {DOCK_TABLE, "CLUSTER NODES"},
-            {DOCK_EVENTS, "Events"},   {DOCK_TIMELINE, "Timeline"}, {DOCK_AGREEMENT, "Agreement"},
-            {DOCK_METRICS, "Metrics"}, {DOCK_REQUESTS, "Requests"}, {DOCK_COMMANDS, "Commands"}};
+} tabs[] = {{DOCK_INSPECTOR, "Node"},    {DOCK_TABLE, "CLUSTER NODES"}, {DOCK_WHY, "Why"},
+            {DOCK_SEQUENCE, "Messages"}, {DOCK_SLOTS, "Slots"},         {DOCK_LOG, "Log"},
+            {DOCK_EVENTS, "Events"},     {DOCK_AGREEMENT, "Agreement"}, {DOCK_METRICS, "Metrics"},
+            {DOCK_COMMANDS, "Commands"}};
 
 bool details_is_tab(DockTab tab)
 {
@@ -39,17 +39,15 @@ const char *details_tab_name(DockTab tab)
     return "";
 }
 
+/* CLUSTER NODES is the second page of the Node tab, which has a button for it. */
 void details_add_tabs(const RunScreen *screen, Content *content)
 {
-    DockTab open = screen->ui->dock;
-    bool is_main = false;
-    if (!details_is_tab(open)) return;
-    for (uint32_t i = 0; i < DETAILS_MAIN_TABS; i++) {
-        content_add_switch(content, tabs[i].name, DOCK_ACTION_TAB, tabs[i].tab,
-                           tabs[i].tab == open);
-        is_main |= tabs[i].tab == open;
+    DockTab open = screen->ui->dock == DOCK_TABLE ? DOCK_INSPECTOR : screen->ui->dock;
+    for (size_t i = 0; i < ARRAY_LENGTH(tabs) && details_is_tab(open); i++) {
+        if (tabs[i].tab != DOCK_TABLE)
+            content_add_switch(content, tabs[i].name, DOCK_ACTION_TAB, tabs[i].tab,
+                               tabs[i].tab == open);
     }
-    content_add_switch(content, "More", RUN_MENU, MENU_TABS, !is_main);
 }
 
 /* The Node tab describes a client or a real client with widgets. */
@@ -67,9 +65,8 @@ static bool is_content(const RunScreen *screen)
 float details_width(const RunScreen *screen)
 {
     DockTab tab = screen->ui->dock;
-    bool is_table = tab == DOCK_TABLE || tab == DOCK_REQUESTS || tab == DOCK_COMMANDS ||
-                    (tab == DOCK_INSPECTOR && !is_content(screen));
-    return tab == DOCK_CONSOLE || is_table ? WIDE : NARROW;
+    if (details_is_tab(tab)) return DETAILS_WIDTH;
+    return tab == DOCK_CONSOLE ? TERMINAL_WIDTH : SCRIPT_WIDTH;
 }
 
 bool details_content(const RunScreen *screen, Content *content)
@@ -101,7 +98,6 @@ void details_draw_canvas(RunScreen *screen, float width, float height)
     if (screen->is_loading) return;
     draw_clip(&canvas->list, rect);
     if (ui.dock == DOCK_SLOTS) canvas->map = details_draw_slots(screen, &scene.draw, rect);
-    else if (ui.dock == DOCK_TIMELINE) timeline_draw(&scene, &canvas->lanes, rect);
     else dock_draw(&scene, rect);
     draw_unclip(&canvas->list);
 }
@@ -122,43 +118,45 @@ static void draw_canvas(RunScreen *screen, Rect rect)
     }
 }
 
-/* The tabs stand at the right, so that they keep their places when the panel's width changes. */
-static void draw_tabs(RunScreen *screen, Rect row)
+/* Takes the tabs from the top of *rect. Only a phone is too narrow for one row. */
+static void draw_tabs(RunScreen *screen, Rect *rect)
 {
     Diagram *page = &screen->surface->page;
     Content content = {0};
-    TextStyle style = {.size = row.w < CANVAS_WIDTH_MIN ? TEXT_SIZE_DENSE : 18,
-                       .weight = WEIGHT_SEMIBOLD};
-    float y = rect_center(row).y, gap = row.w < CANVAS_WIDTH_MIN ? 6 : 10;
+    bool is_narrow = rect->w < DETAILS_WIDTH;
+    TextStyle style = {.size = is_narrow ? TEXT_SIZE_DENSE : 18, .weight = WEIGHT_MEDIUM};
+    Rect row = {0};
     details_add_tabs(screen, &content);
-    row = rect_inset(row, PADDING - gap, 0);
-    for (uint32_t i = content.items.count; i-- > 0;) {
+    for (uint32_t i = 0; i < content.items.count; i++) {
         const ContentItem *item = &content.items.items[i];
-        Rect tab =
-            rect_take_right(&row, diagram_text_width(page, style, item->text.chars) + 2 * gap);
+        float width = diagram_text_width(page, style, item->text.chars);
+        if (width + 2 * TAB_GAP > row.w)
+            row = rect_inset(rect_take_top(rect, is_narrow ? 30 : TAB_ROW), PADDING - TAB_GAP, 0);
+        Rect tab = rect_take_left(&row, width + 2 * TAB_GAP);
         style.color = item->mark == CONTENT_CHOSEN ? page->colors.text : page->colors.text3;
-        diagram_label(page, (Point){tab.x + gap, y}, style, "%s", item->text.chars);
+        diagram_label(page, (Point){tab.x + TAB_GAP, rect_center(tab).y}, style, "%s",
+                      item->text.chars);
         if (item->mark == CONTENT_CHOSEN)
-            draw_rect(&page->list, (Rect){tab.x + gap, rect_bottom(tab) - 5, tab.w - 2 * gap, 2}, 1,
+            draw_rect(&page->list, (Rect){tab.x + TAB_GAP, rect_bottom(tab) - 4, width, 2}, 1,
                       style.color, STROKE_NONE);
         hit_add(&screen->surface->hits, tab, (uint32_t)item->action, item->argument);
     }
+    content_deinit(&content);
+}
+
+/* Takes a line from the top of *rect that names the host which the tab is about, if there is one. */
+static void draw_subject(RunScreen *screen, Rect *rect)
+{
+    Diagram *page = &screen->surface->page;
     Text caption = {0};
     dock_caption(&(Scene){.model = screen->source->model, .ui = screen->ui}, &caption);
-    style = (TextStyle){.size = style.size, .color = page->colors.text2};
-    bool is_under_more =
-        content.items.count > 0 && content.items.items[DETAILS_MAIN_TABS].mark == CONTENT_CHOSEN;
-    const char *name = is_under_more ? details_tab_name(screen->ui->dock) : "";
-    Text title = {0};
-    text_append(&title, "%s%s%s", name, caption.size > 0 && is_under_more ? ": " : "",
-                text_chars(&caption));
-    if (diagram_text_width(page, style, text_chars(&title)) <= row.w - gap)
-        name = text_chars(&title);
-    if (diagram_text_width(page, style, name) <= row.w - gap)
-        diagram_label(page, (Point){row.x + gap, y}, style, "%s", name);
-    text_deinit(&title);
+    if (caption.size > 0) {
+        Rect row = rect_inset(rect_take_top(rect, 26), PADDING, 0);
+        diagram_label(page, (Point){row.x, row.y + 16},
+                      (TextStyle){TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD, .width = row.w}, "%s",
+                      text_chars(&caption));
+    }
     text_deinit(&caption);
-    content_deinit(&content);
 }
 
 void details_draw(RunScreen *screen, Rect rect)
@@ -168,7 +166,8 @@ void details_draw(RunScreen *screen, Rect rect)
     diagram_object(page, OBJECT_SHAPE, HOST_NONE, "panel");
     draw_rect(&page->list, rect, 12, page->colors.panel, stroke_solid(page->colors.line, 1));
     page->background = page->colors.panel;
-    if (screen->ui->dock != DOCK_SOURCE) draw_tabs(screen, rect_take_top(&rect, TAB_ROW));
+    draw_tabs(screen, &rect);
+    if (!is_content(screen)) draw_subject(screen, &rect);
     if (screen->ui->dock == DOCK_SOURCE) script_panel_draw(screen, rect);
     else if (details_content(screen, &content))
         content_draw_column(screen->surface, &content, screen->ui->dock_first,

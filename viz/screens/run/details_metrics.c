@@ -1,8 +1,8 @@
 /* details_metrics.c -- lists the Metrics tab: what clients get, the load of each client, node and slot, how long each
  * failover took, and the traffic on the cluster bus.
  *
- * Rates are those of whole seconds, so that they can be read during playback. Failed requests are counted by
- * requests_totals, as in the time bar. A number that the trace's level does not record is a dash. */
+ * Rates are those of whole seconds, so that they can be read during playback. A number
+ * that the trace's level does not record is a dash. */
 #include "viz/screens/run/parts.h"
 
 #include "sim/analysis/metrics/requests.h"
@@ -10,6 +10,7 @@
 #include "sim/trace/record.h"
 #include "viz/scene/measured.h"
 #include "viz/scene/panel.h"
+#include "viz/scene/real.h"
 
 #define TABLE_SPAN   (60 * SIM_SEC)
 #define ROWS_MAX     12U
@@ -34,18 +35,33 @@ static bool has_moved_keys(const Model *model, const RunIndex *index)
     return index->moves.count > 0 && index->moves.items[0].seq <= model->state.seq;
 }
 
+/* The waiting requests of real clients have no records yet, so they are counted apart. */
+static uint64_t count_waiting(const Model *model, const UiState *ui)
+{
+    uint64_t real = 0, recorded = 0;
+    for (uint32_t i = 0; i < real_pairs(ui); i++) {
+        RealNow now;
+        if (real_now(model, ui, i, &now) && now.waits >= WAITING_MIN) real += now.waiting;
+    }
+    for (uint32_t i = 0; i < model->state.hosts.count; i++)
+        recorded += model->state.hosts.items[i].observed.waiting;
+    return real > recorded ? real : recorded;
+}
+
 static void add_totals(const Model *model, const UiState *ui, SimTime to, Content *content)
 {
     const Metrics *measure = ui->index->measure;
     ClientImpact impact = measured_impact(ui, model);
     bool is_known = trace_header(model->trace)->level >= trace_type_level(TRACE_WRITE_ENDED);
+    RequestTotals totals = requests_totals(measure, ALL_CLIENTS, model->time);
     char outage[48];
     snprintf(outage, sizeof(outage), "%s s%s", impact_seconds(impact.outage).chars,
              impact.is_open ? ", ongoing" : "");
     content_format(content, CONTENT_HEADING, "The run so far");
     add_value(content, "Outage", is_known, outage);
-    add_count(content, "Failed requests", is_known,
-              requests_totals(measure, ALL_CLIENTS, model->time).failed);
+    add_count(content, "Served requests", is_known, totals.served);
+    add_count(content, "Waiting requests", is_known, count_waiting(model, ui));
+    add_count(content, "Failed requests", is_known, totals.failed);
     add_count(content, "Discarded writes", impact.knows_writes, impact.discarded);
     add_count(content, "Writes at risk", impact.knows_writes, impact.at_risk);
     if (has_moved_keys(model, ui->index))
@@ -63,7 +79,8 @@ static void add_last_second(const Model *model, const RunIndex *index, SimTime t
     for (uint32_t i = index->moves.count; i-- > 0 && index->moves.items[i].time >= to - SIM_SEC;)
         keys += index->moves.items[i].time < to ? index->moves.items[i].keys : 0;
     content_format(content, CONTENT_HEADING, "The last full second");
-    add_count(content, has_reads ? "Served requests" : "Served writes", is_known, last.operations);
+    add_count(content, has_reads ? "Requests per second" : "Writes per second", is_known,
+              last.operations);
     add_value(content, "p99 latency", last.p99 > 0,
               duration_text(last.p99, DURATION_MEASURED).chars);
     add_count(content, "MOVED redirects", is_known, last.moved);
@@ -150,10 +167,10 @@ void details_add_metrics(const RunScreen *screen, Content *content)
     const TraceState *state = &model->state;
     SimTime to = model->time / SIM_SEC * SIM_SEC;
     ClientImpact impact = measured_impact(ui, model);
-    if (to > 0 &&
-        (impact.has_requests || impact.discarded > 0 || has_moved_keys(model, ui->index))) {
+    if (impact.has_requests || impact.discarded > 0 || count_waiting(model, ui) > 0 ||
+        has_moved_keys(model, ui->index)) {
         add_totals(model, ui, to, content);
-        add_last_second(model, ui->index, to, content);
+        if (to > 0) add_last_second(model, ui->index, to, content);
         for (size_t i = 0; i < ARRAY_LENGTH(kinds); i++) add_load(model, ui, kinds[i], to, content);
     } else {
         content_format(content, CONTENT_NOTE, "No requests of a workload have been measured.");

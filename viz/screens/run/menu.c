@@ -193,11 +193,6 @@ void menu_fill(Menu *menu, const Model *model, const UiState *ui, bool can_undo)
         break;
     case MENU_ZONES: add_zone_rows(menu, model); break;
     case MENU_SPEED: add_speed_rows(menu, ui); break;
-    case MENU_TABS:
-        for (uint32_t i = DETAILS_MAIN_TABS; details_tab_at(i) != DOCK_COUNT; i++)
-            content_add_switch(&menu->content, details_tab_name(details_tab_at(i)), DOCK_ACTION_TAB,
-                               details_tab_at(i), ui->dock == details_tab_at(i));
-        break;
     case MENU_SETUP: break;
     }
 }

@@ -13,7 +13,6 @@ typedef enum MenuKind {
     MENU_CLUSTER,
     MENU_ZONES,
     MENU_SPEED,
-    MENU_TABS,
     MENU_SETUP
 } MenuKind;
 

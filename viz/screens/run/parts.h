@@ -32,7 +32,7 @@ FigureText controls_clock(const RunScreen *screen);
 FigureText controls_status(const RunScreen *screen);
 FigureText controls_step_title(const RunScreen *screen); /* the script's current `step`, or "" */
 
-float details_width(const RunScreen *screen); /* the width that the open tab needs */
+float details_width(const RunScreen *screen); /* of Details, the script or the terminal */
 void details_draw(RunScreen *screen, Rect rect);
 void script_panel_draw(RunScreen *screen, Rect rect);
 void details_add_node(const RunScreen *screen, Content *content);

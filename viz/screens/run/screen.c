@@ -399,5 +399,4 @@ void run_screen_deinit(RunScreen *screen)
     text_deinit(&screen->rows);
     draw_deinit(&screen->canvas.list);
     hit_deinit(&screen->canvas.hits);
-    lanes_deinit(&screen->canvas.lanes);
 }

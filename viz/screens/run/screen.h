@@ -27,7 +27,6 @@ typedef struct Chapter {
 typedef struct PanelCanvas {
     DrawList list;
     HitList hits;
-    Lanes lanes;
     Point size;
     Rect map;          /* the slot map, in the canvas's px; empty if another tab is shown */
     Transform to_grid; /* from the canvas's px to those of the screen's layout */
@@ -125,7 +124,6 @@ bool details_is_tab(DockTab tab); /* false for the script and the terminal */
 const char *details_tab_name(DockTab tab);
 /* Returns the tab at this place in the list of Details, or DOCK_COUNT after the last. */
 DockTab details_tab_at(uint32_t index);
-#define DETAILS_MAIN_TABS 5U /* the others are below "More" */
 void details_add_tabs(const RunScreen *screen, Content *content);
 /* Lists the contents of the open tab. Returns false if the tab is drawn on the canvas instead. */
 bool details_content(const RunScreen *screen, Content *content);

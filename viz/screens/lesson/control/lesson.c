@@ -235,7 +235,6 @@ void lesson_open_run(App *app)
             array_push(NULL, &app->answers, ((Answer){prediction->question, prediction->choice}));
     }
     lesson_frame(app); /* moves the model to the moment of this frame */
-    app->ui.seen_to = 0;
     run_open(app);
     app->ui.paused = true;
 }

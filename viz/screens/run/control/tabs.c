@@ -3,7 +3,6 @@
 
 #include "viz/screens/run/control/lab.h"
 
-#include <math.h>
 #include <stdlib.h>
 
 #define WHEEL_ROWS 3
@@ -26,20 +25,8 @@ uint64_t tabs_last_record(const App *app)
     return trace_count(app->source.trace);
 }
 
-/* The timeline keeps its range until the time leaves it, and then moves on by three quarters. */
-static void follow_time(App *app)
-{
-    UiState *ui = &app->ui;
-    SimSpan span = ui->view_to - ui->view_from, unit = span > 4 * SIM_SEC ? SIM_SEC : span / 12 + 1;
-    if (app->time >= ui->view_from && app->time <= ui->view_to - span / 20) return;
-    SimTime from = app->time > span * 3 / 4 ? app->time - span * 3 / 4 : 0;
-    ui->view_from = from - from % unit;
-    ui->view_to = ui->view_from + span;
-}
-
 void tabs_frame(App *app)
 {
-    if (tabs_is_shown(app, DOCK_TIMELINE)) follow_time(app);
     if (tabs_is_shown(app, DOCK_SEQUENCE)) tab_sequence_frame(app);
     if (tabs_is_shown(app, DOCK_LOG)) tab_log_frame(app);
     if (tabs_is_shown(app, DOCK_EVENTS)) tab_events_frame(app);
@@ -73,15 +60,6 @@ void tabs_forget_run(App *app)
     tabs->ui.events.names = &app->model.state;
 }
 
-static void zoom_timeline(App *app, int notches)
-{
-    UiState *ui = &app->ui;
-    double span = (double)(ui->view_to - ui->view_from) * pow(2.0 / 3, notches);
-    SimSpan wanted = (SimSpan)fmin(fmax(span, (double)SIM_MS), 3600.0 * (double)SIM_SEC);
-    ui->view_from = app->time > wanted / 2 ? app->time - wanted / 2 : 0;
-    ui->view_to = ui->view_from + wanted;
-}
-
 /* The next frame limits the position to the end of the script. */
 static void scroll_script(App *app, int lines)
 {
@@ -95,14 +73,12 @@ static void scroll(App *app, int direction)
     UiState *ui = &app->ui;
     Content content = {0};
     bool is_content = details_content(&app->run.screen, &content);
-    bool is_newest_last =
-        ui->dock == DOCK_COMMANDS || ui->dock == DOCK_LOG || ui->dock == DOCK_REQUESTS;
+    bool is_newest_last = ui->dock == DOCK_COMMANDS || ui->dock == DOCK_LOG;
     uint32_t rows = is_content ? 1 : WHEEL_ROWS,
              end = is_content ? content.items.count : UINT32_MAX;
     if (ui->dock == DOCK_SOURCE) scroll_script(app, WHEEL_ROWS * direction);
     else if (ui->dock == DOCK_SEQUENCE) tab_sequence_step(app, direction);
     else if (ui->dock == DOCK_EVENTS) tab_events_scroll(app, WHEEL_ROWS * direction);
-    else if (ui->dock == DOCK_TIMELINE) zoom_timeline(app, -direction);
     else if ((direction > 0) == is_newest_last)
         ui->dock_first -= ui->dock_first < rows ? ui->dock_first : rows;
     else if (ui->dock_first + rows < end) ui->dock_first += rows;
