@@ -111,8 +111,8 @@ static void metrics_count_failures_as_the_time_bar_does(void)
     draw_metrics(&play, 11500 * SIM_MS);
     time_bar_content(&play.view.screen, &bar);
     details_content(&play.view.screen, &tab);
-    CU_ASSERT_STRING_EQUAL_FATAL(text_chars(&tab.items.items[2].text), "Failed requests");
-    snprintf(words, sizeof(words), " waiting, %s failed.", text_chars(&tab.items.items[2].value));
+    CU_ASSERT_STRING_EQUAL_FATAL(text_chars(&tab.items.items[4].text), "Failed requests");
+    snprintf(words, sizeof(words), " waiting, %s failed.", text_chars(&tab.items.items[4].value));
     CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&bar.items.items[0].text), words));
     CU_ASSERT_PTR_NULL(strstr(text_chars(&bar.items.items[0].text), " 0 waiting"));
     content_deinit(&bar);

@@ -11,7 +11,7 @@
 
 void test_next_commands_suite(void);
 
-#define CHARS_SEEN 60u /* of a long line */
+#define CHARS_SEEN 50u /* of a long line, at the width of Details */
 
 /* Keys in one slot that need three MIGRATEs, slots of two owners, empty ones; replicas are not told. */
 static const char moves[] = "local c = cluster { primaries = 4, replicas = 1, formed = true }\n"

@@ -1,6 +1,5 @@
 /* test_ui_meter.c -- tables: geometry that carries meaning. */
 #include "tests/viz/draw_expect.h"
-#include "viz/ui/meter.h"
 #include "viz/ui/table.h"
 
 #include <CUnit/CUnit.h>

@@ -4,7 +4,6 @@
 #define SCENE_PANEL_H
 
 #include "viz/scene/scene.h"
-#include "viz/ui/meter.h"
 #include "viz/ui/ui.h"
 
 #include <stddef.h>

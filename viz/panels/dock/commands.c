@@ -123,10 +123,13 @@ static bool tell_reply(const Model *model, const CommandRow *row, char *out, siz
                  count == 1 ? "" : "s");
     } else if (reply.chars[0] == '_') {
         snprintf(out, size, "(nil)");
-    } else if (is_text && reply.size + 2 <= size && !memchr(reply.chars, '\n', reply.size)) {
-        snprintf(out, size, "\"%.*s\"", length, reply.chars + 1);
     } else if (is_text) {
-        snprintf(out, size, "%d bytes", length);
+        uint32_t shown = 0; /* the first line, as far as it fits */
+        while ((int)shown < length && shown + 6 < size &&
+               (unsigned char)reply.chars[1 + shown] >= ' ')
+            shown++;
+        snprintf(out, size, "\"%.*s%s\"", (int)letters_whole(reply.chars + 1, shown),
+                 reply.chars + 1, (int)shown < length ? "…" : "");
     } else {
         snprintf(out, size, "%.*s", length, reply.chars + is_reply);
         out[strcspn(out, "\n")] = '\0';

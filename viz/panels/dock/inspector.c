@@ -103,7 +103,7 @@ static void add_row(const Scene *scene, NodesTable *table, HostId host, NodeId n
 static void draw_nodes(const Scene *scene, Rect rect, HostId host)
 {
     static const float widths[COLUMNS] = {78, 118, 112, 76, 84, 84, 50, 110, 0};
-    static const float narrow[COLUMNS] = {42, 112, 104, 54, HIDDEN, HIDDEN, 42, 96, 0};
+    static const float narrow[COLUMNS] = {46, 118, 112, 60, HIDDEN, HIDDEN, 48, 104, 0};
     bool is_narrow = rect.w < 700; /* two columns less, and no gaps */
     static const char *const names[COLUMNS] = {
         "node", "address", "flags", "primary", "ping-sent", "pong-recv", "epoch", "link", "slots"};

@@ -15,15 +15,15 @@
 #include <stdio.h>
 #include <string.h>
 
-#define HEADER     56.0f
-#define LEFT       160.0f
-#define MARGIN     24.0f
-#define TIMELINE   152.0f
-#define CARDS      0.237f /* of the height */
-#define TITLE      70.0f  /* over the curve */
-#define CARD_PART  0.55f
-#define STEP_ROW   44.0f
-#define STEPS_TOLD 5u /* with words on the curve */
+#define HEADER      56.0f
+#define LEFT        160.0f
+#define FULL_MARGIN 24.0f
+#define TIMELINE    152.0f
+#define CARDS       0.237f /* of the height */
+#define TITLE       70.0f  /* over the curve */
+#define CARD_PART   0.55f
+#define STEP_ROW    44.0f
+#define STEPS_TOLD  5u /* with words on the curve */
 
 #define SMALL_HEADER   48.0f
 #define SMALL_LEFT     82.0f
@@ -49,7 +49,7 @@ static CurveLayout divide(const Curve *curve)
 {
     float w = curve->width, h = curve->height;
     bool small = curve->projector;
-    float margin = small ? SMALL_MARGIN : MARGIN, line = small ? SMALL_TIMELINE : TIMELINE;
+    float margin = small ? SMALL_MARGIN : FULL_MARGIN, line = small ? SMALL_TIMELINE : TIMELINE;
     CurveLayout at = {.left = small ? SMALL_LEFT : LEFT, .right = w - margin};
     float header = small ? SMALL_HEADER : HEADER, title = small ? SMALL_TITLE : TITLE;
     float cards = small ? SMALL_CARD : h * CARDS;
@@ -85,16 +85,16 @@ static void draw_header(const CurvePage *sheet)
                                   {"Outcome", when, small ? 0.34f : 0.22f},
                                   {"Runs per moment", runs, small ? 0.4f : 0.2f},
                                   {"Moments sampled", moments, 0.2f}};
-    float x = small ? SMALL_MARGIN : MARGIN, room = curve->width - 2 * x;
+    float x = small ? SMALL_MARGIN : FULL_MARGIN, room = curve->width - 2 * x;
     float header = small ? SMALL_HEADER : HEADER;
     draw_rect(ui->list, (Rect){0, 0, curve->width, header}, 0, ui->theme->panel, STROKE_NONE);
     label_header(ui, (Rect){x, 0, room, header}, fields, small ? 3 : 4);
     if (small) return;
     snprintf(seed, sizeof(seed), "%" PRIu64, curve->file.seed);
-    label_draw(ui, (Point){curve->width - MARGIN, 22}, ALIGN_RIGHT, TYPE_LABEL, ui->theme->text3,
-               "Seed");
-    label_draw(ui, (Point){curve->width - MARGIN, 43}, ALIGN_RIGHT, TYPE_TABLE, ui->theme->text3,
-               seed);
+    label_draw(ui, (Point){curve->width - FULL_MARGIN, 22}, ALIGN_RIGHT, TYPE_LABEL,
+               ui->theme->text3, "Seed");
+    label_draw(ui, (Point){curve->width - FULL_MARGIN, 43}, ALIGN_RIGHT, TYPE_TABLE,
+               ui->theme->text3, seed);
 }
 
 /* --- the curve --- */
@@ -367,7 +367,7 @@ static void draw_sentence(const CurvePage *sheet)
         return;
     }
     ui_card(ui, rect);
-    rect = rect_inset(rect, MARGIN, 20);
+    rect = rect_inset(rect, FULL_MARGIN, 20);
     label_draw(ui, (Point){rect.x, rect.y + 10}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3,
                sheet->curve->message[0] ? "Command" : "Deciding event");
     rich_draw(ui, (Rect){rect.x, rect.y + 24, rect.w, rect.h}, &style, text_chars(&words));
@@ -411,7 +411,7 @@ static void draw_list(const CurvePage *sheet)
     Rect rect = sheet->at.steps;
     if (curve->projector) return;
     ui_panel(ui, rect);
-    rect = rect_inset(rect, MARGIN, 12);
+    rect = rect_inset(rect, FULL_MARGIN, 12);
     Rect head = rect_take_top(&rect, 34);
     label_draw(ui, (Point){head.x, head.y + 20}, ALIGN_LEFT, TYPE_TITLE, ui->theme->text,
                "Changes in probability, largest first");
@@ -446,7 +446,7 @@ static void set_plot(CurvePage *sheet)
     const Curve *curve = sheet->curve;
     bool small = curve->projector;
     sheet->plot = (Plot){.panel = sheet->at.timeline,
-                         .label_left = small ? SMALL_MARGIN : MARGIN,
+                         .label_left = small ? SMALL_MARGIN : FULL_MARGIN,
                          .left = sheet->at.left,
                          .right = sheet->at.right,
                          .to = curve->end,
@@ -469,9 +469,9 @@ void curve_frame(Curve *curve, const TextMetrics *metrics)
     ui_begin_frame(&sheet.ui, curve->width, curve->height);
     draw_header(&sheet);
     if (!curve->projector) {
-        label_draw(&sheet.ui, (Point){MARGIN, HEADER + 30}, ALIGN_LEFT, TYPE_STAGE_TITLE,
+        label_draw(&sheet.ui, (Point){FULL_MARGIN, HEADER + 30}, ALIGN_LEFT, TYPE_STAGE_TITLE,
                    sheet.ui.theme->text, "Probability of the outcome");
-        label_draw(&sheet.ui, (Point){MARGIN, HEADER + 50}, ALIGN_LEFT, TYPE_BODY,
+        label_draw(&sheet.ui, (Point){FULL_MARGIN, HEADER + 50}, ALIGN_LEFT, TYPE_BODY,
                    sheet.ui.theme->text2,
                    "share of the runs forked at each moment that reach the outcome; grey band: 95% "
                    "confidence interval");

@@ -7,11 +7,11 @@
 #define DETAILS_WIDTH  680.0F
 #define TERMINAL_WIDTH 748.0F
 #define TAB_ROW        44.0F
-#define TAB_GAP        7.0F /* at each side of a name */
 #define PADDING        16.0F
 /* The scale of the canvas. The widgets' smallest text, of 11.5 px, then has 14 px in a window of 1280x720. */
 #define SCALE            1.22F
 #define CANVAS_WIDTH_MIN 440.0F /* in a narrower panel, the canvas shrinks */
+#define TABLE_WIDTH_MIN  594.0F /* the same for CLUSTER NODES */
 
 static const struct {
     DockTab tab;
@@ -106,7 +106,8 @@ static void draw_canvas(RunScreen *screen, Rect rect)
 {
     PanelCanvas *canvas = &screen->canvas;
     Surface *surface = screen->surface;
-    float scale = fminf(SCALE, rect.w / CANVAS_WIDTH_MIN);
+    float scale = fminf(
+        SCALE, rect.w / (screen->ui->dock == DOCK_TABLE ? TABLE_WIDTH_MIN : CANVAS_WIDTH_MIN));
     canvas->to_grid = (Transform){scale, {rect.x, rect.y}};
     details_draw_canvas(screen, rect.w / scale, rect.h / scale);
     diagram_object(&surface->page, OBJECT_SHAPE, HOST_NONE, "tab")->bounds = rect;
@@ -124,20 +125,25 @@ static void draw_tabs(RunScreen *screen, Rect *rect)
     Diagram *page = &screen->surface->page;
     Content content = {0};
     bool is_narrow = rect->w < DETAILS_WIDTH;
-    TextStyle style = {.size = is_narrow ? TEXT_SIZE_DENSE : 18, .weight = WEIGHT_MEDIUM};
+    TextStyle style = {.size = is_narrow ? TEXT_SIZE_DENSE : 17, .weight = WEIGHT_MEDIUM};
     Rect row = {0};
     details_add_tabs(screen, &content);
+    float spare = rect->w - 2 * PADDING - 1;
+    for (uint32_t i = 0; i < content.items.count; i++)
+        spare -= diagram_text_width(page, style, content.items.items[i].text.chars);
+    float gap =
+        is_narrow ? 7 : spare / 2 / ((float)content.items.count - 1); /* at each side of a name */
     for (uint32_t i = 0; i < content.items.count; i++) {
         const ContentItem *item = &content.items.items[i];
         float width = diagram_text_width(page, style, item->text.chars);
-        if (width + 2 * TAB_GAP > row.w)
-            row = rect_inset(rect_take_top(rect, is_narrow ? 30 : TAB_ROW), PADDING - TAB_GAP, 0);
-        Rect tab = rect_take_left(&row, width + 2 * TAB_GAP);
+        if (width + 2 * gap > row.w)
+            row = rect_inset(rect_take_top(rect, is_narrow ? 30 : TAB_ROW), PADDING - gap, 0);
+        Rect tab = rect_take_left(&row, width + 2 * gap);
         style.color = item->mark == CONTENT_CHOSEN ? page->colors.text : page->colors.text3;
-        diagram_label(page, (Point){tab.x + TAB_GAP, rect_center(tab).y}, style, "%s",
+        diagram_label(page, (Point){tab.x + gap, rect_center(tab).y}, style, "%s",
                       item->text.chars);
         if (item->mark == CONTENT_CHOSEN)
-            draw_rect(&page->list, (Rect){tab.x + TAB_GAP, rect_bottom(tab) - 4, width, 2}, 1,
+            draw_rect(&page->list, (Rect){tab.x + gap, rect_bottom(tab) - 4, width, 2}, 1,
                       style.color, STROKE_NONE);
         hit_add(&screen->surface->hits, tab, (uint32_t)item->action, item->argument);
     }
