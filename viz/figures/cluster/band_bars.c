@@ -1,14 +1,14 @@
-/* band_bars.c -- draws the slot bars of the cluster figure's layout for many nodes; see bands.h. */
+/* band_bars.c -- draws the slot bar of a side, which says what its clients get, and those clients; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
-#include "viz/figures/cluster/reshard.h"
-
 #include <math.h>
+#include <string.h>
 
-#define LABELLED_BAR 22.0F  /* least height of a slot bar that has labels */
-#define BRIEF_RANGE  160.0F /* a narrower range has shorter labels */
-#define LINE_HEIGHT  11.0F
-#define DASH         "\xE2\x80\x93"
+#define LABELLED_BAR  22.0F  /* least height of a slot bar that has labels */
+#define NUMBERED_MAX  8U     /* a bar of more ranges has no slot numbers */
+#define NUMBERS_WIDTH 128.0F /* nor has one with less width for each shard */
+#define ARROW_LEAST   48.0F  /* from the clients to the tip of an arrow */
+#define CLIENT_GAP    22.0F
 
 /* A piece of a slot bar: slots of one shard, or group of shards, for which a request gets the same result. */
 typedef struct Segment {
@@ -22,10 +22,19 @@ typedef struct Segment {
 
 typedef ARRAY_OF(Segment) Segments;
 
-Color bands_column_hue(const Bands *self, uint32_t column)
+/* Whether to sort the slot bar by owner, not by slot: when shards are grouped or zoomed, or ranges are fragmented. */
+static bool is_gathered(const Bands *self)
 {
-    const BandShard *shard = column < self->column_count ? self->columns[column].shard : NULL;
-    return diagram_fill(self->diagram, shard ? shard->members->look.shard : SHARD_NONE);
+    uint32_t most =
+        self->diagram->palette.by_position ? self->owning_shards + 2 : 3 * self->owning_shards;
+    return self->owning_shards > 0 &&
+           (self->is_grouped || self->is_zoomed || self->range_count > most);
+}
+
+static bool has_slot_numbers(const Bands *self)
+{
+    return !is_gathered(self) && self->range_count <= NUMBERED_MAX &&
+           self->columns[0].width >= NUMBERS_WIDTH;
 }
 
 /* Splits the slot bar, in slot order, by owner and by the result of requests from the clients in `vantage`, if any. */
@@ -95,144 +104,15 @@ static void gather(const Bands *self, Segments *segments, Rect bar)
 
 /* --- segments --- */
 
-static bool is_contiguous(const Segment *segment)
-{
-    return segment->range.last + 1U - segment->range.first == segment->slots;
-}
-
-/* Whether this piece of the slot bar can get a funnel (a tapering link) to its owner: if it lies in the owner's largest
- * range, or the bar is sorted by owner. */
-static bool is_main(const Bands *self, const Segment *segment)
-{
-    if (segment->column >= self->column_count) return false;
-    const BandShard *shard = self->columns[segment->column].shard;
-    return bands_is_gathered(self) ||
-           (segment->range.first >= shard->first_slot && segment->range.last <= shard->last_slot);
-}
-
-static bool has_room_for_names(const Bands *self)
-{
-    return self->detail != DETAIL_MIXED || self->columns[0].width >= 36;
-}
-
-/* Writes four wordings of the segment's label, from the longest to the shortest. */
-static void find_labels(const Bands *self, const Segment *segment, FigureText labels[4])
-{
-    static const char *const phrases[] = {"served by", "at risk on",  "slow on",
-                                          "paused by", "waiting for", "refused by"};
-    _Static_assert(ARRAY_LENGTH(phrases) == SERVICE_STATE_COUNT, "a phrase for each state");
-    ServiceRange range = segment->range;
-    const char *word =
-        self->model->is_belief ? "assigned" : range_word(range_state_of(range.state));
-    const char *name = range.host < self->model->hosts.count
-                           ? self->model->state.hosts.items[range.host].name
-                           : "";
-    FigureText slots =
-        bands_text("%s slot%s", count_text(segment->slots).chars, plural_s(segment->slots));
-    FigureText numbers =
-        is_contiguous(segment) ? bands_text("%u" DASH "%u", range.first, range.last) : slots;
-    labels[2] = bands_text("%s", word);
-    if (self->holder[range.first] == HOST_NONE && self->sides.items[0].observer != HOST_NONE &&
-        (range.result != RESULT_REFUSED && range.state != SERVICE_WAITING)) {
-        labels[0] = bands_text("%s: no owner", numbers.chars);
-        labels[2] = bands_text("no owner");
-    } else if (self->detail == DETAIL_GROUPED ||
-               (!name[0] && (range.state != SERVICE_SERVED || self->is_zoomed))) {
-        labels[1] = bands_text("%s: %s", slots.chars, word);
-        const BandColumn *group = self->columns + segment->column;
-        if (segment->column < self->column_count && group->slots == segment->slots)
-            labels[0] = bands_text("%s shard%s, %s", count_text(group->shards).chars,
-                                   plural_s(group->shards), labels[1].chars);
-    } else if (range.state != SERVICE_SERVED) {
-        labels[1] = bands_text("%s %s", phrases[range.state], name);
-        if (range.result == RESULT_REFUSED) labels[1] = bands_text("%s is down", name);
-        else if (range.state >= SERVICE_WAITING && segment->rect.w < BRIEF_RANGE)
-            labels[1] = range.state == SERVICE_WAITING ? bands_text("waits for %s", name)
-                                                       : bands_text("%s refuses", name);
-        /* The header explains each hatching, so the owner's name says more than the state. */
-        if (range.host == self->holder[range.first] &&
-            (!is_main(self, segment) || range.state >= SERVICE_WAITING))
-            labels[2] = bands_text("%s", name);
-        if (self->detail == DETAIL_FULL)
-            labels[0] = bands_text("%s: %s", numbers.chars, labels[1].chars);
-    } else if (!is_main(self, segment) || self->is_zoomed || self->model->is_belief) {
-        labels[1] = bands_text("%s: %s", name, numbers.chars);
-        labels[2] = bands_text("%s", name);
-    } else if (bands_is_gathered(self)) {
-        labels[1] = slots;
-        labels[2] = bands_text("%s", has_room_for_names(self) ? name : "");
-    } else {
-        if (segment->rect.w >= 130) labels[1] = numbers;
-        if (self->range_count > self->owning_shards || self->rows == ROWS_ZONES ||
-            self->column_count > 12)
-            labels[2] = (FigureText){""};
-        if (has_room_for_names(self) && (self->detail == DETAIL_MIXED || !labels[2].chars[0]))
-            labels[3] = bands_text("%s", name);
-    }
-}
-
-/* Labels a narrow slot range with only its owner's name, on a small background that leaves its hatching visible. */
-static void draw_plate(const Bands *self, const Segment *segment, TextStyle style)
-{
-    const Member *member = bands_member(self, segment->range.host);
-    Rect rect = segment->rect;
-    if (!member || self->detail == DETAIL_GROUPED ||
-        (member->look.host != self->holder[segment->range.first] &&
-         (member->side == 0 || !rect_meets(self->bands[member->band].rect, rect))))
-        return;
-    style.size = TEXT_SIZE_DENSE;
-    float spare = rect.w - diagram_text_width(self->diagram, style, member->look.name);
-    if (spare < (rect.h < 30 ? 14.0F : 2.0F)) return;
-    draw_rect(&self->diagram->list, rect_inset(rect, fmaxf(spare / 2 - 3, 0), rect.h / 2 - 10), 3,
-              style.on, STROKE_NONE);
-    diagram_text(self->diagram, rect_center(rect), style, member->look.name);
-}
-
-static void draw_label(const Bands *self, const Segment *segment, TextStyle style)
-{
-    Diagram *diagram = self->diagram;
-    Rect rect = segment->rect;
-    FigureText labels[4] = {0};
-    bool has_texture = segment->range.state >= SERVICE_PAUSED;
-    if (segment->range.state == SERVICE_DEGRADED && rect.h >= LABELLED_BAR && rect.w >= 16) {
-        Rect room = rect_take_left(&rect, rect.w < 100 ? rect.w : 34);
-        symbol_waiting(diagram, rect_center(room), fminf(room.w / 2, 11));
-    }
-    float texture = is_main(self, segment) ? 26 : 16;
-    if (rect.h < LABELLED_BAR || rect.w < 30) return;
-    find_labels(self, segment, labels);
-    style.size = self->is_narrow || self->column_count > 8    ? TEXT_SIZE_DENSE
-                 : self->detail == DETAIL_FULL && rect.h > 30 ? 20
-                                                              : 18;
-    style.weight = WEIGHT_SEMIBOLD;
-    style.align = ALIGN_CENTER;
-    const char *label = bands_fitting(self->diagram, style,
-                                      rect.w - (has_texture   ? texture
-                                                : rect.w < 50 ? 2.0F
-                                                              : 10.0F),
-                                      labels, ARRAY_LENGTH(labels));
-    if (has_texture && (label[0] == '\0' || rect.w < 2 * texture + 4)) {
-        draw_plate(self, segment, style);
-        return;
-    }
-    if (has_texture) {
-        float spare = rect.w - diagram_text_width(diagram, style, label);
-        draw_rect(&diagram->list, rect_inset(rect, spare / 2 - 6, 0), 0, style.on, STROKE_NONE);
-        if (segment->range.state != SERVICE_REFUSED)
-            draw_rect(&diagram->list, rect_inset(rect, 0.75F, 0.75F), 0, COLOR_NONE,
-                      stroke_solid(style.color, 1.5F));
-    }
-    diagram_text(diagram, (Point){rect_center(rect).x, rect_center(rect).y - 1}, style, label);
-}
-
 /* Draws a piece of the slot bar. For scattered slots, the object's first_slot and last_slot only encode the count. */
-static void draw_segment(const Bands *self, const Segment *segment, bool is_dim)
+static void draw_segment(const Bands *self, Band *band, const Segment *segment, bool joins_next)
 {
     Diagram *diagram = self->diagram;
     ServiceRange range = segment->range;
+    Rect rect = segment->rect;
     const BandShard *shard =
         segment->column < self->column_count ? self->columns[segment->column].shard : NULL;
-    bool is_range = is_contiguous(segment) && self->detail != DETAIL_GROUPED;
+    bool is_range = range.last + 1U - range.first == segment->slots && !self->is_grouped;
     DiagramObject *object =
         diagram_object(diagram, is_range ? OBJECT_RANGE : OBJECT_SHAPE, HOST_NONE, "slots");
     object->id += is_range ? range.first : segment->column;
@@ -240,205 +120,297 @@ static void draw_segment(const Bands *self, const Segment *segment, bool is_dim)
     object->state = self->model->is_belief ? RANGE_COPY : range_state_of(range.state);
     object->first_slot = range.first;
     object->last_slot = (uint16_t)(range.first + segment->slots - 1);
-    object->bounds = segment->rect;
+    object->bounds = rect;
     object->zoom = shard ? bands_zoom_of(self, shard) : 0;
-    if (self->owning_shards == 0 && is_dim) { /* no owners yet: an outline, not an outage */
-        draw_rect(&diagram->list, segment->rect, 0, COLOR_NONE,
+    if (shard && (is_gathered(self) ||
+                  (range.first >= shard->first_slot && range.last <= shard->last_slot))) {
+        Rect *top = &band->ranges[segment->column];
+        if (top->w <= 0) *top = rect;
+        *top =
+            diagram_box((Point){fminf(top->x, rect.x), rect.y},
+                        (Point){fmaxf(rect_right(*top), rect_right(rect)), rect_bottom(rect)}, 0);
+    }
+    if (joins_next) rect.w += 3;
+    Color hue = diagram_fill(diagram, shard ? shard->members->look.shard : SHARD_NONE);
+    if (self->owning_shards == 0 && !band->has_clients) /* no owners yet, which is no outage */
+        draw_rect(&diagram->list, rect, 0, COLOR_NONE,
                   stroke_dashed(diagram->colors.text3, 1.5F, 5, 4));
-        draw_label(self, segment, (TextStyle){0});
-        return;
-    }
-    Color hue = bands_column_hue(self, segment->column);
-    TextStyle style = symbol_availability(diagram, segment->rect, range_state_of(range.state), hue);
-    if (range.is_partial) { /* the lower half stands for the keys that the owner still serves */
-        Rect rect = segment->rect;
-        symbol_availability(diagram, rect_take_bottom(&rect, rect.h / 2), RANGE_SERVED, hue);
-        return;
-    }
-    if (!style.color)
-        style.color = diagram_ink(diagram, shard ? shard->members->look.shard : SHARD_NONE);
-    draw_label(self, segment, style);
-    if (is_dim && segment->rect.h < LABELLED_BAR && range.state == SERVICE_WAITING)
-        draw_rect(&diagram->list, segment->rect, 0, color_alpha(diagram->background, 0.65F),
-                  STROKE_NONE);
+    else if (range.state == SERVICE_SERVED ||
+             (range.state == SERVICE_REFUSED && rect.h >= LABELLED_BAR))
+        draw_rect(&diagram->list, rect, 0,
+                  range.state == SERVICE_SERVED ? hue : diagram->colors.danger, STROKE_NONE);
+    else symbol_availability(diagram, rect, range_state_of(range.state), hue);
+    if (rect.h < LABELLED_BAR && range.state >= SERVICE_WAITING)
+        draw_rect(&diagram->list, rect, 0, color_alpha(diagram->background, 0.5F), STROKE_NONE);
+    if (range.is_partial) /* the lower half stands for the keys that the owner still serves */
+        draw_rect(&diagram->list, rect_take_bottom(&rect, rect.h / 2), 0, hue, STROKE_NONE);
 }
 
-/* Draws a slot bar. Its narrowest segments overlap their neighbours, so they are drawn last. */
-static void draw_bar(const Bands *self, Segments *segments, Rect bar, bool is_dim)
+/* Returns the widest run of adjacent segments in a state. Its host is HOST_NONE unless all in that state share one. */
+static Segment widest_run(const Segments *segments, ServiceState state)
 {
-    bool is_gathered = bands_is_gathered(self);
-    if (is_gathered) gather(self, segments, bar);
-    for (uint32_t turn = 0; turn < 2; turn++) {
-        for (uint32_t i = 0; i < segments->count; i++) {
-            Segment *segment = &segments->items[i];
-            if (!is_gathered)
-                segment->rect = range_rect(bar, segment->range.first, segment->range.last);
-            if ((segment->rect.w > RANGE_WIDTH_MIN) == (turn == 0))
-                draw_segment(self, segment, is_dim);
-        }
+    Segment best = {0}, run = {0};
+    HostId host = HOST_NONE;
+    for (uint32_t i = 0; i < segments->count; i++) {
+        const Segment *segment = &segments->items[i];
+        if (segment->range.state != state) continue;
+        host = best.slots == 0 || host == segment->range.host ? segment->range.host : HOST_NONE;
+        if (i == 0 || segment[-1].range.state != state) run = *segment;
+        else run.column = INDEX_NONE;
+        run.rect.w = rect_right(segment->rect) - run.rect.x;
+        if (run.rect.w > best.rect.w) best = run;
     }
+    best.range.host = host;
+    return best;
 }
 
-/* --- around the bar --- */
+/* --- labels --- */
 
-static void draw_gutter(const Bands *self, const Band *band, Rect beside, const char *text)
+static Remark describe_state(const Bands *self, const Band *band, ServiceRange range)
 {
-    TextStyle style = {TEXT_SIZE_DENSE, .color = self->diagram->colors.text2};
-    if (!self->is_narrow)
-        diagram_label(self->diagram, (Point){band->header.x, rect_center(beside).y}, style, "%s",
-                      text);
+    const Vantage *vantage = band->vantages.items;
+    uint32_t slots = vantage->availability.slots[range.state];
+    bool waits = range.state == SERVICE_WAITING;
+    const char *word = waits ? "no reply" : range_word(range_state_of(range.state));
+    const Member *host = bands_member(self, range.host);
+    FigureText share =
+        200 * slots < SLOT_COUNT
+            ? bands_count(slots, "slot")
+            : bands_text("%u%%", availability_percent(&vantage->availability, range.state));
+    Remark label = {.forms = {[1] = bands_text("%s", word)}};
+    FigureText *full = label.forms;
+    if (self->owning_shards == 0 && !band->has_clients) return (Remark){.forms = {{"no owner"}}};
+    if (slots == vantage->availability.partial[range.state])
+        *full =
+            bands_text("%s: new keys %s", bands_count(slots, "slot").chars, waits ? "wait" : word);
+    else if (slots == SLOT_COUNT && !waits) *full = bands_text("all 16,384 slots are %s", word);
+    else if (self->is_grouped || self->is_zoomed || 200 * slots < SLOT_COUNT) {
+        *full = bands_text("%s%s %s", share.chars,
+                           !waits                     ? ""
+                           : strchr(share.chars, '%') ? " of slots:"
+                                                      : ":",
+                           word);
+    } else if (host && range.state == SERVICE_AT_RISK)
+        *full = bands_text("served by %s, at risk", host->look.name);
+    else if (host && !waits && !host->look.is_down && range.state != SERVICE_DEGRADED)
+        *full = bands_text("%s by %s", word, host->look.name);
+    if (band->vantages.count > 1 && range.state != SERVICE_SERVED)
+        *full = bands_text("%s for %s", word, vantage->clients[0].name);
+    return label;
 }
 
-/* Draws a thin extra bar in slot order, above a bar that is sorted by owner. Failing slots get at least a pixel. */
-static void draw_slot_order(const Bands *self, const Band *band, const Segments *segments)
+/* Returns the colours of a label on a run of slots. A label that covers several colours gets a plate of its own. */
+static TextStyle style_on(const Bands *self, const Segment *run, bool is_inside)
+{
+    const Diagram *diagram = self->diagram;
+    const Theme *colors = &diagram->colors;
+    ServiceState state = run->range.state;
+    if (self->owning_shards == 0) return (TextStyle){.on = colors->raised};
+    if (is_inside && state == SERVICE_REFUSED)
+        return (TextStyle){.color = colors->danger_ink, .on = colors->danger};
+    if (is_inside && state <= SERVICE_AT_RISK && run->column < self->column_count) {
+        uint16_t shard = self->columns[run->column].shard->members->look.shard;
+        return (TextStyle){.color = diagram_ink(diagram, shard),
+                           .on = diagram_fill(diagram, shard)};
+    }
+    if (range_is_harm(range_state_of(state)))
+        return (TextStyle){.color = colors->danger_text, .on = colors->danger_bg};
+    return (TextStyle){.on = colors->raised};
+}
+
+/* Labels a state on its widest run of slots, or beside a run that is too narrow. */
+static void draw_state(Bands *self, const Band *band, Segment run)
 {
     Diagram *diagram = self->diagram;
-    Rect line = {band->bar.x, band->line.y + 1, band->bar.w, LINE_HEIGHT};
-    Color plain = diagram->colors.shard[HUE_PLAIN];
-    float gap = (float)segments->count * 6 < line.w ? 1 : 0;
-    draw_gutter(self, band, line, "by slot");
-    DiagramObject *object = diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, BAND_LINE_NAME);
-    object->bounds = rect_inset(line, 0, -4);
-    object->zoom = self->is_zoomed || self->detail >= DETAIL_MIXED;
-    for (uint32_t turn = 0; turn < 2; turn++) {
-        float drawn = 0;
-        for (const Segment *segment = segments->items; segment < segments->items + segments->count;
-             segment++) {
-            ServiceRange range = segment->range;
-            float left = floorf(line.w * (float)range.first / SLOT_COUNT);
-            float right =
-                fmaxf(floorf(line.w * (float)(range.last + 1) / SLOT_COUNT) - gap, left + 1);
-            if (range_is_harm(range_state_of(range.state)) != (turn == 1) || right <= drawn)
-                continue;
-            Color color =
-                turn == 1
-                    ? diagram->colors.danger_text
-                    : diagram_fill(diagram, model_shard_of(self->model, self->holder[range.first]));
-            if (color == plain && diagram->palette.by_position)
-                color = color_mix(plain, diagram->background, 0.3F);
-            draw_rect(&diagram->list, (Rect){line.x + left, line.y, right - left, line.h}, 0, color,
-                      STROKE_NONE);
-            if (self->is_zoomed && segment->column != INDEX_NONE)
-                draw_rect(&diagram->list,
-                          (Rect){line.x + left, rect_bottom(line) + 2, right - left + gap, 4}, 0,
-                          diagram->colors.text, STROKE_NONE);
-            drawn = right;
-        }
-    }
-}
-
-static void draw_axis(const Bands *self, const Band *band, const Segments *segments)
-{
-    Diagram *diagram = self->diagram;
-    TextStyle style = {TEXT_SIZE_DENSE, .is_mono = true, .color = diagram->colors.text3};
-    bool by_segment = self->is_zoomed || band->bar.w / (float)segments->count >= 72;
-    float taken = 0, y = band->axis.y + 9, end = rect_right(band->bar);
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "axis");
-    for (uint32_t i = 0; i < (by_segment ? segments->count : 4); i++) {
-        uint16_t slot =
-            by_segment ? segments->items[i].range.first : (uint16_t)(i * SLOT_COUNT / 4);
-        float x = by_segment ? segments->items[i].rect.x : roundf(range_slot_x(band->bar, slot));
-        FigureText text = bands_text("%s%u", slot == 0 ? "slot " : "", slot);
-        float right = x + 5 + diagram_text_width(diagram, style, text.chars);
-        if (x < taken || right > end || (by_segment && !is_contiguous(&segments->items[i])))
+    Remark label = describe_state(self, band, run.range);
+    for (uint32_t i = 0; i < (run.range.state == SERVICE_SERVED ? 2U : 6U); i++) {
+        const char *text = label.forms[i % 2].chars;
+        TextStyle style = style_on(self, &run, i < 2);
+        style.size = self->is_narrow || self->is_tight || run.rect.w < 240 ? BAND_TEXT : 22;
+        style.weight = WEIGHT_BOLD;
+        style.align = ALIGN_CENTER;
+        float width = diagram_text_width(diagram, style, text) + 16;
+        const float lefts[] = {rect_center(run.rect).x - width / 2, rect_right(run.rect),
+                               run.rect.x - width};
+        Rect plate = {lefts[i / 2], run.rect.y + 4, width, run.rect.h - 8},
+             room = i < 2 ? run.rect : band->bar;
+        if (plate.x < room.x || rect_right(plate) > rect_right(room) ||
+            bands_is_taken(self, plate) || !bands_spend(self, text))
             continue;
-        draw_rect(&diagram->list, (Rect){x, y - 6, 1, 17}, 0, diagram->colors.ghost, STROKE_NONE);
-        diagram_text(diagram, (Point){x + 5, y}, style, text.chars);
-        taken = right + 6;
+        diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "service")->id += run.range.state;
+        draw_rect(&diagram->list, plate, 3, style.on, STROKE_NONE);
+        diagram_text(diagram, rect_center(plate), style, text);
+        array_push(NULL, &self->taken, plate);
+        return;
     }
-    style.align = ALIGN_RIGHT;
-    if (!self->is_zoomed && taken + 64 < end)
-        diagram_text(diagram, (Point){end, y}, style, "16383");
+}
+
+void bands_draw_slot_numbers(Bands *self)
+{
+    Diagram *diagram = self->diagram;
+    if (!has_slot_numbers(self) || self->words < self->range_count) return;
+    for (uint32_t i = 0, count = diagram->objects.count; i < count; i++) {
+        DiagramObject range = diagram->objects.items[i];
+        if (range.kind != OBJECT_RANGE || range.state > RANGE_SERVED ||
+            range.bounds.h < LABELLED_BAR || !rect_meets(range.bounds, self->frame) ||
+            bands_is_taken(self, range.bounds))
+            continue;
+        const Member *owner = bands_member(self, self->holder[range.first_slot]);
+        uint16_t shard = owner ? owner->look.shard : SHARD_NONE;
+        TextStyle style = {range.bounds.w < 240 ? BAND_TEXT : 22, WEIGHT_SEMIBOLD,
+                           .align = ALIGN_CENTER, .color = diagram_ink(diagram, shard),
+                           .on = diagram_fill(diagram, shard)};
+        FigureText text =
+            owner ? bands_text("%u–%u", range.first_slot, range.last_slot) : bands_text("no owner");
+        if (!bands_spend(self, bands_fitting(diagram, style, range.bounds.w - 6, &text, 1)))
+            continue;
+        diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "slot numbers")->id += range.first_slot;
+        diagram_text(diagram, rect_center(range.bounds), style, text.chars);
+    }
 }
 
 /* Shortens the slot bar to end before the columns of nodes without slots, which get a heading instead. */
-static void leave_room_for_spares(const Bands *self, Band *band)
+static void leave_room_for_spares(Bands *self, Band *band)
+{
+    uint32_t first = self->is_grouped ? GROUP_SPARE : self->owning_shards;
+    if (self->is_zoomed || self->owning_shards == 0 || self->owning_shards == self->shards.count)
+        return;
+    Rect room = rect_take_right(&band->bar,
+                                fminf(self->right - self->columns[first].x, band->bar.w * 2 / 3));
+    Remark heading = {TONE_MINOR, {bands_text("%s", bands_spare_word(self))}};
+    TextStyle style = {.size = BAND_TEXT};
+    rect_take_left(
+        &room,
+        fmaxf((room.w - diagram_text_width(self->diagram, style, heading.forms[0].chars)) / 2, 4));
+    if (room.h >= LABELLED_BAR && band->side_count > 0 && !self->is_grouped)
+        bands_put(self, "spares", &room, style, &heading);
+}
+
+/* --- clients --- */
+
+static void draw_result(Diagram *diagram, Point at, ServiceState state)
+{
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "result")->state = range_state_of(state);
+    if (state >= SERVICE_WAITING) symbol_error(diagram, at, 10);
+    else if (state != SERVICE_PAUSED) symbol_success(diagram, at, 10);
+}
+
+static ServiceState worst_state(const Vantage *vantage)
+{
+    ServiceState state = SERVICE_REFUSED;
+    while (state > SERVICE_SERVED && vantage->availability.slots[state] == 0) state--;
+    return state;
+}
+
+/* Draws an arrow from the clients to the worst slots on their left (`way` -1) or right (1). The second arrow prefers a
+ * state that the first has not `shown`. Returns the state at its tip. */
+static ServiceState draw_request(const Bands *self, const Band *band, const Segments *segments,
+                                 Rect clients, float way, ServiceState shown)
 {
     Diagram *diagram = self->diagram;
-    uint32_t first = self->owning_shards;
-    if (self->detail == DETAIL_GROUPED || self->is_zoomed || first == 0 ||
-        first == self->column_count)
-        return;
-    float left = self->right;
-    for (uint32_t i = 0; i < self->places.count; i++) {
-        if (self->places.items[i].column >= first)
-            left = fminf(left, self->places.items[i].rect.x - 8);
-    }
-    left = fminf(left, self->columns[first].x - self->columns[first].width / 4);
-    left = fmaxf(left, self->left + band->bar.w / 3);
-    TextStyle style = {self->is_narrow ? TEXT_SIZE_DENSE : 18, WEIGHT_SEMIBOLD,
-                       .align = ALIGN_CENTER, .color = diagram->colors.text2};
-    const char *word = bands_spare_word(self);
-    Rect rect = rect_take_right(
-        &band->bar,
-        ceilf(fmaxf(self->right - left, diagram_text_width(diagram, style, word) + 18)));
-    rect_take_left(&rect, 8);
-    if (band != self->bands || rect.h < LABELLED_BAR) return;
-    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, word);
-    draw_rect(&diagram->list, (Rect){rect.x, rect_bottom(rect) - 1, rect.w, 1}, 0,
-              diagram->colors.text3, STROKE_NONE);
-    diagram_text(diagram, rect_center(rect), style, word);
-}
-
-/* If groups of clients get different results, draws a thin slot bar for each group except the worst served, which has
- * the main bar. Below each thin bar goes the caption of the next bar. */
-static void draw_other_bars(const Bands *self, const Band *band)
-{
-    Rect room = band->other_bars;
-    for (uint32_t i = (uint32_t)(room.h / BAND_OTHER_BAR); i > 0; i--) {
-        Rect row = rect_take_top(&room, BAND_OTHER_BAR), bar = rect_take_top(&row, 10);
-        Segments segments = find_segments(self, &band->vantages.items[i]);
-        bar.w = band->bar.w;
-        draw_bar(self, &segments, bar, false);
-        array_deinit(NULL, &segments);
-        vantage_draw(self->diagram, self->input, &band->vantages.items[i - 1], 0,
-                     (Rect){band->header.x, row.y + 2, band->header.w, row.h - 2});
-    }
-}
-
-static void find_funnel_tops(const Bands *self, Band *band, const Segments *segments)
-{
-    uint32_t most[BAND_COLUMNS_MAX] = {0};
+    float from = rect_center(clients).x + way * (clients.w / 2 + 10), y = band->bar.y - 20;
+    float left = way < 0 ? band->bar.x : from + ARROW_LEAST,
+          right = way < 0 ? from - ARROW_LEAST : rect_right(band->bar);
+    float x = 0, best = 0;
+    ServiceState state = SERVICE_STATE_COUNT;
     for (const Segment *segment = segments->items; segment < segments->items + segments->count;
          segment++) {
-        if (!is_main(self, segment)) continue;
-        Rect *top = &band->ranges[segment->column];
-        if (top->w <= 0) *top = segment->rect;
-        top->w = rect_right(segment->rect) - top->x;
-        if (segment->slots < most[segment->column]) continue;
-        most[segment->column] = segment->slots;
-        band->states[segment->column] = segment->range.state;
+        float middle = fminf(fmaxf(rect_center(segment->rect).x, left), right);
+        if (segment->rect.w > band->bar.w / 2)
+            middle = (fmaxf(segment->rect.x, left) + fminf(rect_right(segment->rect), right)) / 2;
+        float rank = (segment->range.state == shown ? 1.0F : 2.0F + (float)segment->range.state) -
+                     fabsf(middle - (left + right) / 2) / self->frame.w;
+        if (middle < fmaxf(left, segment->rect.x) ||
+            middle > fminf(right, rect_right(segment->rect)) || rank <= best)
+            continue;
+        best = rank;
+        x = middle;
+        state = segment->range.state;
     }
+    if (best <= 0) return state;
+    diagram_arrow(
+        diagram, 0, (Point[]){{from, y}, {x, y}, {x, band->bar.y}}, 3,
+        (ArrowStyle){state >= SERVICE_WAITING ? diagram->colors.danger_text : diagram->colors.text2,
+                     .width = 2.5F});
+    draw_result(diagram, (Point){from + way * 20, y}, state);
+    return state;
 }
 
-static void draw_strip(const Bands *self, Band *band)
+/* Draws as many clients as fit, the worst served first. The bar is about those; the others are out of focus. */
+static void draw_clients(Bands *self, Band *band, const Segments *segments)
 {
-    bool is_gathered = bands_is_gathered(self);
-    band->strip.w = band->bar.w;
-    Rect taken =
-        reshard_strip_draw(self->diagram, self->input, band->strip, is_gathered ? 0 : band->bar.h);
-    if (!self->target || is_gathered || self->is_zoomed) return;
-    Rect range = band->ranges[self->shards.items[self->target->shard].column];
-    if (range.w > 0)
-        reshard_strip_draw_arrow(self->diagram, self->input, taken, rect_center(range).x);
+    Diagram *diagram = self->diagram;
+    ClientLook looks[VANTAGE_NAMES];
+    const Vantage *vantages[VANTAGE_NAMES];
+    uint32_t count = 0, total = 0;
+    float width = -CLIENT_GAP, reach = self->is_tight ? 8 : 44, room = band->title.w - 2 * reach;
+    for (uint32_t i = 0; i < band->vantages.count; i++)
+        total += band->vantages.items[i].client_count;
+    if (total == 0) return;
+    FigureText single = bands_text("client %s", band->vantages.items->clients[0].name);
+    for (const Vantage *vantage = band->vantages.items;
+         vantage < band->vantages.items + band->vantages.count; vantage++) {
+        for (uint32_t i = 0;
+             i < vantage->client_count && i < VANTAGE_NAMES && count < VANTAGE_NAMES; i++) {
+            ClientLook look = vantage->clients[i];
+            if (total == 1 && !self->is_narrow && strlen(look.name) < 14 &&
+                !strstr(look.name, "client"))
+                look.name = single.chars;
+            float own = diagram_client_width(diagram, look) + CLIENT_GAP;
+            if (width + own > (count > 0 ? room : band->title.w) || !bands_spend(self, look.name))
+                continue;
+            width += own;
+            vantages[count] = vantage;
+            looks[count++] = look;
+        }
+    }
+    if (count == 0) return;
+    float x = fminf(fmaxf(rect_center(self->frame).x - width / 2, band->title.x + reach),
+                    rect_right(band->title) - width - fminf(reach, band->title.w - width));
+    Rect all = {x, band->bar.y - (self->is_tight ? 33.0F : 42.0F), width, self->is_tight ? 24 : 30};
+    bool has_arrows = !self->is_tight && band->vantages.count == 1 && width <= room;
+    band->title.w = x - reach - band->title.x;
+    for (uint32_t i = 0; i < count; i++) {
+        Rect screen = {x, all.y, diagram_client_width(diagram, looks[i]), all.h};
+        diagram_focus(diagram, vantages[i] == band->vantages.items);
+        diagram_client(diagram, looks[i], screen);
+        diagram_focus(diagram, true);
+        if (!has_arrows)
+            draw_result(diagram, (Point){rect_right(screen) + 3, screen.y + 7},
+                        worst_state(vantages[i]));
+        x += screen.w + CLIENT_GAP;
+    }
+    if (has_arrows)
+        draw_request(self, band, segments, all, 1,
+                     draw_request(self, band, segments, all, -1, SERVICE_STATE_COUNT));
+    if (count < total)
+        bands_put(self, "clients", &self->footer, (TextStyle){.size = BAND_TEXT},
+                  &(Remark){TONE_MINOR, {bands_count(total - count, "more client")}});
 }
 
-void bands_draw_bars(const Bands *self, Band *band)
+void bands_draw_bar(Bands *self, Band *band)
 {
     if (band->bar.h <= 0) return;
-    bool is_gathered = bands_is_gathered(self);
     leave_room_for_spares(self, band);
-    draw_other_bars(self, band);
     Segments segments = find_segments(self, band->vantages.count > 0 ? band->vantages.items : NULL);
-    if (band->line.h > 0) draw_slot_order(self, band, &segments);
-    if (is_gathered && band == self->bands && band->bar.h > 10)
-        draw_gutter(self, band, band->bar,
-                    self->is_zoomed                  ? "zoomed"
-                    : self->detail == DETAIL_GROUPED ? "grouped"
-                                                     : "by owner");
-    draw_bar(self, &segments, band->bar, !band_has_client(band));
-    if (band->axis.h > 0) draw_axis(self, band, &segments);
-    find_funnel_tops(self, band, &segments);
-    if (band->strip.h > 0) draw_strip(self, band);
+    if (is_gathered(self)) gather(self, &segments, band->bar);
+    /* The narrowest segments overlap their neighbours, so they are drawn last. */
+    for (uint32_t i = 0; i < 2 * segments.count; i++) {
+        Segment *segment = &segments.items[i % segments.count];
+        ServiceState state = segment->range.state;
+        if (!is_gathered(self))
+            segment->rect = range_rect(band->bar, segment->range.first, segment->range.last);
+        if ((segment->rect.w > RANGE_WIDTH_MIN) == (i < segments.count))
+            draw_segment(self, band, segment,
+                         state >= SERVICE_PAUSED && i + 1 < segments.count &&
+                             segment[1].range.state == state);
+    }
+    draw_clients(self, band, &segments);
+    for (uint32_t state = SERVICE_STATE_COUNT;
+         band->bar.h >= LABELLED_BAR && band->vantages.count > 0 && state-- > 0;) {
+        Segment run = widest_run(&segments, (ServiceState)state);
+        if (run.slots > 0 && (state != SERVICE_SERVED || !has_slot_numbers(self)))
+            draw_state(self, band, run);
+    }
     array_deinit(NULL, &segments);
 }

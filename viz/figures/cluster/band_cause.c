@@ -1,14 +1,13 @@
-/* band_cause.c -- shows what the caption of a walkthrough is about: it chooses the featured shards, and draws the
- * recorded cause of the caption as rings, notes and arrows; see bands.h. It derives no cause itself. */
+/* band_cause.c -- shows what the caption of a walkthrough is about: it draws the recorded cause as rings and
+ * arrows, and gives faulty links such arrows too; see bands.h. It derives no cause itself. */
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/analysis/episodes/episodes.h"
 
 #include <math.h>
 
-#define FEATURED_FRAME 950.0F /* a narrower frame has no room for featured shards */
-#define RINGS_MAX      12U
-#define CAUSE_ARROWS   3U
+#define RINGS_MAX    12U
+#define CAUSE_ARROWS 3U
 #define ARROW_STUB                                                                                 \
     22.0F /* least length of the segment with which an arrow leaves or reaches a node */
 #define LABEL_HEIGHT 26.0F
@@ -35,14 +34,13 @@ static const CauseLook cause_looks[RECORDED_COUNT] = {
     [RECORDED_LONG_COMMAND] = {.blamed = PARTY_WHO},
     [RECORDED_STILL_MARKED] = {.blamed = PARTY_OTHER},
     [RECORDED_FAILED_OWNER] = {.blamed = PARTY_OTHER},
-    [RECORDED_MINORITY] = {.sender = PARTY_WHO, .message = "suspects"},
     [RECORDED_BUS_CLOSED] = {.blamed = PARTY_WHO},
     [RECORDED_REPLICA_CLOSED] = {.blamed = PARTY_WHO},
     [RECORDED_VOTERS_STOPPED] = {PARTY_WHO, PARTY_WHO, .note = "cannot vote"},
     [RECORDED_LEFT_BEHIND] = {.blamed = PARTY_WHO},
     [RECORDED_NO_REPLICA] = {PARTY_WHO, PARTY_WHO, .note = "has no replica"},
     [RECORDED_REPLICA_AWAY] = {PARTY_OTHER, PARTY_OTHER, .note = "cannot replace "},
-    [RECORDED_VOTE_REFUSED] = {PARTY_WHO, PARTY_OTHER, "no vote for ", PARTY_OTHER, PILL_ERROR,
+    [RECORDED_VOTE_REFUSED] = {PARTY_WHO, PARTY_NONE, NULL, PARTY_OTHER, PILL_ERROR,
                                "vote refused"},
     [RECORDED_ELECTION_LOST] = {.blamed = PARTY_WHO},
     [RECORDED_ELECTION_MISSED] = {.blamed = PARTY_WHO},
@@ -50,7 +48,6 @@ static const CauseLook cause_looks[RECORDED_COUNT] = {
     [RECORDED_NEVER_SYNCED] = {.blamed = PARTY_WHO},
     [RECORDED_NO_FAILOVER] = {.blamed = PARTY_WHO},
     [RECORDED_SPLIT_BRAIN] = {PARTY_WHO, PARTY_WHO, .note = "still accepts writes"},
-    [RECORDED_UNREPLICATED] = {.blamed = PARTY_WHO},
     [RECORDED_MISSING_WRITES] = {.blamed = PARTY_WHO},
     [RECORDED_HIDDEN_KEYS] = {.blamed = PARTY_WHO},
     [RECORDED_OPEN_SLOT] = {.sender = PARTY_WHO, .kind = PILL_ASK, .message = "ASK"},
@@ -73,68 +70,19 @@ static const HostBits *opposite_hosts(const Bands *self, Party party)
     return party_hosts(self, party == PARTY_WHO ? PARTY_OTHER : PARTY_WHO);
 }
 
-/* --- nodes and shards --- */
+/* --- nodes --- */
 
 void bands_read_caption(Bands *self)
 {
     const Caption *caption = self->input->caption;
-    if (!caption) return;
-    const HostBits *blamed = party_hosts(self, cause_looks[caption->cause.form].blamed);
-    bool are_few = hosts_count(blamed) <= RINGS_MAX;
+    const HostBits *blamed =
+        caption ? party_hosts(self, cause_looks[caption->cause.form].blamed) : NULL;
+    bool are_few = blamed && hosts_count(blamed) <= RINGS_MAX;
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
-        member->is_named = hosts_has(&caption->named, member->look.host);
+        member->is_named =
+            bitset_has(caption ? caption->named.words : self->input->named, member->look.host);
         member->is_cause = are_few && hosts_has(blamed, member->look.host);
-    }
-}
-
-/* Whether a fault affects many shards on this side of a partition, so that this shard is only an example. */
-static bool is_example(const Bands *self, const BandShard *shard)
-{
-    uint32_t alike = 0;
-    if (self->sides.count < 2 || shard->phase >= SHARD_WEAKENED) return false;
-    for (const BandShard *other = self->shards.items;
-         other < self->shards.items + self->shards.count; other++)
-        alike += other->phase < SHARD_WEAKENED && other->members->side == shard->members->side;
-    return alike > BAND_FEW;
-}
-
-/* Features the shards of these hosts as well. If that would be too many, it changes nothing and returns false. */
-static bool feature(Bands *self, const HostBits *hosts)
-{
-    BandShard *added[BAND_FEATURED];
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < self->members.count; i++) {
-        BandShard *shard = &self->shards.items[self->members.items[i].shard];
-        if (!hosts_has(hosts, self->members.items[i].look.host) || shard->is_featured ||
-            (count > 0 && added[count - 1] == shard))
-            continue;
-        if (self->featured + count == BAND_FEATURED || shard->count > BAND_ROWS_MAX ||
-            is_example(self, shard))
-            return false;
-        added[count++] = shard;
-    }
-    self->featured += count;
-    while (count > 0) added[--count]->is_featured = true;
-    return true;
-}
-
-/* If the first line names no node, it is about all that a fault or change affects. If it is about many shards, none is
- * featured, since the cause then names only an example. */
-void bands_find_featured(Bands *self)
-{
-    const Caption *caption = self->input->caption;
-    HostBits affected = {{0}};
-    if (!caption || self->frame.w < FEATURED_FRAME || !feature(self, &caption->named)) return;
-    for (uint32_t i = 0; i < self->members.count && self->featured == 0; i++)
-        if (self->members.items[i].is_affected)
-            bitset_add(affected.words, self->members.items[i].look.host);
-    if (!feature(self, &affected)) return;
-    feature(self, &caption->cause.data.who);
-    feature(self, &caption->cause.data.other);
-    for (uint32_t i = 0; i < self->members.count; i++) {
-        BandShard *shard = &self->shards.items[self->members.items[i].shard];
-        shard->has_notes |= shard->is_featured && bands_has_note(self, &self->members.items[i]);
     }
 }
 
@@ -143,11 +91,6 @@ FigureText bands_cause_text(const Bands *self, const Member *member)
     if (!self->input->caption) return (FigureText){""};
     const RecordedCause *cause = &self->input->caption->cause;
     const CauseLook *look = &cause_looks[cause->form];
-    uint32_t voters = hosts_count(&cause->data.other);
-    if (cause->form == RECORDED_VOTE_REFUSED && hosts_has(&cause->data.who, member->look.host)) {
-        if (member->look.role == NODE_OWNS_SLOTS) return (FigureText){""}; /* it has won since */
-        return bands_text("%s vote%s refused", count_text(voters).chars, plural_s(voters));
-    }
     if (!hosts_has(party_hosts(self, look->noted), member->look.host)) return (FigureText){""};
     if (look->note[strlen(look->note) - 1] != ' ') return bands_text("%s", look->note);
     const Member *other =
@@ -167,15 +110,15 @@ typedef struct CausePath {
 
 /* Writes the points from the edge of a node to the lane at `y`: straight from its top or bottom if nothing is in the
  * way, or else from its left side. `side` is -1 or 1, towards the other node. Returns their number, or 0. */
-static uint32_t find_exit(const Bands *self, const NodePlace *place, float y, float side,
+static uint32_t find_exit(const Bands *self, const Member *member, float y, float side,
                           Point points[3])
 {
-    Rect node = place->rect;
+    Rect node = member->rect;
     Point center = rect_center(node);
     float down = y > center.y ? 1.0F : -1.0F, edge = center.y + down * (node.h / 2 + 5);
-    float x = center.x + (down < 0                    ? 0.25F
-                          : place->member->shows_flag ? -0.25F
-                                                      : side * 0.25F) *
+    float x = center.x + (down < 0 ? 0.25F
+
+                                   : side * 0.25F) *
                              node.w;
     points[0] = (Point){x, edge};
     points[1] = (Point){x, y};
@@ -203,7 +146,7 @@ static Rect find_label(const Bands *self, Point a, Point b, float width)
 }
 
 /* Returns the path along the lane at `y`, with no points if something other than a replication link is in its way. */
-static CausePath path_along(const Bands *self, const NodePlace *from, const NodePlace *to, float y,
+static CausePath path_along(const Bands *self, const Member *from, const Member *to, float y,
                             float width)
 {
     CausePath path = {0};
@@ -228,49 +171,95 @@ static CausePath path_along(const Bands *self, const NodePlace *from, const Node
     return path;
 }
 
-static void draw_relation(Bands *self, const CauseLook *look, const NodePlace *from,
-                          const NodePlace *to)
+/* Draws an arrow between two nodes of one side, and returns the place for a label of this width; empty without one. */
+static Rect draw_between(Bands *self, const Member *from, const Member *to, ArrowStyle style,
+                         float width)
 {
-    Diagram *diagram = self->diagram;
-    PillLook pill = {
-        .kind = look->kind, .text = look->message, .size = TEXT_SIZE_DENSE, .height = LABEL_HEIGHT};
     const Band *band = &self->bands[from->band];
-    float width = diagram_pill_width(diagram, pill), top = rect_bottom(band->body);
+    float top = band->rows[0].y + 6, bottom = rect_bottom(band->body) - LABEL_HEIGHT / 2;
     CausePath best = {0};
-    for (uint32_t row = BAND_ROWS_MAX; row-- > 0;)
-        if (band->rows[row].h > 0) top = band->rows[row].y;
-    top += self->detail == DETAIL_GROUPED ? LABEL_HEIGHT / 2 : 6;
-    for (int lane = 0; top + (float)lane * LANE_STEP < rect_bottom(band->body) - LABEL_HEIGHT / 2;
-         lane++) {
+    if (from->band != to->band || !from->has_name || !to->has_name || self->is_grouped)
+        return (Rect){0};
+    for (int lane = 0; top + (float)lane * LANE_STEP < bottom; lane++) {
         CausePath path = path_along(self, from, to, top + (float)lane * LANE_STEP, width);
         if (path.count > 0 && (best.count == 0 || path.cost < best.cost - 1)) best = path;
     }
-    if (best.count == 0) return;
+    if (best.label.w <= 0) return (Rect){0};
+    diagram_arrow(self->diagram, 0, best.points, best.count, style);
+    for (uint32_t i = 1; i < best.count; i++)
+        array_push(NULL, &self->taken, diagram_box(best.points[i - 1], best.points[i], 3));
+    array_push(NULL, &self->taken, best.label);
+    return best.label;
+}
+
+/* Writes each pair of a node in `from` and one in `to`, and returns their number; 0 if there are too many. */
+static uint32_t find_pairs(const Bands *self, const uint64_t *from, const uint64_t *to,
+                           const Member *pairs[CAUSE_ARROWS][2])
+{
+    uint32_t count = 0;
+    if (bitset_count(from, BITSET_WORDS_HOSTS) * bitset_count(to, BITSET_WORDS_HOSTS) >
+        CAUSE_ARROWS)
+        return 0;
+    for (uint32_t a = bitset_next(from, HOSTS_MAX, 0); a < HOSTS_MAX;
+         a = bitset_next(from, HOSTS_MAX, a + 1)) {
+        for (uint32_t b = bitset_next(to, HOSTS_MAX, 0); b < HOSTS_MAX;
+             b = bitset_next(to, HOSTS_MAX, b + 1)) {
+            pairs[count][0] = bands_member(self, a);
+            pairs[count][1] = bands_member(self, b);
+            count += pairs[count][0] && pairs[count][1];
+        }
+    }
+    return count;
+}
+
+static void draw_link_symbol(Diagram *diagram, const NetRuleState *rule, Point at)
+{
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "link fault");
+    if (link_is_degraded(rule)) symbol_waiting(diagram, at, 12);
+    else symbol_badge(diagram, BADGE_LINK, at, 12);
+}
+
+/* A faulty link between two zones joins their rows at the right. */
+static void draw_link_fault(Bands *self, uint32_t index)
+{
+    const LinkFault *fault = &self->faults.items[index];
+    const Member *from = bands_whole_zone(self, fault->ends[0]),
+                 *to = bands_whole_zone(self, fault->ends[1]), *pairs[CAUSE_ARROWS][2];
+    ArrowStyle style = {self->diagram->colors.danger_text, .width = 2.5F, .is_dashed = true,
+                        .has_no_head = !fault->rule->oneway};
+    if (self->has_zone_rows && !self->is_narrow && from && to && from != to) {
+        float shift = 8 * (float)index, x = self->right + 28 + shift;
+        float a = rect_center(self->bands->rows[from->zone]).y + shift,
+              b = rect_center(self->bands->rows[to->zone]).y + shift;
+        diagram_arrow(self->diagram, 0,
+                      (Point[]){{self->right + 2, a}, {x, a}, {x, b}, {self->right + 2, b}}, 4,
+                      style);
+        draw_link_symbol(self->diagram, fault->rule, (Point){x, (a + b) / 2});
+        return;
+    }
+    for (uint32_t i = find_pairs(self, fault->ends[0], fault->ends[1], pairs); i-- > 0;) {
+        Rect place = draw_between(self, pairs[i][0], pairs[i][1], style, LABEL_HEIGHT);
+        if (place.w > 0) draw_link_symbol(self->diagram, fault->rule, rect_center(place));
+    }
+}
+
+void bands_draw_arrows(Bands *self)
+{
+    Diagram *diagram = self->diagram;
+    const Member *pairs[CAUSE_ARROWS][2];
+    for (uint32_t i = 0; i < self->faults.count && i < CAUSE_ARROWS; i++) draw_link_fault(self, i);
+    if (!self->input->caption) return;
+    const CauseLook *look = &cause_looks[self->input->caption->cause.form];
+    PillLook pill = {
+        .kind = look->kind, .text = look->message, .size = BAND_TEXT, .height = LABEL_HEIGHT};
     ArrowStyle style = {.color =
                             look->kind == PILL_ERROR ? diagram->colors.danger_text : COLOR_NONE,
                         .is_dashed = look->kind == PILL_ASK};
-    diagram_arrow(diagram, 0, best.points, best.count, style);
-    for (uint32_t i = 1; i < best.count; i++)
-        array_push(NULL, &self->taken, diagram_box(best.points[i - 1], best.points[i], 3));
-    if (best.label.w <= 0) return;
-    diagram_pill(diagram, pill, (Point){best.label.x, rect_center(best.label).y});
-    array_push(NULL, &self->taken, best.label);
-}
-
-/* No arrow crosses a partition, whose wall already shows the relation. */
-void bands_draw_cause(Bands *self)
-{
-    if (!self->input->caption) return;
-    const CauseLook *look = &cause_looks[self->input->caption->cause.form];
-    const HostBits *senders = party_hosts(self, look->sender),
-                   *receivers = opposite_hosts(self, look->sender);
-    const NodePlace *first = self->places.items;
-    if (hosts_count(senders) * hosts_count(receivers) > CAUSE_ARROWS) return;
-    for (uint32_t i = 0; i < self->places.count; i++) {
-        if (first[i].is_gap || !hosts_has(senders, first[i].member->look.host)) continue;
-        for (const NodePlace *to = first; to < first + self->places.count; to++)
-            if (!to->is_gap && to->band == first[i].band && to->column != first[i].column &&
-                hosts_has(receivers, to->member->look.host))
-                draw_relation(self, look, &first[i], to);
+    for (uint32_t i = find_pairs(self, party_hosts(self, look->sender)->words,
+                                 opposite_hosts(self, look->sender)->words, pairs);
+         i-- > 0 && bands_spend(self, look->message);) {
+        Rect place =
+            draw_between(self, pairs[i][0], pairs[i][1], style, diagram_pill_width(diagram, pill));
+        if (place.w > 0) diagram_pill(diagram, pill, (Point){place.x, rect_center(place).y});
     }
 }

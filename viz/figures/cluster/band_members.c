@@ -1,9 +1,8 @@
-/* band_members.c -- finds the nodes and shards to draw, and which of them a fault or change affects; see bands.h. */
+/* band_members.c -- finds the nodes and shards to draw, and the condition of each node; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/trace/record.h"
 
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -124,7 +123,7 @@ static void find_shards(Bands *self, const Holdings *holdings)
         Member *member = &self->members.items[i];
         HostId host = member->look.host;
         if (i == 0 || member->order >> RANK_BITS != member[-1].order >> RANK_BITS) {
-            BandShard shard = {member, .stale_entry = HOST_NONE, .slots = holdings->of[host].total,
+            BandShard shard = {member, .slots = holdings->of[host].total,
                                .first_slot = holdings->of[host].first};
             shard.last_slot = (uint16_t)(shard.first_slot + holdings->of[host].size - 1);
             array_push(NULL, &self->shards, shard);
@@ -173,7 +172,6 @@ static void read_faults(Bands *self)
         if (fault_is_active(fault, seq)) {
             if (!member->fault || member->fault->kind != FAULT_EXIT) member->fault = fault;
         } else if (fault->to >= self->input->begin.time) {
-            member->is_affected = true;
             member->is_restarted |= fault->kind == FAULT_EXIT;
         }
     }
@@ -198,7 +196,7 @@ void bands_find_members(Bands *self)
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         if (!bitset_has(self->hosts, i) || figure_is_client(self->input, (HostId)i)) continue;
         Member member = {figure_node_look(self->model, (HostId)i), .predecessor = HOST_NONE,
-                         .voted_for = HOST_NONE, .contender = HOST_NONE};
+                         .contender = HOST_NONE};
         array_push(NULL, &self->members, member);
         self->has_bar |= state_in_cluster(bands_process(self, &member));
         self->is_shown_cluster |= self->model->hosts.items[i].cluster == self->model->cluster;
@@ -212,7 +210,7 @@ void bands_find_members(Bands *self)
     read_faults(self);
 }
 
-/* --- what is affected --- */
+/* --- conditions --- */
 
 /* Finds a replica that was promoted before `last` in place of the same primary. The two stay paired from the beat of
  * `last` to the one in which the loser becomes a replica. */
@@ -248,11 +246,6 @@ static void read_promotions(Bands *self, const Failovers *failovers)
             promotion->time >= self->input->begin.time || old->is_replaced || old->is_demoted;
         bool is_completed =
             promotion->kind == FAILOVER_MANUAL && member->is_rolled && old->is_rolled;
-        self->is_inverted |= self->has_two_majorities && self->band_count == 2 &&
-                             promotion->kind == FAILOVER_TAKEOVER && member->side == 0 &&
-                             old->side == 1 && old->is_replaced;
-        member->is_affected |= matters && is_completed;
-        member->skipped_election = promotion->kind == FAILOVER_TAKEOVER;
         member->predecessor = matters && !is_completed ? promotion->replaced : HOST_NONE;
     }
 }
@@ -327,17 +320,6 @@ static void read_data(Bands *self)
     }
 }
 
-static void read_migration(Bands *self)
-{
-    const Model *model = self->model;
-    bool is_current = model->migration.ended > self->input->begin.time;
-    for (uint32_t i = 0; is_current && i < model->migration.nodes.count; i++) {
-        Member *member = bands_member(self, model->migration.nodes.items[i].host);
-        if (member)
-            member->is_affected = self->shards.items[member->shard].members->is_affected = true;
-    }
-}
-
 /* Returns the PFAIL and FAIL flags that any peer on the main side of the partition has set for `member`, whose ID is
  * `node`. Peers that count no majority are ignored, and so are those with a link fault, unless `member` has one too
  * or the caption names it. */
@@ -349,7 +331,7 @@ static uint16_t flags_among_peers(const Bands *self, const Member *member, NodeI
         if (peer->side == 0 && state_runs_node(bands_process(self, peer)) &&
             (member->is_singled_out ||
              ((member->is_named || !peer->is_singled_out) &&
-              bands_reason(self, peer, DECISION_STATE).id != REASON_MINORITY)))
+              bands_reason(self, peer, DECISION_STATE) != REASON_MINORITY)))
             flags |= state_belief(&self->model->state, peer->look.host, node)->flags &
                      (FLAG_FAIL | FLAG_PFAIL);
     }
@@ -364,8 +346,8 @@ static uint16_t flag_of(const Bands *self, const Member *member)
     HostId observer = self->sides.items[0].observer;
     NodeId node = bands_process(self, member)->node;
     if (figure_lists(self->input, "hide", "flags")) return 0;
-    if (self->model->is_belief || self->has_no_majority || member->is_silent || member->side > 0 ||
-        member->lacks_quorum || member->fault || !sides_is_responsive(bands_process(self, member)))
+    if (self->model->is_belief || member->is_silent || member->side > 0 || member->lacks_quorum ||
+        member->fault || !sides_is_responsive(bands_process(self, member)))
         return self->model->hosts.items[member->look.host].worst_flag;
     if (observer == HOST_NONE || node >= state->nodes.count) return 0;
     /* Show FAIL if most nodes say so, even if the one node table that is otherwise consulted lacks the flag. */
@@ -378,24 +360,8 @@ static uint16_t flag_of(const Bands *self, const Member *member)
     return flags & FLAG_FAIL ? FLAG_FAIL : flags & FLAG_PFAIL;
 }
 
-static Badge badge_of(const Bands *self, const Member *member, RequestResult result)
-{
-    if (member->look.is_down) return member->is_silent ? BADGE_DOWN : BADGE_STOPPED;
-    if (member->look.is_frozen) return BADGE_FROZEN;
-    if (result == RESULT_NO_REPLY) return BADGE_IMPAIRED;
-    if (result == RESULT_PAUSED) return BADGE_PAUSED;
-    if (result != RESULT_SERVED && result != RESULT_CLUSTERDOWN) return BADGE_REFUSING;
-    if (member->fault) return BADGE_IMPAIRED;
-    if (member->predecessor != HOST_NONE) return BADGE_PROMOTED;
-    if (member->is_singled_out) return BADGE_LINK;
-    if (result == RESULT_CLUSTERDOWN) return BADGE_REFUSING;
-    if (member->lost > 0 || bands_has_lost_keys(member)) return BADGE_LOSS;
-    return member->flag && self->model->is_belief ? BADGE_SUSPECTED : BADGE_NONE;
-}
-
-/* Sets a node's PFAIL or FAIL flag, its status badge, and whether it is emphasised. A node is emphasised for replying
- * CLUSTERDOWN only if few nodes do so. */
-static void judge_member(const Bands *self, Member *member)
+/* A badge shows a node's own fault. One that replies CLUSTERDOWN does so because of others, and has none. */
+static Badge badge_of(const Bands *self, const Member *member)
 {
     const HostState *process = bands_process(self, member);
     bool takes_writes = member->look.role == NODE_OWNS_SLOTS ||
@@ -403,108 +369,25 @@ static void judge_member(const Bands *self, Member *member)
     RequestResult result = takes_writes && !self->input->is_question
                                ? observed_result(process, ACCESS_WRITE)
                                : RESULT_SERVED;
-    if (self->model->hosts.items[member->look.host].worst_flag)
-        member->flag = flag_of(self, member);
-    member->look.badge = badge_of(self, member, result);
-    member->is_refusing = member->look.badge == BADGE_REFUSING || result == RESULT_CLUSTERDOWN;
-    member->is_affected |= member->side > 0 || member->is_replaced || member->is_demoted ||
-                           member->lost > 0 || process->open_slots.count > 0 ||
-                           member->flag == FLAG_FAIL || member->emptied ||
-                           (member->at_risk > 0 && member->look.role == NODE_REPLICATES) ||
-                           bitset_has(self->input->named, member->look.host) ||
-                           (member->look.badge &&
-                            (member->look.badge != BADGE_REFUSING || result != RESULT_CLUSTERDOWN ||
-                             4 * self->model->states_fail < self->model->states_ok));
+    if (member->look.is_down) return member->is_silent ? BADGE_DOWN : BADGE_STOPPED;
+    if (member->look.is_frozen) return BADGE_FROZEN;
+    if (member->fault || (result != RESULT_SERVED && result != RESULT_CLUSTERDOWN &&
+                          result != RESULT_PAUSED && result != RESULT_NOREPLICAS))
+        return BADGE_IMPAIRED;
+    if (member->is_singled_out) return BADGE_LINK;
+    return member->flag == FLAG_PFAIL && self->model->is_belief ? BADGE_SUSPECTED : BADGE_NONE;
 }
 
-static ShardPhase phase_of(const BandShard *shard)
+void bands_find_conditions(Bands *self)
 {
-    const Member *primary = shard->members;
-    bool has_node = false, has_fault = false, are_rolled = true;
-    for (const Member *member = primary; member < primary + shard->count; member++) {
-        are_rolled &= member->is_rolled;
-        has_node |= member->side == 0 && !member->is_silent;
-        has_fault |= member->is_silent || member->look.badge == BADGE_IMPAIRED;
-    }
-    if (shard->slots == 0) return SHARD_SPARE;
-    if (primary->is_silent || primary->side > 0)
-        return has_node ? SHARD_LEADERLESS : SHARD_STRANDED;
-    if (are_rolled && !has_fault && !primary->look.badge) return SHARD_RESTARTED;
-    if (primary->predecessor != HOST_NONE) return SHARD_FAILED_OVER;
-    if (!primary->is_affected) return has_fault ? SHARD_WEAKENED : SHARD_STEADY;
-    return primary->look.badge && primary->look.badge < BADGE_LOSS ? SHARD_IMPAIRED
-                                                                   : SHARD_CHANGING;
-}
-
-/* Decides which nodes show their PFAIL or FAIL flag: all if few have one, else only the slot owners that are not
- * replaced yet, and the nodes that the caption names. Without any majority, the partition alone explains PFAIL. */
-static void choose_flags(Bands *self)
-{
-    uint32_t flagged = 0;
-    /* Nodes of one role share a block. If only some of them showed FAIL, the others would seem to be healthy. */
-    bool names_failed[2] = {false, false}; /* indexed by whether the node is a replica */
-    for (uint32_t i = 0; i < self->members.count; i++) {
-        const Member *member = &self->members.items[i];
-        flagged += member->flag != 0;
-        if (member->is_named && member->flag == FLAG_FAIL)
-            names_failed[member->look.role == NODE_REPLICATES] = true;
-    }
-    for (uint32_t i = 0; i < self->members.count; i++) {
-        Member *member = &self->members.items[i];
-        bool is_explained = self->has_no_majority && member->flag == FLAG_PFAIL &&
-                            !member->is_named && sides_is_responsive(bands_process(self, member));
-        member->shows_flag =
-            member->flag && !is_explained && member->look.badge != BADGE_STOPPED &&
-            member->look.badge != BADGE_SUSPECTED &&
-            ((member->look.role == NODE_OWNS_SLOTS && !member->is_replaced) || member->is_named ||
-             flagged <= BAND_FEW ||
-             (member->flag == FLAG_FAIL && names_failed[member->look.role == NODE_REPLICATES]));
-    }
-}
-
-void bands_find_affected(Bands *self)
-{
-    self->has_no_majority = self->sides.count > 1 && !self->model->is_belief &&
-                            !bands_voters(self, self->sides.items).has_quorum;
-    self->has_two_majorities = self->sides.count > 1 && !self->has_no_majority &&
-                               bands_voters(self, self->sides.items + 1).has_quorum;
-    self->shows_versions = model_is_mixed(self->model) ||
-                           (self->model->versions.count > 1 && self->sides.items[0].rolled > 0);
     read_changes(self);
-    read_migration(self);
     read_data(self);
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
-        member->is_affected |=
-            self->shards.items[member->shard].slots == 0 && self->owning_shards > 0;
-        judge_member(self, member);
-        self->affected += member->is_affected;
-        BandSide *side = &self->sides.items[member->side];
-        if (member->look.role != NODE_OWNS_SLOTS || !member->is_replaced || member->is_rival ||
-            !state_runs_node(bands_process(self, member)))
-            continue;
-        if (bands_has_lost_contest(self, member)) side->has_contest_loser = true;
-        else side->replaced++;
+        if (self->model->hosts.items[member->look.host].worst_flag)
+            member->flag = flag_of(self, member);
+        member->look.badge = badge_of(self, member);
     }
-    choose_flags(self);
-    for (uint32_t i = 0; i < self->shards.count; i++) {
-        BandShard *shard = &self->shards.items[i];
-        shard->phase = phase_of(shard);
-        self->affected_shards += shard->phase < SHARD_WEAKENED;
-        if (shard->phase < SHARD_WEAKENED && shard->members->look.shard < HOSTS_MAX)
-            bitset_add(self->diagram->palette.affected, shard->members->look.shard);
-    }
-    /* Highlight no shards if all are affected, or if no partition side has a majority and the choice is arbitrary. */
-    if (self->name.chars[0] == '\0' &&
-        (self->has_no_majority || self->affected_shards == self->owning_shards))
-        memset(self->diagram->palette.affected, 0, sizeof(self->diagram->palette.affected));
-}
-
-float bands_node_width(const Bands *self, Member *member, float size)
-{
-    if (member->least_width <= 0)
-        member->least_width = diagram_node_width(self->diagram, member->look, 0);
-    return fmaxf(size, member->least_width);
 }
 
 const char *bands_spare_word(const Bands *self)

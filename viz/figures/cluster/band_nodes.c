@@ -1,167 +1,245 @@
-/* band_nodes.c -- draws each shard's nodes, their replication links and the link to their slots; see bands.h. */
+/* band_nodes.c -- draws the nodes, their links to their slots and replicas, and the key to them; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "viz/figures/cluster/cluster.h"
 
-#include "viz/figures/cluster/figure.h"
-
 #include <math.h>
 
-#define ARROW_LEAST 14.0F /* a shorter replication link has no arrowhead */
+#define DIMMED     0.5F /* how far the marks of unaffected shards fade */
+#define KEY_SYMBOL 16.0F
+
+/* The first three are the values of NodeRole. */
+typedef enum Symbol {
+    SYMBOL_PRIMARY,
+    SYMBOL_SPARE,
+    SYMBOL_REPLICA,
+    SYMBOL_REPLACED,
+    SYMBOL_FAILING,
+    SYMBOL_BLOCKED,
+    SYMBOL_DOWN,
+    SYMBOL_STOPPED,
+    SYMBOL_COUNT
+} Symbol;
+
+/* A node with its name has a badge for its fault, and keeps a hue that identifies its shard. */
+static Symbol symbol_of(const Bands *self, const Member *member)
+{
+    const Member *owner = self->shards.items[member->shard].members;
+    NodeLook look = member->look;
+    if (member->is_replaced && !member->is_rival && (member->has_name || !look.is_down))
+        return SYMBOL_REPLACED;
+    if (look.is_down) return member->is_silent ? SYMBOL_DOWN : SYMBOL_STOPPED;
+    if (member->has_name && !self->diagram->palette.by_position) return (Symbol)look.role;
+    bool is_faulty = member->has_name ? self->model->is_belief && member->flag == FLAG_FAIL
+                                      : look.badge || (self->model->is_belief && member->flag);
+    if (look.role == NODE_OWNS_SLOTS &&
+        (is_faulty || member->flag == FLAG_FAIL ||
+         (member->side > 0 && member->was_owner && !self->has_no_majority)))
+        return SYMBOL_FAILING;
+    if (look.role == NODE_REPLICATES &&
+        (is_faulty || (!member->has_name && member->side == 0 && owner->flag == FLAG_FAIL &&
+                       !self->model->is_belief)))
+        return SYMBOL_BLOCKED;
+    return (Symbol)look.role;
+}
+
+/* Draws a symbol without a name, and returns the colour inside it. */
+static Color draw_symbol(Diagram *diagram, Symbol symbol, Rect rect, Color hue)
+{
+    const Theme *colors = &diagram->colors;
+    Stroke edge = stroke_solid(hue, fminf(fmaxf(rect.h / 10, 1), 3));
+    Color fill = symbol == SYMBOL_PRIMARY ? hue : COLOR_NONE;
+    if (symbol == SYMBOL_FAILING || symbol == SYMBOL_BLOCKED) {
+        fill = colors->danger_bg;
+        edge.color = colors->danger_text;
+    } else if (symbol == SYMBOL_REPLACED) {
+        fill = edge.color = color_mix(diagram->background, colors->text3, 0.45F);
+        if (rect.h >= KEY_SYMBOL)
+            edge = stroke_dashed(colors->text2, edge.width * 0.7F, rect.h / 8, rect.h / 10);
+    }
+    Rect inner = rect_inset(rect, edge.width / 2, edge.width / 2);
+    if (symbol >= SYMBOL_DOWN)
+        symbol_cross(diagram, rect_center(rect), rect.w * 0.36F,
+                     symbol == SYMBOL_DOWN ? colors->danger_text : colors->text3,
+                     edge.width + 0.5F);
+    else if (symbol == SYMBOL_REPLICA || symbol == SYMBOL_BLOCKED)
+        draw_rect(&diagram->list, inner, inner.h / 2, fill, edge);
+    else if (fill == edge.color)
+        draw_rect(&diagram->list, rect, rect.h > 10 ? rect.h * 0.17F : 0, fill, STROKE_NONE);
+    else draw_rect(&diagram->list, inner, rect.h * 0.15F, fill, edge);
+    return fill;
+}
+
+/* --- nodes --- */
+
+static Color draw_mark(const Bands *self, const Member *member, Color hue)
+{
+    DiagramObject *object =
+        diagram_object(self->diagram, OBJECT_NODE, member->look.host, member->look.name);
+    object->state = member->look.role | (member->look.is_down ? NODE_STATE_DOWN : 0);
+    object->bounds = member->rect;
+    object->zoom = bands_zoom_of(self, &self->shards.items[member->shard]);
+    return draw_symbol(self->diagram, symbol_of(self, member), member->rect, hue);
+}
+
+static void draw_named(const Bands *self, const Member *member)
+{
+    Diagram *diagram = self->diagram;
+    Symbol symbol = symbol_of(self, member);
+    NodeLook look = member->look;
+    Rect rect = member->rect;
+    if (member->is_cause && !look.is_down) {
+        float gap = rect.h > 50 ? 7 : 3;
+        diagram_object(diagram, OBJECT_SHAPE, look.host, "ring");
+        draw_rect(&diagram->list, rect_inset(rect, -gap, -gap),
+                  rect.h * (look.role == NODE_REPLICATES ? 0.5F : 0.17F) + gap, COLOR_NONE,
+                  stroke_solid(diagram->colors.danger_text, 2.5F));
+    }
+    look.name_size = fmaxf(roundf(rect.h * 0.37F), BAND_TEXT);
+    while (look.name_size > BAND_TEXT && diagram_node_width(diagram, look, 0) + 8 > rect.w)
+        look.name_size--;
+    if (symbol < SYMBOL_REPLACED || symbol >= SYMBOL_DOWN) {
+        DiagramObject *object = diagram_node(diagram, look, rect_center(rect), rect.h);
+        object->bounds = rect;
+        object->zoom = bands_zoom_of(self, &self->shards.items[member->shard]);
+        return;
+    }
+    Color inside = draw_mark(self, member, COLOR_NONE);
+    diagram_text(diagram, rect_center(rect),
+                 (TextStyle){look.name_size, WEIGHT_BOLD, .align = ALIGN_CENTER, .on = inside},
+                 look.name);
+    if (look.badge)
+        symbol_badge(diagram, look.badge, (Point){rect.x + 3, rect.y + 3}, fminf(rect.h / 5, 15));
+}
+
+/* --- links --- */
 
 /* Draws the tapering link from a slot range to its owner. If the rows are zones, it runs straight down through them. */
-static void draw_funnel(const Bands *self, const NodePlace *place)
+static void draw_funnel(const Bands *self, const Member *member)
 {
     Diagram *diagram = self->diagram;
-    const Band *band = &self->bands[place->band];
-    Rect range = band->ranges[place->column], node = place->rect;
-    if (range.w <= 0) return;
-    Rect mouth = {node.x + node.w * 0.08F, node.y + 2, node.w * 0.84F, 0};
-    if (self->rows == ROWS_ZONES) {
-        float margin = fminf(fmaxf((self->columns[place->column].width - node.w) / 2 - 3, 1), 7);
-        mouth = (Rect){node.x - margin, band->rows[0].y, node.w + 2 * margin,
-                       rect_bottom(node) + 4 - band->rows[0].y};
-    }
-    bool is_harm = band->states[place->column] >= SERVICE_WAITING &&
-                   (place->is_gap || place->member->is_silent ||
-                    (diagram->palette.by_position &&
-                     bands_is_cause(self, band, self->columns[place->column].shard)));
+    const Band *band = &self->bands[member->band];
+    const BandShard *shard = &self->shards.items[member->shard];
+    if (shard->column == INDEX_NONE || band->ranges[shard->column].w <= 0 ||
+        (member->is_replaced && shard->members->band == member->band))
+        return;
+    Rect node = member->rect, mouth = {node.x + node.w * 0.08F, node.y + 2, node.w * 0.84F, 0};
+    if (self->has_zone_rows)
+        mouth = (Rect){node.x - 3, band->rows[0].y + 4, node.w + 6,
+                       rect_bottom(node) - band->rows[0].y};
     DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "");
-    object->host = place->member->look.host;
-    object->id += place->member->look.shard;
-    object->zoom = bands_zoom_of(self, self->columns[place->column].shard);
-    Color hue = is_harm ? diagram->colors.danger_text : bands_column_hue(self, place->column);
-    symbol_funnel(diagram, range, mouth,
-                  color_alpha(hue, mouth.h > 0 || !place->is_named ? 0.2F : 0.3F));
+    object->host = member->look.host;
+    object->id += member->look.shard + (uint64_t)member->band * HOSTS_MAX;
+    symbol_funnel(diagram, band->ranges[shard->column], mouth,
+                  color_alpha(member->is_replaced ? diagram->colors.text3
+                                                  : diagram_fill(diagram, member->look.shard),
+                              mouth.h > 0 ? 0.16F : 0.25F));
 }
 
-static bool is_replicating(const Bands *self, const Member *replica)
+/* Draws the link from a replica's primary, unless another node is in its way. One from another side ends at the wall. */
+static void draw_link(Bands *self, const Member *replica)
 {
-    const Model *model = self->model;
-    const Member *primary =
-        bands_member(self, figure_host_of(model, model->hosts.items[replica->look.host].primary));
-    return primary && !primary->look.is_down && !primary->is_silent && !replica->is_silent &&
-           bands_process(self, replica)->repl == REPL_CONNECTED &&
-           cluster_stream_passes(model, primary->look.host, replica->look.host);
+    const Member *primary = bands_primary(self, replica);
+    if (!primary || primary->rect.w <= 0 || primary->rect.y == replica->rect.y) return;
+    Point from = rect_center(primary->rect), to = rect_center(replica->rect);
+    Rect body = self->bands[replica->band].body;
+    float way = to.y > from.y ? 1.0F : -1.0F, reach = replica->rect.h / 2 + 3;
+    from.x += fminf(fmaxf((to.x - from.x) / 3, -reach / 2), reach / 2);
+    from.y += way * reach;
+    to.y -= way * reach;
+    if (primary->band != replica->band)
+        from = (Point){to.x, way > 0 ? body.y + 4 : rect_bottom(body)};
+    Rect box = diagram_box(from, to, 2);
+    if (way * (to.y - from.y) < 10) return;
+    for (uint32_t i = 0; i < self->members.count; i++)
+        if (rect_meets(box, self->members.items[i].rect)) return;
+    bool passes = !primary->look.is_down && !primary->is_silent && !replica->is_silent &&
+                  bands_process(self, replica)->repl == REPL_CONNECTED &&
+                  cluster_stream_passes(self->model, primary->look.host, replica->look.host);
+    array_push(NULL, &self->taken, rect_inset(box, -6, 2));
+    diagram_link(self->diagram, replica->look.host, replica->look.shard, from, to, !passes);
 }
 
-/* Draws a replication link. Only one straight from the primary has an arrowhead, lest replicas look like a chain. */
-static void draw_link(Bands *self, const NodePlace *upper, const NodePlace *lower,
-                      const NodePlace *leader)
-{
-    Diagram *diagram = self->diagram;
-    bool points_up =
-        leader ? lower->row <= leader->row : lower->member->look.role != NODE_REPLICATES;
-    const NodePlace *replica = points_up ? upper : lower;
-    NodeLook look = replica->member->look;
-    Point from = {rect_center(upper->rect).x, rect_bottom(upper->rect) + 3},
-          to = {rect_center(lower->rect).x, lower->rect.y - 3};
-    from.x += fminf(fmaxf((to.x - from.x) / 3, -upper->rect.w / 3), upper->rect.w / 3);
-    if (replica->is_gap || to.y - from.y < 6 || look.role != NODE_REPLICATES ||
-        (bands_is_in_handover(self, upper) && bands_is_in_handover(self, lower)))
-        return;
-    bool is_broken = !is_replicating(self, replica->member);
-    if (self->rows == ROWS_ZONES && look.is_down) return;
-    if (self->rows == ROWS_ZONES && leader && !is_broken && self->detail != DETAIL_FULL) return;
-    array_push(NULL, &self->taken,
-               (Rect){fminf(from.x, to.x) - 8, from.y, fabsf(to.x - from.x) + 16, to.y - from.y});
-    if (is_broken || (self->rows == ROWS_ROLES && lower->row == 1 && lower->is_named &&
-                      to.y - from.y >= ARROW_LEAST)) {
-        diagram_link(diagram, look.host, look.shard, from, to, is_broken);
-    } else {
-        diagram_object(diagram, OBJECT_LINK, look.host, "");
-        draw_line(&diagram->list, from, to,
-                  stroke_solid(diagram_stroke(diagram, look.shard), lower->is_named ? 2 : 1));
-    }
-}
-
-static void draw_gap(const Bands *self, const NodePlace *place)
+void bands_draw_nodes(Bands *self)
 {
     Diagram *diagram = self->diagram;
-    bool is_owner = place->row == 0;
-    TextStyle style = {place->rect.h >= 60 ? 18 : TEXT_SIZE_DENSE, .align = ALIGN_CENTER,
-                       .color = is_owner ? diagram->colors.danger_text : diagram->colors.text3,
-                       .width = place->rect.w};
-    if (place->member->least_width > 52) style.size = TEXT_SIZE_DENSE;
-    diagram_object(diagram, OBJECT_SHAPE, place->member->look.host, "gap");
-    draw_rect(&diagram->list, rect_inset(place->rect, 1, 1),
-              place->rect.h * (place->member->look.role == NODE_REPLICATES ? 0.48F : 0.17F),
-              diagram->background, stroke_dashed(style.color, 1.5F, 4, 3));
-    if (place->is_named)
-        diagram_text(diagram, rect_center(place->rect), style, place->member->look.name);
-}
-
-/* Draws the link from the slot bar and the replication links, for one shard's nodes on one side of a partition. */
-static void draw_connections(Bands *self, const NodePlace *first, const NodePlace *end)
-{
-    const NodePlace *leader = NULL;
-    for (const NodePlace *place = first; place < end; place++) {
-        if (place->member->look.role != NODE_OWNS_SLOTS) continue;
-        if (!leader || (self->rows == ROWS_ZONES && !place->member->is_replaced)) leader = place;
-    }
-    if (leader && self->detail != DETAIL_GROUPED) draw_funnel(self, leader);
-    for (const NodePlace *place = first + 1; place < end; place++) {
-        const NodePlace *upper =
-            self->rows == ROWS_ROLES && self->detail != DETAIL_GROUPED ? first : place - 1;
-        if (leader && leader->row == upper->row) upper = leader; /* and not a replica beside it */
-        if (upper->row < place->row) draw_link(self, upper, place, leader);
-    }
-}
-
-/* Draws lines between shards if neither colours nor links show which primary a replica belongs to. */
-static void draw_dividers(const Bands *self)
-{
-    Diagram *diagram = self->diagram;
-    if (self->detail != DETAIL_NAMED || self->sides.count == 1 || !diagram->palette.by_position ||
-        (self->rows != ROWS_ZONES && self->rows != ROWS_SINGLE))
-        return;
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "dividers");
-    for (const Band *band = self->bands; band < self->bands + self->band_count; band++) {
-        for (uint32_t i = 1; i < self->column_count && band->side_count == 1; i++) {
-            float left = self->columns[i - 1].x, right = self->columns[i].x,
-                  x = self->left + (float)i * self->columns[i].width;
-            if (x < left + BAND_NODE_LEAST / 2 || x > right - BAND_NODE_LEAST / 2)
-                x = (left + right) / 2;
-            Rect line = {roundf(x), band->body.y, 1, band->body.h - 4};
-            draw_rect(&diagram->list, line, 0, color_alpha(diagram->colors.text, 0.2F),
-                      STROKE_NONE);
-        }
-    }
-}
-
-static void draw_restarted(Diagram *diagram, const NodePlace *place)
-{
-    Rect rect = place->rect;
-    diagram_object(diagram, OBJECT_SHAPE, place->member->look.host, CLUSTER_RESTARTED);
-    if (place->is_named)
-        symbol_success(diagram, (Point){rect_right(rect) - 5, rect_bottom(rect) - 4}, 9);
-    else symbol_tick(diagram, rect_center(rect), rect.w * 0.3F, diagram->colors.text, 2);
-}
-
-void bands_draw_columns(Bands *self)
-{
-    draw_dividers(self);
-    const NodePlace *places = self->places.items;
-    for (uint32_t first = 0, end = 0; first < self->places.count; first = end) {
-        while (end < self->places.count && places[end].column == places[first].column &&
-               places[end].band == places[first].band)
-            end++;
-        draw_connections(self, &places[first], &places[end]);
+    const Member *end = self->members.items + self->members.count;
+    Color fill = COLOR_NONE, hue = COLOR_NONE;
+    for (const Member *member = self->members.items; member < end && !self->is_grouped; member++) {
+        if (member->rect.w <= 0) continue;
+        if (member->look.role == NODE_OWNS_SLOTS && !member->look.is_down)
+            draw_funnel(self, member);
+        draw_link(self, member);
     }
     self->link_count = self->taken.count;
-    for (uint32_t i = 0; i < self->places.count; i++) {
-        if (places[i].is_gap) draw_gap(self, &places[i]);
-        else bands_draw_member(self, places[i].member, places[i].rect, places[i].is_named);
-        Rect rect = places[i].rect;
-        if (places[i].is_named && places[i].is_gap && places[i].member->shows_flag &&
-            !self->is_overview)
-            bands_draw_flag(self->diagram, places[i].member->flag,
-                            (Point){rect_right(rect) - 5, rect_bottom(rect) - 3});
-        if (!places[i].is_gap && places[i].member->is_rolled && !places[i].member->flag)
-            draw_restarted(self->diagram, &places[i]);
-        float badge = places[i].member->look.badge ? rect.h / 6 : 0;
+    for (const Member *member = self->members.items; member < end; member++) {
+        bool is_dim = self->is_grouped && self->affected_shards > 0 &&
+                      bands_column(self, member) == GROUP_OTHERS;
+        if (member->rect.w <= 0) continue;
+        float margin = member->has_name && member->look.badge ? member->rect.h / 6 : 0;
+        Rect rect = member->rect;
         array_push(NULL, &self->taken,
-                   (Rect){rect.x - badge, rect.y - badge, rect.w + badge, rect.h + badge});
+                   (Rect){rect.x - margin, rect.y - margin, rect.w + margin, rect.h + margin});
+        if (member->has_name) {
+            diagram_focus(diagram, !is_dim || bitset_has(self->input->named, member->look.host));
+            draw_named(self, member);
+            diagram_focus(diagram, true);
+            continue;
+        }
+        if (fill !=
+            diagram_fill(diagram, member->look.shard)) { /* a contrast is costly to compute */
+            fill = diagram_fill(diagram, member->look.shard);
+            hue = diagram_stroke(diagram, member->look.shard);
+        }
+        draw_mark(self, member, is_dim ? color_mix(hue, diagram->background, DIMMED) : hue);
     }
-    bands_draw_handover_arrow(self);
+}
+
+/* --- the key --- */
+
+/* Draws the words of an entry at the right of the footer, and returns the place of its symbol; empty without room. */
+static Rect add_entry(Bands *self, const char *text)
+{
+    TextStyle style = {BAND_TEXT, .align = ALIGN_RIGHT, .color = self->diagram->colors.text2};
+    float width = diagram_text_width(self->diagram, style, text) + KEY_SYMBOL + 7;
+    if (self->footer.h <= 0 || width > self->footer.w || !bands_spend(self, text)) return (Rect){0};
+    Point end = {rect_right(self->footer), rect_center(self->footer).y};
+    rect_take_right(&self->footer, width + 18);
+    diagram_text(self->diagram, end, style, text);
+    return (Rect){end.x - width, end.y - KEY_SYMBOL / 2, KEY_SYMBOL, KEY_SYMBOL};
+}
+
+/* The unusual symbols come first, in case there is no room for all. A badge beside a note needs no entry. */
+void bands_draw_key(Bands *self)
+{
+    static const char *const badge_words[] = {
+        [BADGE_DOWN] = "down",           [BADGE_FROZEN] = "frozen",
+        [BADGE_IMPAIRED] = "impaired",   [BADGE_LINK] = "faulty link",
+        [BADGE_SUSPECTED] = "suspected", [BADGE_STOPPED] = "stopped"};
+    const char *words[SYMBOL_COUNT] = {"primary",     "no slots",    "replica", "replaced",
+                                       "unreachable", "not elected", "down",    "stopped"};
+    Diagram *diagram = self->diagram;
+    uint32_t symbols = 0, badges = 0;
+    for (const Member *member = self->members.items;
+         member < self->members.items + self->members.count; member++) {
+        Symbol symbol = symbol_of(self, member);
+        if (member->rect.w <= 0) continue;
+        if (!member->has_name || symbol < SYMBOL_DOWN) symbols |= 1U << symbol;
+        if (member->has_name && !member->has_note) badges |= 1U << member->look.badge;
+        if (symbol == SYMBOL_FAILING && member->side == 0) words[symbol] = "failing";
+        if (symbol == SYMBOL_BLOCKED && (member->look.badge || self->model->is_belief))
+            words[symbol] = "not ready";
+    }
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "key");
+    for (size_t badge = BADGE_DOWN; badge < ARRAY_LENGTH(badge_words); badge++) {
+        Rect rect = badges >> badge & 1 ? add_entry(self, badge_words[badge]) : (Rect){0};
+        if (rect.w > 0) symbol_badge(diagram, (Badge)badge, rect_center(rect), 9);
+    }
+    Color hue = diagram->palette.by_position
+                    ? diagram->colors.shard[self->affected_shards > 0 ? HUE_AFFECTED : HUE_PLAIN]
+                    : diagram->colors.text2;
+    for (uint32_t symbol = SYMBOL_COUNT; symbol-- > 0;) {
+        Rect rect = symbols >> symbol & 1 ? add_entry(self, words[symbol]) : (Rect){0};
+        if (rect.w > 0) draw_symbol(diagram, (Symbol)symbol, rect, hue);
+    }
 }

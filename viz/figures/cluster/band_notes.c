@@ -1,4 +1,4 @@
-/* band_notes.c -- writes short notes, such as "frozen", beside nodes in the layout for many nodes; see bands.h. */
+/* band_notes.c -- writes one short note, such as "frozen", beside each node that the step is about; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/trace/record.h"
@@ -7,32 +7,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LINE_HEIGHT  23.0F
-#define NOTED_COLUMN 175.0F /* a column this wide has room for a node and its version */
+/* --- what to say --- */
 
-static const char *name_of(const Bands *self, HostId host)
+static bool is_empty(const Remark *remark)
 {
-    return host < self->model->hosts.count ? self->model->state.hosts.items[host].name
-                                           : "another node";
+    return remark->forms[0].chars[0] == '\0';
 }
 
-Remarks bands_conditions(const Bands *self, const Member *member)
-{
-    Badge badge = member->look.badge;
-    bool is_hindered = badge == BADGE_FROZEN || badge == BADGE_IMPAIRED || badge == BADGE_REFUSING;
-    return remark_on_node(self->input, member->look.host,
-                          is_hindered ? ABOUT_PROCESS | ABOUT_OBSTACLE | ABOUT_MACHINE : 0);
-}
-
-FigureText bands_version(const Bands *self, const Member *member)
-{
-    uint8_t index = self->model->hosts.items[member->look.host].version;
-    bool is_known = self->shows_versions && index < self->model->versions.count &&
-                    !member->look.is_down && !self->model->is_belief;
-    return bands_text("%s", is_known ? self->model->versions.items[index].name.chars : "");
-}
-
-FigureText bands_keys_text(const Bands *self, const Member *member)
+/* Returns a text such as "still has 6,667 keys" after a restart without data, else "". */
+static FigureText keys_text(const Bands *self, const Member *member)
 {
     const EmptyRestart *restart = member->emptied;
     if (!restart) return (FigureText){""};
@@ -50,143 +33,6 @@ FigureText bands_keys_text(const Bands *self, const Member *member)
     return bands_text("%s %s key%s", label, count_text(count).chars, plural_s(count));
 }
 
-/* Returns the seconds until `time`, rounded up to a tenth. A node notices the end of a wait only at its next tick. */
-static double seconds_until(const Bands *self, SimTime time)
-{
-    return time > self->model->time ? ceil((double)(time - self->model->time) / 1e8) / 10 : 0.1;
-}
-
-FigureText bands_refusal_text(const Bands *self, Reason reason)
-{
-    HostId peer = figure_host_of(self->model, reason.peer);
-    if (reason.id == REASON_NONE) return (FigureText){""};
-    if (reason.id == REASON_MINORITY) return bands_text("no majority");
-    if (reason.id == REASON_UNCOVERED) return bands_text("unassigned slots");
-    if (reason.id != REASON_FAILED_OWNER)
-        return bands_text("waits %.1f s", seconds_until(self, reason.at));
-    if (peer == HOST_NONE) return bands_text("a primary is FAIL");
-    return bands_text("%s%s is FAIL",
-                      self->model->state.hosts.items[peer].node == reason.peer ? "" : "old ",
-                      name_of(self, peer));
-}
-
-/* --- what to say --- */
-
-static bool is_detailed(const Bands *self, const Member *member)
-{
-    return self->detail == DETAIL_FULL || self->detail == DETAIL_GROUPED ||
-           self->shards.items[member->shard].is_featured;
-}
-
-static bool has_room_for_all(const Bands *self)
-{
-    return self->detail == DETAIL_FULL ||
-           (self->shows_versions && self->columns[0].width >= NOTED_COLUMN);
-}
-
-static void add_topic(const Bands *self, const Member *member, unsigned topic, Remarks *remarks)
-{
-    remark_add_all(remarks, remark_on_node(self->input, member->look.host, topic));
-}
-
-static Remark refusal_remark(const Bands *self, const Member *member)
-{
-    FigureText why = bands_refusal_text(self, bands_reason(self, member, DECISION_STATE));
-    bool reads = !observed_rejects(bands_process(self, member), ACCESS_READ);
-    if (!why.chars[0])
-        return remark_on_node(self->input, member->look.host, ABOUT_REFUSAL).items[0];
-    return (Remark){TONE_HARM,
-                    {bands_text("refuses%s: %s", reads ? " writes" : "", why.chars), why}};
-}
-
-/* Returns the recorded reason for which a replica has not replaced its primary. */
-static Remark election_remark(const Bands *self, const Member *member)
-{
-    const HostState *process = bands_process(self, member);
-    Reason reason = bands_reason(self, member, DECISION_ELECTION);
-    double seconds = seconds_until(self, reason.at);
-    if (!sides_is_responsive(process) || member->look.role != NODE_REPLICATES) return (Remark){0};
-    switch (reason.id) {
-    case REASON_NO_FAILOVER:
-        return (Remark){TONE_HARM, {{"failover is disabled"}, {"no failover"}}};
-    case REASON_NEVER_SYNCED:
-        return (Remark){TONE_HARM, {{"never synchronized"}, {"never synced"}}};
-    case REASON_STALE_DATA: return (Remark){TONE_HARM, {{"its data is too old"}, {"data too old"}}};
-    case REASON_ELECTION_DELAY:
-        return (Remark){TONE_PLAIN,
-                        {bands_text("asks for votes in %.1f s", seconds),
-                         bands_text("asks in %.1f s", seconds)}};
-    case REASON_AWAITING_VOTES:
-        return (Remark){
-            TONE_PLAIN,
-            {bands_text("has %u of %u votes needed", process->votes, sides_quorum(process->size)),
-             {"candidate"}}};
-    case REASON_ELECTION_LOST:
-        return (Remark){
-            TONE_HARM,
-            {bands_text("lost the election, next in %.1f s", seconds), {"election lost"}}};
-    case REASON_ELECTION_MISSED:
-        return (Remark){TONE_HARM,
-                        {bands_text("next election in %.1f s", seconds),
-                         bands_text("retry in %.1f s", seconds)}};
-    default: return (Remark){0};
-    }
-}
-
-static bool has_lost_election(const Bands *self, const Member *member)
-{
-    return bands_reason(self, member, DECISION_ELECTION).id == REASON_ELECTION_LOST;
-}
-
-static void add_harm(const Bands *self, const Member *member, Remarks *remarks)
-{
-    uint64_t at_risk = member->at_risk;
-    CountText lost = count_text(member->lost), risked = count_text(at_risk);
-    if (self->detail == DETAIL_FULL || !member->fault || member->fault->planned != PLANNED_REMOVAL)
-        add_topic(self, member, ABOUT_EXIT, remarks);
-    remark_add(remarks, (Remark){bands_has_lost_keys(member) ? TONE_HARM : TONE_PLAIN,
-                                 {bands_keys_text(self, member)}});
-    if (member->lost > 0)
-        remark_add(remarks,
-                   (Remark){TONE_HARM,
-                            {bands_text("%s write%s lost", lost.chars, plural_s(member->lost)),
-                             bands_text("%s lost", lost.chars)}});
-    /* A condition is never shortened here; without room, it moves away from its node (draw_apart). */
-    Remarks conditions = bands_conditions(self, member);
-    for (uint32_t i = 0; i < conditions.count; i++)
-        remark_add(remarks, (Remark){TONE_HARM, {conditions.items[i].forms[0]}});
-    if (member->is_refusing &&
-        (is_detailed(self, member) || self->columns[0].width >= NOTED_COLUMN))
-        remark_add(remarks, refusal_remark(self, member));
-    if (member->lacks_quorum)
-        remark_add(remarks, (Remark){TONE_HARM,
-                                     {bands_reach_text(self, member),
-                                      bands_text("reaches %u of %u", member->reached,
-                                                 bands_voters(self, self->sides.items).all)}});
-    if (at_risk > 0 && member->is_replaced && !member->shares_writes && !member->look.is_down &&
-        !member->is_restarted)
-        remark_add(remarks,
-                   (Remark){TONE_HARM,
-                            {bands_text("%s write%s only here", risked.chars, plural_s(at_risk)),
-                             bands_text("%s only here", risked.chars)}});
-    /* The primary has restarted without these writes, and only a replica still has them. */
-    else if (at_risk > 0 && member->is_restarted && !member->is_silent &&
-             member == self->shards.items[member->shard].members &&
-             self->model->state.rules.count == 0)
-        remark_add(remarks,
-                   (Remark){TONE_HARM, {bands_text("lacks %s of its writes", risked.chars)}});
-    else if (at_risk > 0 && bands_keeps_writes(self, member))
-        remark_add(remarks, (Remark){TONE_MINOR,
-                                     {bands_text("%s write%s not replicated", risked.chars,
-                                                 plural_s(at_risk)),
-                                      bands_text("%s not replicated", risked.chars)}});
-    else if (at_risk > 0 && member != self->handover.from)
-        remark_add(remarks,
-                   (Remark){TONE_HARM,
-                            {bands_text("%s write%s at risk", risked.chars, plural_s(at_risk)),
-                             bands_text("%s at risk", risked.chars)}});
-}
-
 /* Compares the epochs of two replicas that were both promoted in place of the same primary. */
 static Remark contest_remark(const Bands *self, const Member *member)
 {
@@ -201,356 +47,291 @@ static Remark contest_remark(const Bands *self, const Member *member)
          bands_text("epoch %s %c %s", left.chars, own > other ? '>' : '<', right.chars)}};
 }
 
-static void add_details(const Bands *self, const Member *member, Remarks *remarks)
+/* The unreplicated writes of a working primary on the majority's side are safe. */
+static uint64_t writes_at_risk(const Bands *self, const Member *member)
 {
-    const Model *model = self->model;
+    bool is_safe = !self->has_no_majority && member->side == 0 && bands_is_owner(member) &&
+                   !member->look.badge && !member->lacks_quorum && !member->flag &&
+                   !member->is_restarted;
+    bool hands_over = bands_process(self, member)->observed.condition & CONDITION_WRITES_PAUSED;
+    return is_safe || hands_over ? 0 : member->at_risk;
+}
+
+static Remark writes_remark(uint64_t count, const char *fate)
+{
+    return (Remark){TONE_HARM, {bands_text("%s %s", bands_count(count, "write").chars, fate)}};
+}
+
+static Remark data_remark(const Bands *self, const Member *member)
+{
+    uint64_t at_risk = writes_at_risk(self, member);
+    if (member->lost > 0) return writes_remark(member->lost, "lost");
+    if (member->emptied)
+        return (Remark){bands_has_lost_keys(member) ? TONE_HARM : TONE_PLAIN,
+                        {keys_text(self, member)}};
+    if (at_risk == 0 || member->look.is_down) return (Remark){0};
+    Remark remark = writes_remark(at_risk, "at risk");
+    if (member->shares_writes || member->is_restarted) return remark;
+    return (Remark){
+        TONE_HARM,
+        {writes_remark(at_risk, at_risk == 1 ? "exists only here" : "exist only here").forms[0],
+         remark.forms[0]}};
+}
+
+/* Returns a replica's recorded obstacle, or its part in a manual failover. The meter and the timers have the numbers. */
+static Remark election_remark(const Bands *self, const Member *member)
+{
+    if (!sides_is_responsive(bands_process(self, member)) || member->look.role != NODE_REPLICATES)
+        return (Remark){0};
+    switch ((int)bands_reason(self, member, DECISION_ELECTION)) {
+    case REASON_NO_FAILOVER:
+    case REASON_NEVER_SYNCED:
+    case REASON_STALE_DATA: return (Remark){TONE_HARM, {{"cannot take over"}}};
+    case REASON_AWAITING_VOTES: return (Remark){TONE_PLAIN, {{"candidate"}}};
+    case REASON_ELECTION_LOST: return (Remark){TONE_HARM, {{"lost the election"}}};
+    default: break;
+    }
+    Records requests = figure_records(self->input, TRACE_MANUAL_FAILOVER, 0);
+    TraceRecord record;
+    FailoverRequest request;
+    if (records_take_last(&requests, &record) &&
+        failovers_read_request(self->model->trace, &record, &request) &&
+        request.host == member->look.host && failovers_is_pending(&request, self->model->time) &&
+        !member->is_demoted)
+        return (Remark){TONE_PLAIN, {{"asked to take over"}}};
+    return (Remark){0};
+}
+
+static Remark flag_remark(const Member *member)
+{
+    if (!member->flag) return (Remark){0};
+    return member->flag == FLAG_FAIL ? (Remark){TONE_HARM, {{"marked FAIL"}, {"FAIL"}}}
+                                     : (Remark){TONE_PLAIN, {{"suspected"}}};
+}
+
+static Remark role_remark(const Bands *self, const Member *member)
+{
     const HostState *process = bands_process(self, member);
-    const HostModel *host_model = &model->hosts.items[member->look.host];
-    const Member *primary = self->shards.items[member->shard].members;
-    if (member->voted_for != HOST_NONE)
-        remark_add(
-            remarks,
-            (Remark){TONE_MINOR, {bands_text("voted for %s", name_of(self, member->voted_for))}});
-    if (process->open_slots.count > 0 && !model->is_belief) {
-        const OpenSlotState *open = process->open_slots.items;
-        FigureText brief = remark_on_open_slot(*open).forms[0];
-        remark_add(remarks,
-                   (Remark){TONE_MINOR,
-                            {bands_text("%s %s %s", brief.chars, open->importing ? "from" : "to",
-                                        name_of(self, figure_host_of(model, open->peer))),
-                             brief}});
-    }
-    bool is_replaced = member->is_replaced && !bands_has_lost_contest(self, member);
+    const Member *primary = bands_primary(self, member);
     if (member->is_rival)
-        remark_add(remarks, (Remark){TONE_MINOR,
-                                     {bands_text("claims the slots of %s", primary->look.name)}});
-    else if (is_replaced && primary->predecessor != HOST_NONE &&
-             primary->predecessor != member->look.host)
-        remark_add(remarks, (Remark){TONE_MINOR, {{"replaced earlier"}, {"replaced"}}});
-    else if (is_replaced)
-        remark_add(
-            remarks,
-            (Remark){TONE_MINOR, {bands_text("replaced by %s", primary->look.name), {"replaced"}}});
-    if (member->shows_flag && member->flag == FLAG_FAIL)
-        remark_add(remarks, (Remark){TONE_MINOR, {{"marked FAIL"}}});
-    /* Without any majority, all running nodes suspect each other, and their marks say enough. */
-    else if (member->shows_flag && (!self->has_no_majority || member->is_silent))
-        remark_add(remarks, (Remark){TONE_MINOR, {{"suspected"}}});
-    bool follows_successor =
-        primary->predecessor != HOST_NONE && primary->predecessor != member->look.host;
-    if (member->is_demoted && (!follows_successor || is_detailed(self, member)))
-        remark_add(
-            remarks,
-            (Remark){primary->predecessor != HOST_NONE ? TONE_MINOR : TONE_PLAIN,
-                     {bands_text("now replicates %s",
-                                 name_of(self, figure_host_of(model, host_model->primary)))}});
-    if (member->predecessor != HOST_NONE && !self->input->beats)
-        remark_add(remarks,
-                   (Remark){TONE_MINOR,
-                            {bands_text("has epoch %s", count_text(host_model->epoch).chars)}});
-    if (self->detail == DETAIL_GROUPED && member->side == 0 && primary->side > 0)
-        remark_add(remarks,
-                   (Remark){TONE_MINOR, {{"its primary is cut off"}, {"primary cut off"}}});
+        return (Remark){TONE_PLAIN,
+                        {bands_text("claims the slots of %s",
+                                    self->shards.items[member->shard].members->look.name)}};
+    if (member->is_replaced) return (Remark){TONE_MINOR, {{"replaced"}}};
+    if (member->predecessor != HOST_NONE) return (Remark){TONE_PLAIN, {{"new primary"}}};
+    if (member->has_new_id) return (Remark){TONE_PLAIN, {{"has a new ID"}, {"new ID"}}};
+    if (member->is_demoted && primary)
+        return (Remark){TONE_PLAIN, {bands_text("now replicates %s", primary->look.name)}};
+    if (member->is_restarted) return (Remark){TONE_PLAIN, {{"restarted"}}};
+    if (process->open_slots.count > 0)
+        return (Remark){TONE_PLAIN, {remark_on_open_slot(process->open_slots.items[0]).forms[0]}};
+    return flag_remark(member);
 }
 
-static Remarks remarks_of(const Bands *self, const Member *member)
+/* Returns the most important remark on a node. Without a caption, the figure is about all nodes. */
+static Remark note_of(const Bands *self, const Member *member)
 {
-    Remarks remarks = {0};
-    if (member->predecessor == HOST_NONE) remark_add(&remarks, contest_remark(self, member));
-    if (has_lost_election(self, member)) remark_add(&remarks, election_remark(self, member));
-    add_harm(self, member, &remarks);
-    add_topic(self, member, ABOUT_SYNC, &remarks);
-    if (member->slow_link) remark_add(&remarks, remark_on_link(member->slow_link));
-    for (uint32_t i = 0; i < self->faults.count; i++) {
-        const FaultEntry *entry = &self->faults.items[i];
-        if (entry->rule && entry->rule->port == PORT_BUS && fault_end_size(entry, 1) == 1 &&
-            bitset_has(entry->ends[1], member->look.host))
-            remark_add(&remarks, (Remark){TONE_HARM, {entry->text}});
+    const Member *primary = bands_primary(self, member);
+    if (self->model->is_belief) return flag_remark(member);
+    Remark note = data_remark(self, member);
+    if (!is_empty(&note)) return note;
+    if (member->look.is_down)
+        return (Remark){TONE_MINOR, {remark_on_role(self->input, member->look)}};
+    if (member->is_named || member->is_cause || !self->input->caption) {
+        Remarks all = remark_on_node(self->input, member->look.host,
+                                     ABOUT_PROCESS | ABOUT_MACHINE | ABOUT_SYNC |
+                                         (primary ? 0 : ABOUT_OBSTACLE | ABOUT_PAUSE));
+        remark_add(&all, contest_remark(self, member));
+        remark_add(&all, election_remark(self, member));
+        remark_add(&all, (Remark){TONE_HARM, {bands_cause_text(self, member)}});
+        if (member->lacks_quorum) remark_add(&all, (Remark){TONE_HARM, {{"reaches no majority"}}});
+        remark_add(&all, role_remark(self, member));
+        if (all.count > 0) return all.items[0];
     }
-    if (is_detailed(self, member))
-        remark_add(&remarks, (Remark){TONE_PLAIN, {bands_cause_text(self, member)}});
-    if (!has_lost_election(self, member) &&
-        (is_detailed(self, member) || self->affected_shards <= BAND_FEATURED ||
-         self->columns[0].width >= NOTED_COLUMN))
-        remark_add(&remarks, election_remark(self, member));
-    if (member->look.badge == BADGE_PAUSED) {
-        add_topic(self, member, ABOUT_PAUSE, &remarks);
-        if (observed_result(bands_process(self, member), ACCESS_READ) == RESULT_SERVED)
-            remark_add(&remarks, (Remark){TONE_MINOR, {{"still serves reads"}}});
-    }
-    if (member->predecessor != HOST_NONE)
-        remark_add(
-            &remarks,
-            (Remark){TONE_PLAIN, {bands_text("replaced %s", name_of(self, member->predecessor))}});
-    if (member->predecessor != HOST_NONE) remark_add(&remarks, contest_remark(self, member));
-    if (member->predecessor != HOST_NONE && member->skipped_election)
-        remark_add(&remarks, (Remark){TONE_PLAIN, {{"without a vote"}, {"no vote"}}});
-    const BandShard *shard = &self->shards.items[member->shard];
-    if (member == shard->members && shard->stale_entry != HOST_NONE && self->main_client)
-        remark_add(&remarks, (Remark){TONE_HARM,
-                                      {bands_text("%s still asks %s", self->main_client,
-                                                  name_of(self, shard->stale_entry)),
-                                       bands_text("%s asks %s", self->main_client,
-                                                  name_of(self, shard->stale_entry))}});
-    if (self->has_bar && !state_in_cluster(bands_process(self, member)))
-        remark_add(&remarks, (Remark){TONE_MINOR, {{"standalone"}}});
-    if (has_room_for_all(self))
-        remark_add(&remarks, (Remark){member->is_rolled ? TONE_PLAIN : TONE_MINOR,
-                                      {bands_version(self, member)}});
-    if (shard->phase == SHARD_RESTARTED && !member->flag) return remarks;
-    if (member->has_new_id)
-        remark_add(&remarks, (Remark){TONE_PLAIN, {{"restarted with a new ID"}, {"new ID"}}});
-    else if (member->is_restarted && !member->look.is_down)
-        remark_add(&remarks, (Remark){TONE_PLAIN, {{"restarted"}}});
-    if (is_detailed(self, member) || remarks.count > 0 || member->shows_flag || member->is_demoted)
-        add_details(self, member, &remarks);
-    if (bands_process(self, member)->repl == REPL_CONNECTING && !member->is_silent &&
-        !shard->members->is_silent && member->side == shard->members->side)
-        remark_add(&remarks, (Remark){TONE_MINOR, {{"not in sync"}}});
-    return remarks;
-}
-
-bool bands_has_note(const Bands *self, const Member *member)
-{
-    return remarks_of(self, member).count > 0;
+    if (primary && primary->is_named && primary->band != member->band && !self->is_grouped)
+        return (Remark){TONE_MINOR, {bands_text("replica of %s", primary->look.name)}};
+    return note;
 }
 
 /* --- where to say it --- */
 
-static bool is_free(const Bands *self, const NodePlace *place, Rect rect)
+static bool is_free(const Bands *self, const Member *member, Rect rect)
 {
-    const Band *band = &self->bands[place->band];
-    Rect room = self->rows == ROWS_ZONES ? band->rows[place->row] : band->body;
-    if (place->room.w > 0) room = place->room;
-    if (rect.x < room.x || rect_right(rect) > rect_right(room) || rect.y < room.y ||
-        rect_bottom(rect) > rect_bottom(room))
-        return false;
-    return !bands_is_taken(self, rect);
+    const Band *band = &self->bands[member->band];
+    const BandColumn *column = &self->columns[bands_column(self, member)];
+    Rect room = self->has_zone_rows && member->has_name ? band->rows[member->row] : band->body;
+    if (self->is_grouped) room = (Rect){column->x, room.y, column->width, room.h};
+    return rect.x >= room.x && rect_right(rect) <= rect_right(room) &&
+           rect.y >= fmaxf(room.y, band->rows[0].y) && rect_bottom(rect) <= rect_bottom(room) &&
+           !bands_is_taken(self, rect);
 }
 
-/* Whether a note at `rect` would also be below a node of another column, and so seem to belong to that node. */
-static bool is_below_others(const Bands *self, const NodePlace *place, Rect rect)
-{
-    Rect above = {rect.x + 16, place->rect.y, fmaxf(rect.w - 32, 1), place->rect.h};
-    for (const NodePlace *other = self->places.items;
-         other < self->places.items + self->places.count; other++) {
-        if (other->column != place->column && other->is_named && rect_meets(other->rect, above))
-            return true;
-    }
-    return false;
-}
-
-/* Whether a note at `rect`, left of its node, would take the room that the node further left needs for a warning. */
-static bool displaces_warning(const Bands *self, const NodePlace *place, Rect rect)
-{
-    Rect left = {rect.x - NOTED_COLUMN / 2, rect.y, NOTED_COLUMN / 2, rect.h};
-    for (const NodePlace *other = self->places.items;
-         other < self->places.items + self->places.count; other++)
-        if (other->column != place->column && other->is_named && !other->is_gap &&
-            rect_meets(other->rect, left) &&
-            remarks_of(self, other->member).items[0].tone == TONE_HARM)
-            return true;
-    return false;
-}
-
-/* Finds free room for a text of the size of *rect: right of the node, else below it, else left of it. */
-static bool find_room(const Bands *self, const NodePlace *place, Rect *rect, TextAlign *align)
-{
-    Rect node = place->rect;
-    float y = rect_center(node).y - rect->h / 2;
-    float below =
-        place->member->shows_flag || place->member->is_refusing ? 5 : 2; /* clear of the marks */
-    const Rect rooms[] = {[ALIGN_LEFT] = {rect_right(node) + 10, y, rect->w + 16, rect->h},
-                          [ALIGN_CENTER] = {rect_center(node).x - rect->w / 2 - 4,
-                                            rect_bottom(node) + below, rect->w + 8, rect->h},
-                          [ALIGN_RIGHT] = {node.x - rect->w - 44, y, rect->w + 30, rect->h}};
-    if (node.h <= 0) { /* the text goes below a whole column, not at one node */
-        *align = ALIGN_CENTER;
-        *rect = rooms[ALIGN_CENTER];
-        rect->x = fmaxf(fminf(rect->x, self->right - rect->w - 1), self->left);
-        return is_free(self, place, *rect);
-    }
-    for (*align = ALIGN_LEFT; *align <= ALIGN_RIGHT; ++*align) {
-        *rect = rooms[*align];
-        if (*align == ALIGN_CENTER && is_below_others(self, place, *rect)) continue;
-        if (*align == ALIGN_RIGHT && displaces_warning(self, place, *rect)) continue;
-        if (is_free(self, place, *rect)) return true;
-    }
-    return false;
-}
-
-/* A note shows the two most important remarks on a node, each in one of these ways. */
-typedef enum Wording { WORDING_OMITTED, WORDING_FULL, WORDING_BRIEF, WORDING_WRAPPED } Wording;
-
-typedef struct NoteLine {
-    FigureText text;
-    const Remark *remark;
-} NoteLine;
-
-/* Returns where to wrap a text: after its colon, or else at the space that is nearest to its middle; 0 without one. */
+/* Returns where to wrap a text: at the space that is nearest to its middle; 0 without one. */
 static int wrap_point(const char *text)
 {
     int size = (int)strlen(text), best = 0;
-    if (strstr(text, ": ")) return (int)(strstr(text, ": ") - text) + 1;
     for (int i = 0; i < size; i++) {
         if (text[i] == ' ' && abs(2 * i - size) < abs(2 * best - size)) best = i;
     }
     return best;
 }
 
-/* Writes the lines of a remark, and returns their number. */
-static uint32_t write_lines(const Remark *remark, Wording wording, NoteLine *lines)
-{
-    const char *text = remark->forms[wording == WORDING_BRIEF && remark->forms[1].chars[0]].chars;
-    int wrap = wording == WORDING_WRAPPED ? wrap_point(text) : 0;
-    if (wording == WORDING_OMITTED || !text[0]) return 0;
-    lines[0] = (NoteLine){bands_text("%.*s", wrap > 0 ? wrap : OBJECT_TEXT_SIZE, text), remark};
-    if (wrap > 0) lines[1] = (NoteLine){bands_text("%s", text + wrap + 1), remark};
-    return wrap > 0 ? 2 : 1;
-}
-
-/* Draws a note beside a node. Only the `first` remark may be wrapped. Returns false without room. */
-static bool try_note(Bands *self, const NodePlace *place, const Remarks *remarks, Wording first,
-                     Wording second)
+/* Draws a note right of its node, or else below it or left of it. The gap to any other node is larger. */
+static bool try_note(Bands *self, const Member *member, TextStyle style, const char *text,
+                     bool wraps)
 {
     Diagram *diagram = self->diagram;
-    NoteLine lines[3];
-    TextStyle styles[ARRAY_LENGTH(lines)];
-    uint32_t count = write_lines(&remarks->items[0], first, lines);
-    count += write_lines(&remarks->items[1], second, lines + count);
-    Rect rect = {.h = (float)count * LINE_HEIGHT};
-    TextAlign align;
-    bool is_large = self->detail == DETAIL_FULL ||
-                    (self->detail == DETAIL_GROUPED && place->rect.h > BAND_NODE_LEAST);
-    /* Choose text colours that are readable on the worst background, the yellow link from a slot range to its owner. */
-    Color behind = color_mix(diagram_tinted(diagram), diagram->colors.text, 0.08F);
-    for (uint32_t i = 0; i < count; i++) {
-        Tone tone = lines[i].remark->tone;
-        bool leads = lines[i].remark == remarks->items && tone != TONE_MINOR;
-        styles[i] = (TextStyle){!is_large ? TEXT_SIZE_DENSE
-                                : leads   ? 20
-                                          : 18,
-                                leads ? WEIGHT_BOLD : WEIGHT_MEDIUM,
-                                .color = tone == TONE_HARM ? diagram->colors.danger_text
-                                         : leads           ? COLOR_NONE
-                                                           : diagram->colors.text2,
-                                .on = behind};
-        rect.w = fmaxf(rect.w, diagram_text_width(diagram, styles[i], lines[i].text.chars));
-    }
-    if (!find_room(self, place, &rect, &align)) return false;
-    array_push(NULL, &self->taken, rect);
-    diagram_object(diagram, OBJECT_FLAG, place->member->look.host, "note");
-    for (uint32_t i = 0; i < count; i++) {
-        styles[i].align = align;
-        diagram_text(
-            diagram,
-            (Point){rect.x + rect.w * (float)align / 2, rect.y + ((float)i + 0.5F) * LINE_HEIGHT},
-            styles[i], lines[i].text.chars);
-    }
-    return true;
-}
-
-/* Draws a text for which there is no room next to its node: beside the node's row, with the node's name in front. If
- * that fails too, a warning about a running node goes below the node's column. */
-static void draw_apart(Bands *self, const NodePlace *place, Remarks remarks)
-{
-    NodePlace foot = *place, row = *place;
-    for (const NodePlace *next = place; next < self->places.items + self->places.count &&
-                                        next->column == place->column && next->band == place->band;
-         next++) {
-        foot.rect = (Rect){rect_center(place->rect).x, rect_bottom(next->rect) + 4, 0, 0};
-        if (next->row == place->row) row.rect.w = rect_right(next->rect) - row.rect.x;
-    }
-    Remark *first = remarks.items;
-    first->forms[0] = bands_text("%s: %s", place->member->look.name, first->forms[0].chars);
-    if (try_note(self, &row, &remarks, WORDING_FULL, WORDING_OMITTED) ||
-        try_note(self, &row, &remarks, WORDING_WRAPPED, WORDING_OMITTED) ||
-        first->tone != TONE_HARM || place->member->look.is_down)
-        return;
-    if (!try_note(self, &foot, &remarks, WORDING_FULL, WORDING_FULL))
-        try_note(self, &foot, &remarks, WORDING_FULL, WORDING_OMITTED);
-}
-
-static void draw_note(Bands *self, const NodePlace *place)
-{
-    static const struct {
-        Wording first, second;
-    } choices[] = {{WORDING_FULL, WORDING_FULL},       {WORDING_FULL, WORDING_BRIEF},
-                   {WORDING_BRIEF, WORDING_BRIEF},     {WORDING_WRAPPED, WORDING_FULL},
-                   {WORDING_WRAPPED, WORDING_BRIEF},   {WORDING_FULL, WORDING_OMITTED},
-                   {WORDING_WRAPPED, WORDING_OMITTED}, {WORDING_BRIEF, WORDING_OMITTED}};
-    Remarks remarks = remarks_of(self, place->member);
-    /* The first remark makes room only for a second one that is not minor, and by wrapping only beside a tall node. */
-    bool yields = remarks.count > 1 && remarks.items[1].tone != TONE_MINOR;
-    for (size_t i = 0; i < ARRAY_LENGTH(choices); i++) {
-        Wording first = choices[i].first, second = choices[i].second;
-        if (first != WORDING_FULL && second != WORDING_OMITTED &&
-            (!yields || (first == WORDING_WRAPPED && place->rect.h < 3 * LINE_HEIGHT)))
+    int wrap = wraps ? wrap_point(text) : 0;
+    FigureText lines[] = {bands_text("%.*s", wrap > 0 ? wrap : OBJECT_TEXT_SIZE, text),
+                          bands_text("%s", wrap > 0 ? text + wrap + 1 : "")};
+    float width = fmaxf(diagram_text_width(diagram, style, lines[0].chars),
+                        diagram_text_width(diagram, style, lines[1].chars));
+    float line = style.size + 3, height = wrap > 0 ? 2 * line : line;
+    Rect node = member->rect;
+    float gap = node.h / 4, y = rect_center(node).y - height / 2;
+    const Rect places[] = {
+        [ALIGN_LEFT] = {rect_right(node) + gap, y, width + gap + 8, height},
+        [ALIGN_CENTER] = {rect_center(node).x - width / 2 - 4, rect_bottom(node) + gap / 2,
+                          width + 8, height},
+        [ALIGN_RIGHT] = {node.x - width - 3 * gap - 8, y, width + 2 * gap + 8, height}};
+    for (style.align = ALIGN_LEFT; style.align <= ALIGN_RIGHT; style.align++) {
+        Rect rect = places[style.align];
+        if (style.align == ALIGN_CENTER &&
+            (self->is_grouped || width > 1.3F * self->columns[0].width))
             continue;
-        if (try_note(self, place, &remarks, first, second)) return;
+        if (!is_free(self, member, rect) || !bands_spend(self, text)) continue;
+        array_push(NULL, &self->taken, rect);
+        diagram_object(diagram, OBJECT_FLAG, member->look.host, "note");
+        for (size_t i = 0; i < ARRAY_LENGTH(lines); i++)
+            diagram_text(diagram,
+                         (Point){rect.x + rect.w * (float)style.align / 2,
+                                 rect.y + ((float)i + 0.5F) * line},
+                         style, lines[i].chars);
+        return true;
     }
-    if (remarks.items[0].tone == TONE_HARM || place->member->is_demoted)
-        draw_apart(self, place, remarks);
+    return false;
 }
 
-/* Records for each voter its candidate in the last election, if that is still running or was won during this beat. */
-static void find_votes(const Bands *self)
+static bool draw_note(Bands *self, const Member *member, const Remark *note)
 {
-    Records votes = figure_records(self->input, TRACE_VOTE_GRANTED, 0);
-    const ElectionModel *election = &self->model->election;
-    TraceRecord record;
-    for (uint64_t epoch = 0;
-         records_take_last(&votes, &record) && record.u.VOTE_GRANTED.epoch >= epoch;) {
-        Member *voter = bands_member(self, record.host);
-        HostId candidate = figure_host_of(self->model, record.u.VOTE_GRANTED.candidate);
-        const Promotion *won = failovers_last(&self->input->index->facts->failovers,
-                                              self->model->state.seq, candidate);
-        epoch = record.u.VOTE_GRANTED.epoch;
-        if (voter && (election->active ? election->epoch == epoch
-                                       : won && won->time >= self->input->begin.time &&
-                                             self->model->hosts.items[won->host].epoch == epoch))
-            voter->voted_for = candidate;
+    const Theme *colors = &self->diagram->colors;
+    /* The colour must be readable on the worst background, the yellow link from a slot range to its owner. */
+    TextStyle style = {.weight = note->tone == TONE_MINOR ? WEIGHT_SEMIBOLD : WEIGHT_BOLD,
+                       .color = note->tone == TONE_HARM    ? colors->danger_text
+                                : note->tone == TONE_MINOR ? colors->text2
+                                                           : colors->text,
+                       .on = diagram_tinted(self->diagram)};
+    for (uint32_t i = member->rect.h >= 56 && !self->is_narrow ? 0 : 2; i < 6; i++) {
+        style.size = i < 2 ? 24 : BAND_TEXT;
+        if (try_note(self, member, style, note->forms[i / 4].chars, i % 2 == 1)) return true;
+    }
+    return false;
+}
+
+/* Writes the name of a mark into the nearest free place below it, with a line to the mark if others lie between. */
+static void draw_name(Bands *self, const Member *member)
+{
+    Diagram *diagram = self->diagram;
+    TextStyle style = {BAND_TEXT, WEIGHT_BOLD, .align = ALIGN_CENTER, .on = diagram_tinted(diagram),
+                       .color =
+                           member->is_cause ? diagram->colors.danger_text : diagram->colors.text};
+    Point foot = {rect_center(member->rect).x, rect_bottom(member->rect) + 2};
+    float width = diagram_text_width(diagram, style, member->look.name) + 6;
+    diagram_object(diagram, OBJECT_SHAPE, member->look.host, "ring");
+    draw_rect(&diagram->list, rect_inset(member->rect, -2, -2),
+              member->rect.h * (member->look.role == NODE_REPLICATES ? 0.5F : 0.17F) + 2,
+              COLOR_NONE, stroke_solid(style.color, 2));
+    for (uint32_t i = 0; i < 150; i++) {
+        uint32_t down = i / 3;
+        Rect rect = {foot.x - width * (float)((i + 1) % 3) / 2, foot.y + 4 * (float)down, width,
+                     20};
+        Rect leader = {foot.x - 1, foot.y, 2, rect.y - foot.y};
+        if (!is_free(self, member, rect)) continue;
+        if (leader.h > 0 && diagram_covers(diagram, 1U << OBJECT_LABEL | 1U << OBJECT_FLAG, leader))
+            return;
+        draw_rect(&diagram->list, leader, 0, style.color, STROKE_NONE);
+        diagram_object(diagram, OBJECT_LABEL, member->look.host, "name");
+        diagram_text(diagram, rect_center(rect), style, member->look.name);
+        array_push(NULL, &self->taken, rect);
+        array_push(NULL, &self->taken, leader);
+        return;
     }
 }
 
-/* The importance of a note beside a node. If there are too many notes, the less important ones are left out. */
-typedef enum NoteRank {
-    NOTE_ELECTION,
-    NOTE_FEATURED,
-    NOTE_HARM,
-    NOTE_MAJOR,
-    NOTE_MINOR,
-    NOTE_NONE,
-    NOTE_RANKS
-} NoteRank;
-
-static NoteRank rank_of(const Bands *self, const NodePlace *place)
+static uint64_t count_writes(const Bands *self, const Member *member, bool are_lost)
 {
-    if (!place->is_named || place->is_gap) return NOTE_NONE;
-    Remarks remarks = remarks_of(self, place->member);
-    if (remarks.count == 0) return NOTE_NONE;
-    if (has_lost_election(self, place->member)) return NOTE_ELECTION;
-    if (remarks.items[0].tone == TONE_MINOR) return NOTE_MINOR;
-    if (self->shards.items[place->member->shard].is_featured) return NOTE_FEATURED;
-    return remarks.items[0].tone == TONE_HARM ? NOTE_HARM : NOTE_MAJOR;
+    return are_lost ? member->lost
+           : member->lost > 0 || member->look.is_down || member->emptied
+               ? 0
+               : writes_at_risk(self, member);
+}
+
+/* One loss has one number. If several nodes share it, or its note finds no room, it stands in the footer. */
+static void draw_writes(Bands *self, bool are_lost, uint64_t *done)
+{
+    uint64_t hosts[BITSET_WORDS_HOSTS] = {0}, total = 0;
+    for (const Member *member = self->members.items;
+         member < self->members.items + self->members.count; member++) {
+        if (count_writes(self, member, are_lost) == 0) continue;
+        total += count_writes(self, member, are_lost);
+        bitset_add(hosts, member->look.host);
+        bitset_add(done, member->look.host);
+    }
+    if (total == 0) return;
+    const Member *first = bands_member(self, bitset_next(hosts, HOSTS_MAX, 0));
+    Remark note = data_remark(self, first);
+    if (count_writes(self, first, are_lost) < total || !first->has_name ||
+        !draw_note(self, first, &note))
+        bands_put_on_hosts(self, hosts, writes_remark(total, are_lost ? "lost" : "at risk"));
+}
+
+/* Draws the notes of one tone, unless there are too many. A warning without room goes into the footer. */
+static void draw_tone(Bands *self, Tone tone, const uint64_t *done)
+{
+    Member *members[BAND_FEW];
+    Remark notes[BAND_FEW];
+    uint32_t count = 0;
+    for (Member *member = self->members.items; member < self->members.items + self->members.count;
+         member++) {
+        if (bitset_has(done, member->look.host) ||
+            (!member->has_name && !member->emptied && member->look.badge != BADGE_IMPAIRED))
+            continue;
+        Remark note = note_of(self, member);
+        if (is_empty(&note) || note.tone != tone) continue;
+        if (count == BAND_FEW) return;
+        members[count] = member;
+        notes[count++] = note;
+    }
+    for (uint32_t i = 0; i < count; i++) {
+        uint64_t host[BITSET_WORDS_HOSTS] = {0};
+        bool is_own = members[i]->emptied || members[i]->look.badge == BADGE_IMPAIRED;
+        if (self->is_grouped && !is_own && self->affected_shards > 1)
+            continue; /* the group's label says it */
+        bitset_add(host, members[i]->look.host);
+        members[i]->has_note = members[i]->has_name && draw_note(self, members[i], &notes[i]);
+        if (!members[i]->has_note && tone == TONE_HARM && (is_own || self->model->is_belief))
+            bands_put_on_hosts(self, host, notes[i]);
+    }
 }
 
 void bands_draw_notes(Bands *self)
 {
-    if (self->is_overview || self->input->is_question) return;
-    if (self->detail == DETAIL_FULL && !self->model->is_belief && self->sides.items[0].rolled == 0)
-        find_votes(self);
-    uint32_t counts[NOTE_RANKS] = {0}, shown = 0;
-    for (uint32_t i = 0; i < self->places.count; i++)
-        counts[rank_of(self, &self->places.items[i])]++;
-    for (NoteRank rank = NOTE_ELECTION; rank < NOTE_NONE; rank++) {
-        shown += counts[rank];
-        bool fits = rank <= NOTE_FEATURED || has_room_for_all(self) ||
-                    self->detail == DETAIL_GROUPED || self->columns[0].width >= NOTED_COLUMN ||
-                    shown <= BAND_FEW;
-        for (uint32_t i = 0; i < self->places.count && fits && counts[rank] > 0; i++) {
-            if (rank_of(self, &self->places.items[i]) == rank)
-                draw_note(self, &self->places.items[i]);
-        }
+    uint64_t done[BITSET_WORDS_HOSTS] = {0};
+    uint32_t named = 0, blamed = 0;
+    const Member *end = self->members.items + self->members.count;
+    if (self->is_overview) return;
+    for (const Member *member = self->members.items; member < end; member++) {
+        named += member->is_named;
+        blamed += member->is_cause;
     }
+    for (const Member *member = self->members.items; member < end && self->is_grouped; member++)
+        if (!member->has_name &&
+            ((member->is_named && named <= BAND_FEW) || (member->is_cause && blamed <= BAND_FEW)))
+            draw_name(self, member);
+    if (self->input->is_question) return;
+    draw_writes(self, true, done);
+    draw_writes(self, false, done);
+    draw_tone(self, TONE_HARM, done);
+    draw_tone(self, TONE_PLAIN, done);
+    draw_tone(self, TONE_MINOR, done);
 }

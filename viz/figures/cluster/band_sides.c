@@ -1,10 +1,52 @@
-/* band_sides.c -- finds the sides of a partition, and assigns horizontal bands and clients to them; see bands.h. */
+/* band_sides.c -- finds the sides of a partition with their voters and clients, and gives them bands; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #define THREE_BANDS 400.0F /* least height to draw three partition sides separately */
+
+/* --- voters --- */
+
+static bool is_voter(const Bands *self, const Member *member)
+{
+    return bands_is_owner(member) && sides_is_responsive(bands_process(self, member));
+}
+
+/* Counts the voters on a partition side as one of its nodes sees them, plus promoted nodes unknown to that node. */
+VoterCount bands_voters(const Bands *self, const BandSide *side)
+{
+    if (side->observer == HOST_NONE || self->model->is_belief) return (VoterCount){0};
+    VoterCount count = sides_count_voters(&self->model->state, self->side_of, side->observer);
+    if (count.all == 0 || count.present >= side->owners) return count;
+    count.present = (uint16_t)side->owners;
+    if (count.all < self->owning_shards) count.all = (uint16_t)self->owning_shards;
+    count.has_quorum = count.present >= sides_quorum(count.all);
+    return count;
+}
+
+void bands_find_reach(Bands *self)
+{
+    const Model *model = self->model;
+    uint64_t running[BITSET_WORDS_HOSTS] = {0};
+    if (self->faults.count == 0 || self->input->is_question) return;
+    VoterCount voters = bands_voters(self, self->sides.items);
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        const Member *member = bands_member(self, host);
+        /* Also count running voters that a lesson leaves out of its figure. */
+        if (member ? is_voter(self, member)
+                   : !figure_has_actor(self->input, (HostId)host) &&
+                         figure_is_voter(model, (HostId)host) &&
+                         sides_is_responsive(&model->state.hosts.items[host]))
+            bitset_add(running, host);
+    }
+    for (uint32_t i = 0; i < self->members.count && voters.has_quorum; i++) {
+        Member *member = &self->members.items[i];
+        if (member->side > 0 || !is_voter(self, member)) continue;
+        member->lacks_quorum = sides_count_reached(&model->state, member->look.host, running) <
+                               sides_quorum(voters.all);
+    }
+}
 
 /* --- sides --- */
 
@@ -23,13 +65,12 @@ static void count_member(const Bands *self, BandSide *side, const Member *member
 {
     const BandShard *shard = &self->shards.items[member->shard];
     side->nodes++;
-    side->shards += member == shard->members && shard->slots > 0;
+    side->shards += member->was_owner && shard->slots > 0;
     side->removed += member->is_removed;
     side->rolled += member->is_rolled;
     side->in_zone[member->zone]++;
-    side->down += member->look.is_down && member->is_silent && !member->is_removed;
     if (!state_runs_node(bands_process(self, member))) return;
-    side->owners += bands_is_voter(self, member);
+    side->owners += is_voter(self, member);
     if (observes_better(self, member->look.host, side->observer))
         side->observer = member->look.host;
 }
@@ -90,35 +131,12 @@ static void list_sides(Bands *self)
         self->side_of[host] = of_island[model->hosts.items[host].island];
 }
 
-FigureText bands_side_name(const Bands *self, const BandSide *side)
-{
-    const char *zones[BAND_ROWS_MAX];
-    uint32_t count = 0;
-    bool are_whole = self->sides.count > 1;
-    for (uint32_t zone = 0; zone < self->zone_count; zone++) {
-        if (side->in_zone[zone] == 0) continue;
-        zones[count++] = self->zones[zone];
-        for (uint32_t i = 0; i < self->sides.count && are_whole; i++)
-            are_whole = self->zones[zone][0] &&
-                        (&self->sides.items[i] == side || self->sides.items[i].in_zone[zone] == 0);
-    }
-    if (!are_whole || count == 0)
-        return bands_text("%s node%s", count_text(side->nodes - side->removed).chars,
-                          plural_s(side->nodes - side->removed));
-    if (count > 2) return bands_text("%u zones", count);
-    bool is_short = false;
-    for (uint32_t zone = 0; zone < self->zone_count; zone++)
-        is_short |= strlen(self->zones[zone]) <= 2;
-    return count == 1 ? bands_text("%s%s", is_short ? "Zone " : "", zones[0])
-                      : bands_text("%s%s and %s", is_short ? "Zones " : "", zones[0], zones[1]);
-}
-
 /* --- clients --- */
 
 static bool is_drawn_client(const Bands *self, HostId host)
 {
     return bitset_has(self->hosts, host) && figure_is_client(self->input, host) &&
-           !self->is_overview && !cluster_client_has_stopped(self->input, host);
+           !self->is_overview;
 }
 
 /* Assigns clients that reach the main side of a partition to that side. Returns whether some client is on no side. */
@@ -158,7 +176,9 @@ static void find_vantages(Bands *self)
 {
     for (uint32_t i = 0; i < self->model->hosts.count; i++) {
         uint16_t side = self->side_of[i];
-        if (is_drawn_client(self, (HostId)i))
+        if (!is_drawn_client(self, (HostId)i)) continue;
+        self->bands[band_of(self, side)].has_clients = true;
+        if (side == INDEX_NONE || !cluster_client_has_stopped(self->input, (HostId)i))
             vantages_add(&self->bands[band_of(self, side)].vantages, self->input, (HostId)i,
                          observer_of(self, side));
     }
@@ -166,33 +186,11 @@ static void find_vantages(Bands *self)
         vantages_add_real(&self->bands[0].vantages, self->input, observer_of(self, 0));
     for (uint32_t i = 0; i < self->band_count; i++) {
         Band *band = &self->bands[i];
+        band->has_clients |= band->vantages.count > 0;
         if (band->vantages.count > 0 || band->side_count != 1) continue;
         vantages_add(&band->vantages, self->input,
                      self->sides.count > 1 ? self->sides.items[i].first : HOST_NONE,
                      observer_of(self, i));
-    }
-}
-
-static void find_states(Bands *self)
-{
-    const Band *band = self->bands;
-    for (uint32_t i = self->band_count; i-- > 0;) {
-        if (band_has_client(&self->bands[i]) && self->bands[i].side_count > 0)
-            band = &self->bands[i];
-    }
-    self->main_client = band->vantages.items[0].clients[0].name;
-    const Availability *availability = &band->vantages.items[0].availability;
-    for (uint32_t i = 0; i < availability->ranges.count; i++) {
-        const ServiceRange *range = &availability->ranges.items[i];
-        for (uint32_t slot = range->first; range->state != SERVICE_SERVED && slot <= range->last;
-             slot++) {
-            if (self->shard_at[slot] == INDEX_NONE) continue;
-            BandShard *shard = &self->shards.items[self->shard_at[slot]];
-            if (shard->state < range->state) shard->state = range->state;
-            if (range->state >= SERVICE_WAITING && range->entry != self->holder[slot] &&
-                range->host == range->entry)
-                shard->stale_entry = range->entry;
-        }
     }
 }
 
@@ -216,7 +214,7 @@ void bands_find_sides(Bands *self)
         member->side = self->side_of[member->look.host];
         member->band = band_of(self, member->side);
     }
-    if (!shows_availability) return;
-    find_vantages(self);
-    find_states(self);
+    self->has_no_majority =
+        self->sides.count > 1 && !bands_voters(self, self->sides.items).has_quorum;
+    if (shows_availability) find_vantages(self);
 }

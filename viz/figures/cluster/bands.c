@@ -7,7 +7,7 @@
 
 #include "viz/figures/cluster/cluster.h"
 #include "viz/figures/cluster/figure.h"
-#include "viz/figures/cluster/reshard.h"
+#include "viz/figures/input/areas.h"
 
 #include <math.h>
 #include <stdarg.h>
@@ -15,8 +15,9 @@
 #include <string.h>
 
 #define ZOOMED_SHARDS  12U
-#define MIXED_SHARDS   8U     /* if a partition affects more shards, they are grouped */
-#define NARROW_FRAME   720.0F /* in a narrower frame, clients get a header line of their own */
+#define MANY_NODES     24U    /* from this many nodes, a fault groups the shards */
+#define WORDS_MAX      40U    /* in the whole figure, without the names of nodes */
+#define NARROW_FRAME   720.0F /* a narrower frame has smaller texts and margins */
 #define CLUSTER_WIDTH  370.0F /* least width of each of several clusters */
 #define CLUSTER_HEIGHT 150.0F /* least height of a cluster; doubled in a partition */
 #define CLUSTER_GAP    12.0F
@@ -41,6 +42,37 @@ const char *bands_fitting(const Diagram *diagram, TextStyle style, float width,
     return "";
 }
 
+FigureText bands_count(uint64_t count, const char *noun)
+{
+    return bands_text("%s %s%s", count_text(count).chars, noun, plural_s(count));
+}
+
+bool bands_spend(Bands *self, const char *text)
+{
+    uint32_t words = 1;
+    for (const char *at = text; *at; at++) words += *at == ' ';
+    if (!text[0] || words > self->words) return false;
+    self->words -= words;
+    return true;
+}
+
+bool bands_put(Bands *self, const char *name, Rect *room, TextStyle style, const Remark *remark)
+{
+    Diagram *diagram = self->diagram;
+    style.on = diagram_tinted(diagram);
+    if (remark->tone == TONE_HARM) style.color = diagram->colors.danger_text;
+    if (remark->tone == TONE_MINOR) style.color = diagram->colors.text2;
+    for (size_t i = 0; i < ARRAY_LENGTH(remark->forms) && room->h > 0; i++) {
+        const char *text = bands_fitting(diagram, style, room->w, &remark->forms[i], 1);
+        if (!bands_spend(self, text)) continue;
+        diagram_object(diagram, OBJECT_LABEL, HOST_NONE, name);
+        diagram_text(diagram, (Point){room->x, rect_center(*room).y}, style, text);
+        rect_take_left(room, diagram_text_width(diagram, style, text) + 16);
+        return true;
+    }
+    return false;
+}
+
 bool bands_is_taken(const Bands *self, Rect rect)
 {
     return rect_meets_any(rect, self->taken.items, self->taken.count);
@@ -50,8 +82,8 @@ bool bands_is_taken(const Bands *self, Rect rect)
 
 uint16_t bands_zoom_of(const Bands *self, const BandShard *shard)
 {
-    if (self->detail < DETAIL_MIXED || shard->slots == 0) return 0;
-    return (uint16_t)(1 + shard->first_slot + (self->detail == DETAIL_GROUPED ? SLOT_COUNT : 0));
+    if (!self->is_grouped || shard->slots == 0) return 0;
+    return (uint16_t)(1 + shard->first_slot + SLOT_COUNT);
 }
 
 bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom)
@@ -60,8 +92,6 @@ bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom)
         const DiagramObject *object = &still->objects.items[i];
         if (object->zoom == 0 || !rect_contains(object->bounds, at)) continue;
         *zoom = object->zoom - 1U;
-        if (strcmp(object->name, BAND_LINE_NAME) == 0)
-            *zoom = (uint32_t)((at.x - object->bounds.x) / object->bounds.w * (SLOT_COUNT - 1));
         return true;
     }
     return false;
@@ -96,9 +126,8 @@ static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
     uint16_t chosen[HOSTS_MAX], center = self->shard_at[zoom % SLOT_COUNT];
     uint32_t total = 0, before = 0;
     if (center == INDEX_NONE || !self->has_bar) return false;
-    bands_find_groups(self);
     for (uint32_t i = 0; i < self->owning_shards; i++) {
-        if (zoom >= SLOT_COUNT && self->shards.items[i].column != self->shards.items[center].column)
+        if (zoom >= SLOT_COUNT && self->shards.items[i].group != self->shards.items[center].group)
             continue;
         before += i < center;
         chosen[total++] = (uint16_t)i;
@@ -110,8 +139,7 @@ static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
         clear_columns(self);
         for (uint32_t i = 0; i < count; i++)
             add_column(self, &self->shards.items[chosen[first + i]]);
-        if (!bands_fit_columns(self, DETAIL_NAMED, count > 3 ? CROWDING_SOME : CROWDING_MOST))
-            continue;
+        if (!bands_fit_columns(self)) continue;
         FigureText shards = count == 1
                                 ? bands_text("Shard %u", first + 1)
                                 : bands_text("Shards %u\xE2\x80\x93%u", first + 1, first + count);
@@ -125,36 +153,15 @@ static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
 
 /* --- one cluster --- */
 
-/* Chooses the most detailed layout that fits. If none does, shards are drawn in groups in whatever room there is. */
 static void fit_all(Bands *self)
 {
-    for (Crowding most = self->members.count > CLUSTER_NODES_MAX ? CROWDING_SOME : CROWDING_MOST;
-         most <= CROWDING_MOST; most++) {
-        if (self->shards.count <= BAND_COLUMNS_MAX) {
-            clear_columns(self);
-            for (uint32_t i = 0; i < self->shards.count; i++)
-                add_column(self, &self->shards.items[i]);
-            bool prefers_groups = most == CROWDING_SOME &&
-                                  (self->featured > 0 ||
-                                   (self->band_count > 1 && self->affected_shards > MIXED_SHARDS));
-            if (bands_fit_columns(self, DETAIL_NAMED, CROWDING_SOME) ||
-                (!prefers_groups && bands_fit_columns(self, DETAIL_MIXED, most)))
-                return;
-        }
-        if (bands_fit_groups(self, most)) return;
+    if (self->shards.count <= BAND_COLUMNS_MAX &&
+        (self->members.count < MANY_NODES || self->affected_shards == 0)) {
+        clear_columns(self);
+        for (uint32_t i = 0; i < self->shards.count; i++) add_column(self, &self->shards.items[i]);
+        if (bands_fit_columns(self)) return;
     }
-}
-
-/* Measures the progress strip of a slot migration, and gives the migration's target the colour for targets. */
-static void read_strip(Bands *self)
-{
-    ShardPalette *palette = &self->diagram->palette;
-    const Member *target = bands_member(self, reshard_strip_target(self->input));
-    self->strip_height = reshard_strip_height(self->input);
-    if (!target || target->look.role != NODE_OWNS_SLOTS || target->is_replaced) return;
-    self->target = target;
-    palette->targets[0] = target->look.shard;
-    palette->target_count = palette->by_position;
+    bands_fit_groups(self);
 }
 
 static void survey(Bands *self)
@@ -162,36 +169,16 @@ static void survey(Bands *self)
     const Trace *trace = self->model->trace;
     if (figure_lists(self->input, "hide", "slots") || (trace && trace_header(trace)->level == 0))
         self->has_bar = false;
+    bands_find_anchor(self);
     bands_find_sides(self);
     bands_find_link_faults(self);
+    bands_find_groups(self);
     bands_find_reach(self);
-    bands_find_handover(self);
     bands_read_caption(self);
-    bands_find_affected(self);
-    bands_find_featured(self);
-    bands_list_faults(self);
-    if (self->is_shown_cluster && !self->is_overview && !self->model->is_belief) read_strip(self);
+    bands_find_conditions(self);
 }
 
-/* If the headers have left no room for the strip of a migration, draws its sentence in the widest free row. */
-static void draw_migration_line(Bands *self)
-{
-    Rect best = {0};
-    if (self->strip_height <= 0 || self->bands[0].strip.h > 0 || self->detail == DETAIL_GROUPED)
-        return;
-    for (const Band *band = self->bands; band < self->bands + self->band_count; band++) {
-        Rect body = band->body, row = rect_take_bottom(&body, BAND_KEY_HEIGHT);
-        while (row.w > 16 && bands_is_taken(self, row)) rect_take_left(&row, 16);
-        if (band->side_count == 1 && row.w > best.w) best = row;
-    }
-    if (best.w < CLUSTER_WIDTH) return;
-    array_push(NULL, &self->taken, best);
-    diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "migration");
-    draw_rect(&self->diagram->list, rect_inset(best, 8, 1), 6, COLOR_NONE,
-              stroke_solid(self->diagram->colors.line2, 1));
-    reshard_strip_draw(self->diagram, self->input, rect_inset(best, 18, 1), 0);
-}
-
+/* The parts are drawn in the order of their importance, since the last ones may find no words left. */
 static void draw_cluster(Bands *self)
 {
     Diagram *diagram = self->diagram;
@@ -200,32 +187,21 @@ static void draw_cluster(Bands *self)
     if (!figure_number(self->input, "zoom", 2 * SLOT_COUNT - 1, &zoom) ||
         !fit_zoom(self, zoom, &title))
         fit_all(self);
-    if (self->detail == DETAIL_GROUPED && self->name.chars[0] == '\0')
-        diagram->palette.by_position = true;
-    if (self->detail == DETAIL_GROUPED) diagram->palette.target_count = 0;
-    else if (self->strip_height > 0) reshard_strip_color_targets(&diagram->palette, self->input);
-    bands_draw_frames(self);
-    const BandShard *worst = self->shards.items;
-    for (uint32_t i = 0; i < self->shards.count; i++) {
-        if (self->shards.items[i].phase < worst->phase) worst = &self->shards.items[i];
-    }
+    const BandShard *first = self->columns[0].shard ? self->columns[0].shard : self->shards.items;
     /* Of several clusters, the first that has a default zoom or a title gives it to the figure. */
-    if (diagram->default_zoom == 0) diagram->default_zoom = bands_zoom_of(self, worst);
+    if (diagram->default_zoom == 0) diagram->default_zoom = bands_zoom_of(self, first);
     if (!diagram->zoom_title[0]) memcpy(diagram->zoom_title, title.chars, sizeof(title.chars));
-    for (Band *band = self->bands; band < self->bands + self->band_count; band++) {
-        bands_draw_bars(self, band);
-        if (band->side_count > 1) bands_draw_shared(self, band);
-        else if (band->side_count == 1 && self->detail == DETAIL_GROUPED)
-            bands_draw_groups(self, band);
-    }
-    bands_draw_columns(self);
-    bands_draw_faulty_links(self);
-    bands_draw_faults(self);
-    if (self->steps.h > 0) bands_draw_handover(self);
+    bands_draw_frames(self);
+    for (uint32_t i = 0; i < self->band_count; i++) bands_draw_bar(self, &self->bands[i]);
+    if (self->is_grouped) bands_draw_groups(self);
+    bands_draw_nodes(self);
+    bands_draw_footer(self);
     bands_draw_notes(self);
-    bands_draw_cause(self);
-    draw_migration_line(self);
-    bands_draw_key(self);
+    bands_draw_arrows(self);
+    if (self->is_grouped) bands_draw_key(self);
+    bands_draw_subtitles(self);
+    bands_draw_slot_numbers(self);
+    if (!self->is_grouped) bands_draw_key(self);
 }
 
 static void destroy(Bands *self)
@@ -235,7 +211,6 @@ static void destroy(Bands *self)
     array_deinit(NULL, &self->shards);
     array_deinit(NULL, &self->sides);
     array_deinit(NULL, &self->faults);
-    array_deinit(NULL, &self->places);
     array_deinit(NULL, &self->taken);
     mem_free(NULL, self, sizeof(*self));
 }
@@ -307,6 +282,9 @@ void bands_draw(Diagram *diagram, const FigureInput *input, Rect frame, bool is_
         self->input = input;
         self->model = input->model;
         self->frame = frame_of(frame, place++, places);
+        self->words = WORDS_MAX / places;
+        if (!input->beats && !input->terminal && !is_overview)
+            self->meter = figure_meter_rect(frame);
         self->is_overview = is_overview;
         self->is_narrow = self->frame.w < NARROW_FRAME;
         if (count > 1)

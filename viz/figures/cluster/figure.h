@@ -12,10 +12,10 @@ Cue cluster_figure_cue(const FigureInput *input, const TraceRecord *record);
  * Afterwards diagram_find returns the place of a node, or NULL if the node is only part of a count. */
 void cluster_overview_draw(Diagram *diagram, const FigureInput *input, Rect rect);
 
-#define CLUSTER_RESTARTED "restarted" /* DiagramObject.name of a restarted node's check mark */
+#define CLUSTER_ZONE "zone" /* DiagramObject.name of a zone's label, whose `value` is the zone */
 
 /* These two set *zoom to the value of the option `zoom` that enlarges the shard at a point of the drawn figure, or the
- * shard in the worst condition. They return false if there is nothing to enlarge. */
+ * first affected shard. They return false if there is nothing to enlarge. */
 bool cluster_zoom_at(const Diagram *still, Point at, uint32_t *zoom);
 bool cluster_zoom_default(const Diagram *still, uint32_t *zoom);
 /* Returns a title such as "Shards 31-42 of 100", or NULL if the drawn figure is not zoomed. */

@@ -24,7 +24,7 @@ const char *remark_fitting(const Diagram *diagram, const Remark *remark, TextSty
     return bands_fitting(diagram, style, width, remark->forms, ARRAY_LENGTH(remark->forms));
 }
 
-static Remark exit_remark(const FigureInput *input, HostId host)
+static FigureText exit_text(const FigureInput *input, HostId host)
 {
     const RunFacts *facts = input->model->is_belief ? NULL : input->index->facts;
     for (uint32_t i = facts ? facts->faults.all.count : 0; i-- > 0;) {
@@ -33,8 +33,7 @@ static Remark exit_remark(const FigureInput *input, HostId host)
         if (fault->host != host || fault->kind != FAULT_EXIT ||
             !fault_is_active(fault, input->model->state.seq))
             continue;
-        if (fault->planned)
-            return (Remark){TONE_PLAIN, {bands_text("%s", planned_stop_label(fault->planned))}};
+        if (fault->planned) return bands_text("%s", planned_stop_label(fault->planned));
         trace_get(input->model->trace, fault->seq, &record);
         ExitReason reason = record.u.PROCESS_EXITED.reason;
         const char *verb = reason == EXIT_POWER      ? "lost power"
@@ -42,18 +41,15 @@ static Remark exit_remark(const FigureInput *input, HostId host)
                            : reason == EXIT_FAILED   ? "exited"
                            : reason == EXIT_REFUSED  ? "failed to start"
                                                      : "crashed";
-        return (Remark){TONE_HARM,
-                        {bands_text("%s at %.1f s", verb, (double)fault->from / SIM_SEC),
-                         bands_text("%s", verb)}};
+        return bands_text("%s", verb);
     }
-    return (Remark){TONE_HARM, {{"down"}}};
+    return bands_text("down");
 }
 
 FigureText remark_on_role(const FigureInput *input, NodeLook look)
 {
     if (!look.is_down) return bands_text(look.role == NODE_REPLICATES ? "replica" : "primary");
-    Remark end = exit_remark(input, look.host);
-    return end.forms[end.forms[1].chars[0] ? 1 : 0];
+    return exit_text(input, look.host);
 }
 
 static Remark obstacle_remark(const Model *model, const HostState *process)
@@ -119,7 +115,6 @@ Remarks remark_on_node(const FigureInput *input, HostId host, unsigned topics)
     bool is_down = figure_node_look(input->model, host).is_down;
     bool reads = observed_result(process, ACCESS_READ) == RESULT_SERVED;
     Remarks remarks = {0};
-    if (topics & ABOUT_EXIT && is_down) remark_add(&remarks, exit_remark(input, host));
     if (topics & ABOUT_PROCESS && (is_down || process->status == PROCESS_IS_FROZEN))
         remark_add(&remarks, (Remark){TONE_HARM, {bands_text(is_down ? "down" : "frozen")}});
     if (process->status != PROCESS_RUNNING) return remarks;

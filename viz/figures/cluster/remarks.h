@@ -20,7 +20,6 @@ typedef struct Remarks {
 
 /* The topics of remarks on a node, as bits, in the order of their importance. */
 enum {
-    ABOUT_EXIT = 1,     /* how a process has ended: "crashed at 3.0 s" */
     ABOUT_PROCESS = 2,  /* "down", "frozen" */
     ABOUT_REFUSAL = 4,  /* "refuses writes" */
     ABOUT_OBSTACLE = 8, /* what keeps a running server from serving: "blocked", "out of memory" */
