@@ -158,8 +158,9 @@ static void read_self(History *history, const TraceRecord *record)
         host->slots = record->u.PEER_SLOTS.slots;
         break;
     case TRACE_PEER_PRIMARY:
-        if (record->u.PEER_PRIMARY.peer == host->node)
-            host->primary = record->u.PEER_PRIMARY.primary;
+        if (record->u.PEER_PRIMARY.peer != host->node) return;
+        host->primary = record->u.PEER_PRIMARY.primary;
+        history_mark(history, MARK_FOLLOWS, record, host->primary, 0);
         return;
     default: return;
     }

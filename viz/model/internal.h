@@ -22,6 +22,7 @@
 
 typedef enum MarkKind {
     MARK_LAST_ROLE, /* a process exits; Mark.other: its primary, or NODE_NONE */
+    MARK_FOLLOWS,   /* a node's own entry gets the primary Mark.other, or NODE_NONE */
     MARK_DELAYED,   /* a replica schedules an election; Mark.value: its delay */
     MARK_ASKED,     /* a replica requests votes; Mark.value: the epoch */
     MARK_VOTE,      /* a primary votes for the candidate Mark.other in the epoch Mark.value */

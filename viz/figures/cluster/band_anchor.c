@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/trace/record.h"
+#include "viz/model/exits.h"
 
 #define ONE_ACTION                                                                                 \
     SIM_SEC /* a fault that ended this shortly before the anchor still has its group */
@@ -16,50 +17,46 @@ static bool regroups(const Fault *fault)
     return fault->kind != FAULT_MESSAGE && !fault->planned;
 }
 
-/* Gives the nodes in `changed` the role of their last change up to the anchor. Without one, a node was a primary. */
-static void read_earlier_roles(Bands *self, uint64_t *changed, const uint64_t *migrated)
+/* The anchor includes all records of its instant, since an action and its direct effects belong together. */
+static void find_last_action(Bands *self, const FaultList *faults)
 {
-    Records roles =
-        records_between(&self->input->index->records, TRACE_ROLE_CHANGED, 0, self->anchor.seq);
+    Records hosts = figure_records(self->input, TRACE_HOST_ADDED, 0);
     TraceRecord record;
-    if (bitset_count(changed, BITSET_WORDS_HOSTS) == 0) return;
-    while (records_take_last(&roles, &record)) {
-        if (!bitset_has(changed, record.host)) continue;
-        Member *member = bands_member(self, record.host);
-        const Member *primary =
-            bands_member(self, figure_host_of(self->model, record.u.ROLE_CHANGED.primary));
-        bitset_remove(changed, record.host);
-        member->was_replica = record.u.ROLE_CHANGED.primary != NODE_NONE;
-        if (primary && bitset_has(migrated, record.host)) member->home = primary->shard;
+    if (records_take_last(&hosts, &record)) advance(self, record.seq, record.time);
+    for (uint32_t i = 0; i < faults->all.count; i++) {
+        const Fault *fault = &faults->all.items[i];
+        if (!regroups(fault)) continue;
+        advance(self, fault->seq, fault->from);
+        advance(self, fault->end_seq, fault->to);
     }
+    for (Records roles = figure_records(self->input, TRACE_ROLE_CHANGED, self->anchor.seq);
+         records_take_last(&roles, &record);)
+        if (record.u.ROLE_CHANGED.reason == ROLE_COMMAND ||
+            record.u.ROLE_CHANGED.reason == ROLE_RESET)
+            advance(self, record.seq, record.time);
+    uint64_t last = trace_last_at(self->model->trace, self->anchor.time);
+    self->anchor.seq = last < self->model->state.seq ? last : self->model->state.seq;
 }
 
-/* Undoes the changes of role that the cluster has made by itself. One that a command has made is a new anchor. */
+/* Undoes the changes of role that the cluster has made by itself since the anchor. */
 static void rewind_roles(Bands *self)
 {
-    uint64_t changed[BITSET_WORDS_HOSTS] = {0}, migrated[BITSET_WORDS_HOSTS] = {0};
+    const Model *model = self->model;
+    NodeId primaries[HOSTS_MAX];
     Records roles = figure_records(self->input, TRACE_ROLE_CHANGED, self->anchor.seq);
-    TraceRecord record;
-    while (records_take_last(&roles, &record)) {
+    model_primaries_at(model, self->anchor.seq, primaries);
+    for (TraceRecord record; records_take_first(&roles, &record);) {
         Member *member = bands_member(self, record.host);
-        RoleReason reason = record.u.ROLE_CHANGED.reason;
+        const Member *primary = bands_member(self, figure_host_of(model, primaries[record.host]));
         if (!member) continue;
-        if (reason == ROLE_COMMAND || reason == ROLE_RESET) {
-            advance(self, record.seq, record.time);
-            break;
-        }
         /* A primary that a migration has drained joins another shard, as an ordinary replica. */
-        uint16_t own = reason == ROLE_LOST_SLOTS
-                           ? model_shard_at(self->model, record.host, record.seq)
-                           : SHARD_NONE;
-        if (own < self->model->shards.count && self->model->shards.items[own].slots == 0 &&
-            own != member->look.shard)
+        if (!primary && record.u.ROLE_CHANGED.reason == ROLE_LOST_SLOTS &&
+            model_shard_at(model, record.host, record.seq) != member->look.shard)
             continue;
-        member->was_replica = false;
-        bitset_add(changed, record.host);
-        if (reason == ROLE_MIGRATION) bitset_add(migrated, record.host);
+        member->was_replica = primaries[record.host] != NODE_NONE;
+        if (primary && record.u.ROLE_CHANGED.reason == ROLE_MIGRATION)
+            member->home = primary->shard;
     }
-    read_earlier_roles(self, changed, migrated);
 }
 
 /* Of the primaries that a shard had at the anchor, the owner was the one that had been promoted last. */
@@ -76,22 +73,14 @@ static void find_owner(const BandShard *shard, const uint32_t *promoted)
 void bands_find_anchor(Bands *self)
 {
     const RunFacts *facts = self->model->is_belief ? NULL : self->input->index->facts;
-    Records hosts = figure_records(self->input, TRACE_HOST_ADDED, 0);
     uint32_t promoted[HOSTS_MAX] = {0};
-    TraceRecord record;
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
         member->home = member->shard;
         member->was_replica = member->look.role == NODE_REPLICATES;
     }
     if (facts) {
-        if (records_take_last(&hosts, &record)) advance(self, record.seq, record.time);
-        for (uint32_t i = 0; i < facts->faults.all.count; i++) {
-            const Fault *fault = &facts->faults.all.items[i];
-            if (!regroups(fault)) continue;
-            advance(self, fault->seq, fault->from);
-            advance(self, fault->end_seq, fault->to);
-        }
+        find_last_action(self, &facts->faults);
         rewind_roles(self);
         for (uint32_t i = 0, end = array_until(&facts->failovers.promotions, self->anchor.seq);
              i < end; i++)

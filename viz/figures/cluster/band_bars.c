@@ -130,6 +130,7 @@ static void draw_segment(const Bands *self, Band *band, const Segment *segment, 
             diagram_box((Point){fminf(top->x, rect.x), rect.y},
                         (Point){fmaxf(rect_right(*top), rect_right(rect)), rect_bottom(rect)}, 0);
     }
+    if (rect.h < LABELLED_BAR && range.state == SERVICE_AT_RISK) range.state = SERVICE_SERVED;
     if (joins_next) rect.w += 3;
     Color hue = diagram_fill(diagram, shard ? shard->members->look.shard : SHARD_NONE);
     if (self->owning_shards == 0 && !band->has_clients) /* no owners yet, which is no outage */
@@ -302,8 +303,8 @@ static ServiceState worst_state(const Vantage *vantage)
     return state;
 }
 
-/* Draws an arrow from the clients to the worst slots on their left (`way` -1) or right (1). The second arrow prefers a
- * state that the first has not `shown`. Returns the state at its tip. */
+/* Draws an arrow from the clients to the worst slots on their left (`way` -1) or right (1). It prefers another state than the
+ * one that is `shown` at the other side. Returns the state at its tip. */
 static ServiceState draw_request(const Bands *self, const Band *band, const Segments *segments,
                                  Rect clients, float way, ServiceState shown)
 {
@@ -382,7 +383,8 @@ static void draw_clients(Bands *self, Band *band, const Segments *segments)
     }
     if (has_arrows)
         draw_request(self, band, segments, all, 1,
-                     draw_request(self, band, segments, all, -1, SERVICE_STATE_COUNT));
+                     draw_request(self, band, segments, all, -1,
+                                  segments->items[segments->count - 1].range.state));
     if (count < total)
         bands_put(self, "clients", &self->footer, (TextStyle){.size = BAND_TEXT},
                   &(Remark){TONE_MINOR, {bands_count(total - count, "more client")}});

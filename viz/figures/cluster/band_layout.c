@@ -13,6 +13,7 @@
 #define LEAST_BAND   110.0F /* with less, there is no footer, and groups have no labels */
 #define HEADER_LEAST 420.0F /* least width of a header beside the meter */
 #define GROUP_INSET  8.0F
+#define NAME_ROOM    20.0F /* below the affected marks, for the names of a few */
 #define ZONE_ARROWS  44.0F /* room for the arrows of faulty links between zones */
 #define ZONED_MARK   5.0F  /* the zones give up their rows rather than have smaller marks */
 
@@ -187,6 +188,9 @@ static float measure_rows(Bands *self, const Grid *grid, uint32_t band)
             rows[row].h = fmaxf(rows[row].h, height);
             sum += height;
         }
+        if (column == GROUP_AFFECTED && sum > 0 && !self->is_tight &&
+            grid->sizes[column] < BAND_NODE_LEAST)
+            sum += NAME_ROOM;
         highest = fmaxf(highest, sum);
     }
     for (uint32_t row = 0; row < BAND_ROWS_MAX; row++) shared += rows[row].h;
@@ -197,10 +201,9 @@ static bool fits(Bands *self, const Grid *grid)
 {
     float needs[BANDS_MAX] = {0}, heights[BANDS_MAX] = {0};
     float above = self->is_grouped ? self->label_height + 4 : 6;
-    float below = flows(self) && !self->is_tight ? BAND_LINE - 6 : 0; /* for the names of marks */
     for (uint32_t i = 0; i < self->band_count; i++) {
         heights[i] = measure_rows(self, grid, i);
-        needs[i] = heights[i] > 0 ? above + heights[i] + below : 4;
+        needs[i] = heights[i] > 0 ? above + heights[i] : 4;
     }
     bool has_room = place_bands(self, needs);
     for (uint32_t i = 0; i < self->band_count && heights[i] > 0; i++) {
@@ -340,7 +343,7 @@ void bands_fit_groups(Bands *self)
     float most = self->affected_shards > 0 && self->members.count > 48 ? 27 : 48;
     self->is_grouped = true;
     self->column_count = GROUP_COUNT;
-    self->label_height = share >= ROOMY_BAND               ? 38
+    self->label_height = share >= ROOMY_BAND               ? 34
                          : share >= LEAST_BAND + BAND_LINE ? BAND_LINE - 2
                                                            : 0;
     memset(self->columns, 0, sizeof(self->columns));

@@ -59,7 +59,9 @@ static Color draw_symbol(Diagram *diagram, Symbol symbol, Rect rect, Color hue)
     }
     Rect inner = rect_inset(rect, edge.width / 2, edge.width / 2);
     if (symbol >= SYMBOL_DOWN)
-        symbol_cross(diagram, rect_center(rect), rect.w * 0.36F,
+        draw_rect(&diagram->list, rect, rect.h * 0.17F, colors->panel, STROKE_NONE);
+    if (symbol >= SYMBOL_DOWN)
+        symbol_cross(diagram, rect_center(rect), rect.w * 0.3F,
                      symbol == SYMBOL_DOWN ? colors->danger_text : colors->text3,
                      edge.width + 0.5F);
     else if (symbol == SYMBOL_REPLICA || symbol == SYMBOL_BLOCKED)

@@ -247,7 +247,9 @@ static void draw_name(Bands *self, const Member *member)
                      20};
         Rect leader = {foot.x - 1, foot.y, 2, rect.y - foot.y};
         if (!is_free(self, member, rect)) continue;
-        if (leader.h > 0 && diagram_covers(diagram, 1U << OBJECT_LABEL | 1U << OBJECT_FLAG, leader))
+        if ((leader.h > 0 &&
+             diagram_covers(diagram, 1U << OBJECT_LABEL | 1U << OBJECT_FLAG, leader)) ||
+            !bands_spend(self, member->look.name))
             return;
         draw_rect(&diagram->list, leader, 0, style.color, STROKE_NONE);
         diagram_object(diagram, OBJECT_LABEL, member->look.host, "name");
