@@ -199,6 +199,19 @@ static void check_caption(ScreenCheck *self)
     self->caption = words;
 }
 
+static void check_meter(ScreenCheck *self)
+{
+    const ProtocolMeter *meter = &self->app->run.screen.protocol.meter;
+    bool is_missing = meter->kind != METER_NONE && !is_in_transition(self->app);
+    for (uint32_t i = 0; i < self->texts.count && is_missing; i++) {
+        const ShownText *text = &self->texts.items[i];
+        is_missing = text->box.x < 640 || text->box.y > 200 ||
+                     (strcmp(text->chars, meter->title.chars) != 0 &&
+                      strcmp(text->chars, meter->question.chars) != 0);
+    }
+    if (is_missing) report(self->checker, "the meter is not in its corner");
+}
+
 /* --- what holds still --- */
 
 static void check_header(ScreenCheck *self)
@@ -339,6 +352,7 @@ static void damage_frame(ScreenCheck *self, DrawList *list)
         draw_text(list, (Point){600, 600}, ALIGN_LEFT, FONT_SANS, SIZE_LEAST - 1, 0xFF, "damage");
     draw_rect(list, (Rect){600, 580, 20, 20}, 0, 0xFF, STROKE_NONE);
     for (uint32_t i = 0; i < self->hits.items.count; i++) self->hits.items.items[i].rect.x += 2;
+    self->checker->app->run.screen.protocol.meter.kind = METER_VOTES;
     const Hit *first = hit_find(&self->hits, RUN_SELECT, 0);
     if (first) hit_add(&self->hits, first->rect, RUN_SELECT, 1);
 }
@@ -374,6 +388,7 @@ static void check_next_frame(ScreenCheck *self)
     check_words(self);
     check_legibility(self);
     check_caption(self);
+    check_meter(self);
     check_header(self);
     check_nodes(self);
     self->step = app->run.screen.step;

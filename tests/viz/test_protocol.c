@@ -23,7 +23,8 @@ static App *const app = &bench.app;
 static const ProtocolLayer *const layer = &bench.app.run.screen.protocol;
 
 typedef struct Checked {
-    uint32_t heartbeats, logged, blocked, decisive, requests, pings, delays, reports, votes, lights;
+    uint32_t heartbeats, logged, blocked, decisive, requests, pings, delays, reports, votes,
+        suspects;
     uint32_t epochs, offsets, waits, grants;
 } Checked;
 
@@ -133,13 +134,16 @@ static void check_timers(Sim *sim)
 
 static void check_numbers(Sim *sim)
 {
-    for (uint32_t i = 0; i < layer->numbers.count; i++) {
-        const DrawnNumbers *numbers = &layer->numbers.items[i];
-        NodeMemory memory = memory_of_node(sim, numbers->host);
-        CU_ASSERT_EQUAL(numbers->epoch, memory.current_epoch);
-        CU_ASSERT(!numbers->has_offset || numbers->offset == memory.offset);
-        checked.epochs++;
-        checked.offsets += numbers->has_offset && numbers->offset > 0;
+    for (uint32_t i = 0; i < layer->diagram.objects.count && layer->mode != PROTOCOL_OFF; i++) {
+        const DiagramObject *label = &layer->diagram.objects.items[i];
+        if (label->kind != OBJECT_LABEL || label->host == HOST_NONE) continue;
+        NodeMemory memory = memory_of_node(sim, label->host);
+        bool is_epoch = strstr(label->name, "epoch") != NULL;
+        CU_ASSERT_STRING_EQUAL(strchr(label->name, ' ') + 1,
+                               count_text(is_epoch ? memory.current_epoch : memory.offset).chars);
+        CU_ASSERT(label->host == app->ui.selected || layer->meter.kind == METER_DELAY);
+        checked.epochs += is_epoch;
+        checked.offsets += !is_epoch && memory.offset > 0;
     }
 }
 
@@ -156,64 +160,52 @@ static bool has_granted(const Trace *trace, HostId voter, const Failover *failov
     return false;
 }
 
-/* A replica that the caption calls waiting has not asked yet. It names exactly the primaries that have voted. */
-static void check_caption(Sim *sim)
+static void check_reports(Sim *sim, const ProtocolMeter *meter)
 {
-    const Failover *failover = &layer->progress.failover;
-    const char *event = text_chars(&app->run.screen.caption.event),
-               *asks = strstr(event, " for votes** in epoch");
-    char words[64];
-    for (HostId host = 0; host < (HostId)app->model.hosts.count; host++) {
-        const char *name = app->model.state.hosts.items[host].name;
-        snprintf(words, sizeof(words), "*%s* **waits", name);
-        if (strstr(event, words)) {
-            CU_ASSERT(!memory_of_election(sim, host).has_asked);
-            checked.waits++;
-        }
-        if (!asks || strstr(asks, "primaries") || strstr(asks, "refuse") ||
-            host == failover->candidate)
-            continue;
-        snprintf(words, sizeof(words), "*%s*", name);
-        CU_ASSERT_EQUAL(strstr(asks, words) != NULL, has_granted(sim_trace(sim), host, failover));
-        checked.grants += strstr(asks, words) != NULL;
+    const Failover *failover = &meter->failover;
+    NodeId subject = app->model.state.hosts.items[failover->subject].node;
+    PeerMemory memory = memory_of_peer(sim, failover->observer, subject);
+    bool counts_itself =
+        figure_is_voter(&app->model, failover->observer) && memory.flags & (FLAG_PFAIL | FLAG_FAIL);
+    CU_ASSERT_EQUAL(meter->count, memory.reports + counts_itself);
+    checked.reports += meter->count > 0;
+    for (const Voter *voter = meter->voters; voter < meter->voters + meter->voter_count; voter++) {
+        bool suspects = memory_of_peer(sim, voter->host, subject).flags & (FLAG_PFAIL | FLAG_FAIL);
+        CU_ASSERT_EQUAL(voter->state == VOTER_COUNTED, suspects);
+        checked.suspects += suspects;
     }
-    if (asks) CU_ASSERT(memory_of_election(sim, failover->candidate).has_asked);
 }
 
-static void check_meters(Sim *sim)
+static void check_votes(Sim *sim, const ProtocolMeter *meter)
 {
-    const ProtocolProgress *progress = &layer->progress;
-    const Failover *failover = &progress->failover;
+    ElectionMemory election = memory_of_election(sim, meter->failover.candidate);
+    if (election.has_asked && !meter->failover.promoted.seq) {
+        CU_ASSERT_EQUAL(meter->count, election.votes);
+        checked.votes++;
+    }
+    for (const Voter *voter = meter->voters; voter < meter->voters + meter->voter_count; voter++) {
+        CU_ASSERT(voter->state != VOTER_COUNTED ||
+                  has_granted(sim_trace(sim), voter->host, &meter->failover));
+        checked.grants += voter->state == VOTER_COUNTED;
+    }
+}
+
+static void check_meter(Sim *sim)
+{
+    const ProtocolMeter *meter = &layer->meter;
     for (HostId host = 0; host < app->model.hosts.count && layer->mode != PROTOCOL_OFF; host++) {
         uint16_t shard = app->model.hosts.items[host].shard;
         if (status(&bench, host) == PROCESS_DEAD && app->model.shards.items[shard].owner == host)
-            CU_ASSERT(progress->meter_count > 0);
+            CU_ASSERT(meter->kind != METER_NONE);
     }
-    if (progress->meter_count == 0) return;
-    NodeId subject = app->model.state.hosts.items[failover->subject].node;
-    if (!failover->failed.seq && failover->observer != HOST_NONE) {
-        PeerMemory memory = memory_of_peer(sim, failover->observer, subject);
-        bool counts_itself = figure_is_voter(&app->model, failover->observer) &&
-                             memory.flags & (FLAG_PFAIL | FLAG_FAIL);
-        CU_ASSERT_EQUAL(progress->meters[0].counted, memory.reports + counts_itself);
-        CU_ASSERT_PTR_NOT_NULL(strstr(progress->meters[0].answer,
-                                      app->model.state.hosts.items[failover->observer].name));
-        checked.reports += progress->meters[0].counted > 0;
-    }
-    if (failover->asked.seq && !failover->promoted.seq &&
-        memory_of_election(sim, failover->candidate).has_asked) {
-        CU_ASSERT_EQUAL(progress->meters[1].counted,
-                        memory_of_election(sim, failover->candidate).votes);
-        checked.votes++;
-    }
-    for (HostId host = 0; host < app->model.hosts.count && progress->spread <= SPREAD_FAIL;
-         host++) {
-        if (host == failover->subject || !state_runs_node(&app->model.state.hosts.items[host]))
-            continue;
-        uint32_t flags = progress->spread == SPREAD_FAIL ? FLAG_FAIL : FLAG_FAIL | FLAG_PFAIL;
-        CU_ASSERT_EQUAL(bitset_has(progress->knows, host),
-                        (memory_of_peer(sim, host, subject).flags & flags) != 0);
-        checked.lights += bitset_has(progress->knows, host);
+    if (meter->kind == METER_REPORTS && !meter->failover.failed.seq) check_reports(sim, meter);
+    if (meter->kind == METER_VOTES || meter->kind == METER_TALLIES) check_votes(sim, meter);
+    if (meter->kind == METER_DELAY) {
+        ElectionMemory election = memory_of_election(sim, meter->failover.candidate);
+        CU_ASSERT(!election.has_asked &&
+                  llabs((long long)(election.due / SIM_MS + meter->count) -
+                        (long long)(app->time / SIM_MS + meter->total)) <= 2);
+        checked.waits++;
     }
 }
 
@@ -257,6 +249,7 @@ static void check_run(uint32_t seed)
     app_start(app, &options);
     app_resize(app, 1280, 720, 1);
     run_open(app);
+    if (seed % 4 == 2) app->ui.selected = 1;
     Script *reference =
         runner_open("random.lua", (Slice){text.chars, text.size}, RUN_STREAMED,
                     (ScriptOptions){.seed = seed, .has_level = true, .level = 2}, &err);
@@ -270,8 +263,7 @@ static void check_run(uint32_t seed)
         check_messages(script_sim(reference));
         check_timers(script_sim(reference));
         check_numbers(script_sim(reference));
-        check_meters(script_sim(reference));
-        check_caption(script_sim(reference));
+        check_meter(script_sim(reference));
         for (uint32_t i = 0; i < layer->messages.count; i++) {
             if (layer->messages.items[i].transit.purpose != PURPOSE_ROUTINE)
                 array_push(NULL, &drawn, layer->messages.items[i].transit.seq);
@@ -301,7 +293,7 @@ static void the_picture_of_random_runs_is_true(void)
     CU_ASSERT(checked.heartbeats && checked.logged && checked.blocked && checked.decisive &&
               checked.requests);
     CU_ASSERT(checked.pings && checked.delays && checked.reports && checked.votes &&
-              checked.lights);
+              checked.suspects);
     CU_ASSERT(checked.epochs && checked.offsets && checked.waits && checked.grants);
 }
 
@@ -336,28 +328,9 @@ static void no_key_travels_after_a_fault_has_stopped_its_migration(void)
     }
 }
 
-static void the_failed_primary_counts_among_those_that_cannot_vote(void)
-{
-    bench_open(&bench, "local c = cluster { primaries = 5, replicas = 1, node_timeout = '1s', "
-                       "formed = true } c.n1:kill() c.n2:kill() wait '5s'");
-    uint32_t found = 0;
-    for (app->ui.paused = false; !app->ui.paused;) {
-        bench_play(&bench, FRAME_WALL_MS);
-        frame(&bench);
-        const char *names = strstr(text_chars(&app->run.screen.caption.reason), "No vote can");
-        if (!names) continue;
-        CU_ASSERT_PTR_NOT_NULL(
-            strstr(names, app->model.state.hosts.items[layer->progress.failover.subject].name));
-        found++;
-    }
-    CU_ASSERT(found > 0);
-    bench_close(&bench);
-}
-
 void test_protocol_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the protocol on the stage", NULL, NULL);
     CU_ADD_TEST(suite, the_picture_of_random_runs_is_true);
     CU_ADD_TEST(suite, no_key_travels_after_a_fault_has_stopped_its_migration);
-    CU_ADD_TEST(suite, the_failed_primary_counts_among_those_that_cannot_vote);
 }

@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "tests/support/node_memory.h"
+#include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
 
@@ -45,7 +46,7 @@ static void a_failover_shows_each_of_its_messages_in_12_to_25_seconds(void)
     CU_ASSERT(ms >= 12000 && ms <= 25000);
     CU_ASSERT_EQUAL(purposes, (1U << (PURPOSE_OWNER + 1)) - 1);
     CU_ASSERT(bench_says(&bench, "n2 sends \"vote\" to n4."));
-    SimTime promoted = layer->progress.failover.promoted.time;
+    SimTime promoted = layer->meter.failover.promoted.time;
     bench_close(&bench);
 
     open_free_play();
@@ -77,17 +78,16 @@ static void a_newcomer_gets_a_simplified_view_with_a_next_step(void)
 {
     unsigned purposes = 0;
     open_free_play();
-    CU_ASSERT_EQUAL(layer->numbers.count, 6);
     free_play_introduce(app);
     watch_failover(&purposes);
-    CU_ASSERT(layer->numbers.count == 0 && !bench_says(&bench, "and restart it"));
+    CU_ASSERT(!bench_says(&bench, "and restart it"));
     bench_play(&bench, 12000);
     CU_ASSERT(bench_says(&bench, "click n1 and restart it"));
     CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_TOGGLE_DETAILS, 0));
 
     click_on(&bench, RUN_SHOW_ALL, 0);
     bench_play(&bench, 100);
-    CU_ASSERT(layer->numbers.count == 5 && find_hit(&bench, RUN_TOGGLE_DETAILS, 0));
+    CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, RUN_TOGGLE_DETAILS, 0));
     bench_close(&bench);
 }
 
@@ -101,7 +101,7 @@ static void a_crash_while_votes_fly_comes_before_their_arrival(void)
            layer->messages.items[layer->messages.count - 1].transit.purpose == PURPOSE_VOTE);
          ms += 100)
         bench_play(&bench, 100);
-    CU_ASSERT(!app->model.hosts.items[N4].is_primary && layer->progress.failover.asked.seq > 0);
+    CU_ASSERT(!app->model.hosts.items[N4].is_primary && layer->meter.failover.asked.seq > 0);
     bench_command(&bench, RUN_CRASH, N4);
     bench_play(&bench, 3000);
     CU_ASSERT_EQUAL(app->index.facts->failovers.promotions.count, 0);
@@ -156,75 +156,84 @@ static void an_open_question_hides_the_protocol(void)
         "wait '1s' c.n1:kill() wait '3s'\n"
         "predict { 'Who wins?', choices = { 'n4', 'nobody' }, answer = 1 } wait '6s'");
     go(&bench, 3500 * SIM_MS);
-    CU_ASSERT(layer->timers.count > 0 && layer->progress.meter_count == 1);
+    CU_ASSERT(layer->timers.count > 0 && layer->meter.kind == METER_REPORTS);
     app->ui.paused = false;
     for (uint32_t ms = 0; ms < 10000 && !app->ui.question_open; ms += 100) bench_play(&bench, 100);
     CU_ASSERT(app->ui.question_open);
     CU_ASSERT(layer->timers.count == 0 && layer->messages.count == 0 &&
-              layer->progress.meter_count == 0);
+              layer->meter.kind == METER_NONE);
     bench_close(&bench);
 }
 
-static void the_caption_follows_an_election_slowly_enough_to_be_read(void)
+static const DrawItem *on_stage(const char *text)
 {
-    static const char *const phases[] = {"Its replica *n4* **waits", "*n4* **asks for votes**",
-                                         "*n2* and *n3* vote for it."};
+    const DrawList *list = &app->run.screen.surface->figure;
+    for (const DrawItem *item = list->items.items; item < list->items.items + list->items.count;
+         item++) {
+        if (item->kind == DRAW_TEXT && strcmp(list->chars.items + item->first, text) == 0)
+            return item;
+    }
+    return NULL;
+}
+
+static void the_meter_follows_a_failover_slowly_enough_to_be_read(void)
+{
+    static const char *const phases[] = {"Who suspects n1?", "Election delay of n4",
+                                         "Who voted for n4?"};
     uint32_t ms[ARRAY_LENGTH(phases)] = {0};
     open_free_play();
+    CU_ASSERT(layer->meter.kind == METER_NONE && on_stage("PING"));
     bench_command(&bench, RUN_CRASH, N1);
-    for (uint32_t step = 0; step < 300 && !app->model.hosts.items[N4].is_primary; step++) {
+    for (uint32_t step = 0; step < 400; step++) {
         bench_play(&bench, 100);
-        for (size_t i = 0; i < ARRAY_LENGTH(phases); i++)
-            ms[i] += strstr(text_chars(&app->run.screen.caption.event), phases[i]) ? 100 : 0;
+        for (size_t i = 0; i < ARRAY_LENGTH(phases); i++) ms[i] += on_stage(phases[i]) ? 100 : 0;
     }
-    CU_ASSERT(ms[0] >= 3000 && ms[1] >= 2000 && ms[2] >= 1000);
+    CU_ASSERT(ms[0] >= 3000 && ms[1] >= 3000 && ms[2] >= 3000);
+    CU_ASSERT_EQUAL(layer->meter.kind, METER_NONE);
     bench_close(&bench);
 }
 
-static void a_later_message_does_not_bring_back_the_caption_of_an_old_election(void)
+static void a_node_that_the_user_cuts_off_travels_for_600_ms(void)
 {
-    bool has_wave = false;
+    uint32_t places = 0;
     open_free_play();
-    bench_command(&bench, RUN_CRASH, N1);
-    for (int i = 0; i < 300 && !bench_says(&bench, "asks for votes in epoch"); i++)
-        bench_play(&bench, 100);
-    bench_command(&bench, RUN_FREEZE, N4);
-    bench_play(&bench, 20000);
-    CU_ASSERT_FATAL(!app->model.hosts.items[N4].is_primary);
-    bench_command(&bench, RUN_CRASH, N5);
-    for (int i = 0; i < 150; i++) {
-        bench_play(&bench, 100);
-        has_wave |= protocol_is_in_wave(layer);
-        CU_ASSERT_PTR_NULL(strstr(text_chars(&app->run.screen.caption.event), "asks for votes"));
+    bench_command(&bench, RUN_ISOLATE, N1);
+    Rect target = diagram_find(app_still(app), OBJECT_NODE, N1, NULL)->bounds;
+    for (uint32_t ms = 0; ms <= 600; ms += 50) {
+        const DrawItem *name = on_stage("n1");
+        bool has_arrived = name && rect_contains(target, (Point){name->rect.x, name->rect.y});
+        places += name && !has_arrived;
+        CU_ASSERT(ms < 600 || has_arrived);
+        bench_play(&bench, 50);
     }
-    CU_ASSERT(has_wave);
+    CU_ASSERT(places >= 4);
     bench_close(&bench);
 }
 
-static void two_waiting_replicas_are_compared_by_the_ends_of_their_delays(void)
+static uint32_t offsets_during_the_delay(const char *fault)
 {
-    bench_open_at(
-        &bench,
-        "cluster { primaries = 5, replicas = 2, node_timeout = '2s', formed = true } wait '1s'",
-        SIM_SEC);
-    run_continue(app);
-    bench_command(&bench, RUN_CRASH, N2);
-    for (int i = 0; i < 200 && !bench_says(&bench, "ms later."); i++) bench_play(&bench, 100);
-    HostId first = protocol_waiting_replica(&app->model, &app->index);
-    CU_ASSERT_FATAL(first == 8 || first == 9);
-    HostId second = first == 8 ? 9 : 8;
-    Sim *sim = script_sim(app->source.script);
-    char words[64];
+    char source[256];
+    uint32_t count = 0;
     snprintf(
-        words, sizeof(words), "The delay of n%d ends %d ms later.", second + 1,
-        (int)((memory_of_election(sim, second).due - memory_of_election(sim, first).due) / SIM_MS));
-    CU_ASSERT(bench_says(&bench, words) && bench_says(&bench, "lower offset (n"));
-
-    /* The meter takes the room of the other buttons. */
-    CU_ASSERT(find_hit(&bench, RUN_CUT_MODE, 0) && !find_hit(&bench, RUN_ADD_NODE, 0));
-    click_on(&bench, RUN_MENU, MENU_CLUSTER);
-    CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, RUN_ADD_NODE, 0));
+        source, sizeof(source),
+        "local c = cluster { primaries = 3, replicas = 2, node_timeout = '2s', formed = true } "
+        "%s c.n1:feed(512) wait '500ms' c.n1:kill() wait '6s'",
+        fault);
+    bench_open(&bench, source);
+    while (layer->meter.kind != METER_DELAY && app->time < 6 * SIM_SEC)
+        go(&bench, app->time + 100 * SIM_MS);
+    go(&bench, app->time + 200 * SIM_MS);
+    CU_ASSERT_EQUAL(layer->meter.kind, METER_DELAY);
+    for (uint32_t i = 0; i < layer->diagram.objects.count; i++)
+        count += strstr(layer->diagram.objects.items[i].name, "offset") != NULL;
     bench_close(&bench);
+    return count;
+}
+
+static void offsets_appear_only_if_they_decide_the_election(void)
+{
+    CU_ASSERT_EQUAL(offsets_during_the_delay(""), 0);
+    CU_ASSERT_EQUAL(offsets_during_the_delay("cut(c.n1, c:replicas_of(c.n1)[1])"), 2);
 }
 
 static void no_served_request_travels_to_a_node_that_refuses(void)
@@ -232,6 +241,7 @@ static void no_served_request_travels_to_a_node_that_refuses(void)
     uint32_t served[2] = {0};
     open_free_play();
     bench_command(&bench, RUN_CRASH, N1);
+    app->ui.selected = N2;
     for (uint32_t step = 0; step < 300 && !app->model.hosts.items[N4].is_primary; step++) {
         bench_play(&bench, 100);
         for (uint32_t i = 0; i < layer->requests.count; i++) {
@@ -240,6 +250,28 @@ static void no_served_request_travels_to_a_node_that_refuses(void)
         }
     }
     CU_ASSERT(served[false] == 0 && served[true] > 0);
+    bench_close(&bench);
+}
+
+static void several_failovers_share_one_gauge(void)
+{
+    unsigned counts = 0;
+    bench_open(
+        &bench,
+        "local c = cluster { primaries = 12, replicas = 1, node_timeout = '2s', formed = true } "
+        "wait '1s' for i = 1, 4 do c[i]:kill() end wait '6s'");
+    go(&bench, 2 * SIM_SEC);
+    CU_ASSERT(on_stage("Failure reports") && on_stage("0 of 7 needed"));
+    for (SimTime time = 3 * SIM_SEC; time < 7 * SIM_SEC; time += 20 * SIM_MS) {
+        char value[32];
+        go(&bench, time);
+        uint32_t won =
+            records_between(&app->index.records, TRACE_ELECTION_WON, 0, app->model.state.seq).count;
+        snprintf(value, sizeof(value), "%u of 4", won);
+        CU_ASSERT(won == 0 || (on_stage("Failovers") && on_stage(value)));
+        if (on_stage(value)) counts |= 1U << won;
+    }
+    CU_ASSERT((counts & 1) && (counts & 14) && (counts & 16));
     bench_close(&bench);
 }
 
@@ -252,7 +284,8 @@ static void the_meter_has_the_tally_of_a_split_vote(void)
                   "                    zone_link = { latency = '150ms' } }\n"
                   "wait '1s' c.n1:kill() c.n2:kill() wait '8s'",
                   7 * SIM_SEC);
-    CU_ASSERT(bench_says(&bench, "Split vote: 2 for n8, 2 for n9. A quorum is 4."));
+    CU_ASSERT(bench_says(&bench, "Split vote in epoch") &&
+              bench_says(&bench, "2 for n8, 2 for n9, 4 needed.") && on_stage("4 needed"));
     bench_close(&bench);
 }
 
@@ -264,7 +297,7 @@ static void a_selected_node_of_a_large_cluster_shows_its_unanswered_ping(void)
         SIM_SEC);
     run_continue(app);
     bench_command(&bench, RUN_CRASH, N1);
-    app->ui.selected = N3;
+    act(&bench, RUN_INSPECT, N3 + 1);
     bench_play(&bench, 3500);
     const DrawnTimer *ring = layer->timers.items, *end = ring + layer->timers.count;
     while (ring < end && ring->host != N3) ring++;
@@ -287,10 +320,11 @@ void test_protocol_play_suite(void)
     CU_ADD_TEST(suite, a_newcomer_gets_a_simplified_view_with_a_next_step);
     CU_ADD_TEST(suite, a_crash_while_votes_fly_comes_before_their_arrival);
     CU_ADD_TEST(suite, a_heartbeat_can_be_read_and_dropped);
-    CU_ADD_TEST(suite, the_caption_follows_an_election_slowly_enough_to_be_read);
-    CU_ADD_TEST(suite, a_later_message_does_not_bring_back_the_caption_of_an_old_election);
-    CU_ADD_TEST(suite, two_waiting_replicas_are_compared_by_the_ends_of_their_delays);
+    CU_ADD_TEST(suite, the_meter_follows_a_failover_slowly_enough_to_be_read);
+    CU_ADD_TEST(suite, a_node_that_the_user_cuts_off_travels_for_600_ms);
+    CU_ADD_TEST(suite, offsets_appear_only_if_they_decide_the_election);
     CU_ADD_TEST(suite, no_served_request_travels_to_a_node_that_refuses);
+    CU_ADD_TEST(suite, several_failovers_share_one_gauge);
     CU_ADD_TEST(suite, the_meter_has_the_tally_of_a_split_vote);
     CU_ADD_TEST(suite, a_selected_node_of_a_large_cluster_shows_its_unanswered_ping);
     CU_ADD_TEST(suite, an_open_question_hides_the_protocol);

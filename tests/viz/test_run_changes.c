@@ -114,7 +114,7 @@ static void a_replaced_primary_is_no_voter_in_a_preview_or_a_meter(void)
     bench_command(&bench, RUN_CRASH, N3);
     bench_play(&bench, 1000);
     frame(&bench);
-    CU_ASSERT(bench_says(&bench, "counts 0 of 3. A quorum is 2."));
+    CU_ASSERT(bench_says(&bench, "Failure reports: 0 of 2 needed."));
     bench_close(&bench);
 }
 

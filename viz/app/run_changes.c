@@ -47,6 +47,7 @@ void run_carry_out(App *app)
     bool was_paused = app->ui.paused;
     play_pass_over(app);
     run->pending.action = 0;
+    run->has_jumped = false; /* the nodes travel to where the action puts them */
     script_warnings(source->script, &run->warning_count);
     app->ui.paused = command.action == RUN_UNDO;
     if (command.action == LESSON_PLAY) run_continue(app);

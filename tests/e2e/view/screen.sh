@@ -18,7 +18,7 @@ passes() {
 
 "$beats" "$root/scenarios/examples/crash.lua" --screen 1 --damaged >damaged 2>&1
 for finding in 'words are too many' 'has only 17.0 px' 'overprints' 'is covered' 'caption has a size' 'caption changes' \
-    'moved or vanished' 'move without a reason' 'n2 is drawn 2 times' 'n1 cannot be clicked'; do
+    'moved or vanished' 'move without a reason' 'n2 is drawn 2 times' 'n1 cannot be clicked' 'meter is not'; do
     holds "build/beats does not report: $finding" grep -q "$finding" damaged
 done
 

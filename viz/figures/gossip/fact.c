@@ -116,7 +116,7 @@ static bool holds_report(const Model *model, HostId host, HostId subject)
     return false;
 }
 
-bool fact_is_known(const Model *model, FactKind kind, HostId host, HostId subject)
+static bool fact_is_known(const Model *model, FactKind kind, HostId host, HostId subject)
 {
     const Belief *belief = belief_about(model, host, subject);
     return belief->known &&

@@ -37,8 +37,6 @@ typedef struct Fact {
 Fact fact_find(const FigureInput *input);
 void fact_deinit(Fact *fact);
 
-/* Whether the table of `host` has the node `subject` (FACT_NODE), or has it with all its slots (FACT_SLOTS). */
-bool fact_is_known(const Model *model, FactKind kind, HostId host, HostId subject);
 /* Whether a host is counted among those that can learn the gossiped fact: it is a drawn node that is up. The node that
  * the fact is about counts only for FACT_SLOTS. */
 bool fact_counts(const Fact *fact, const FigureInput *input, HostId host);

@@ -154,7 +154,7 @@ void run_caption_read(RunScreen *screen)
 
 void run_caption_simplify(RunScreen *screen)
 {
-    bool has_meter = screen->protocol.progress.meter_count > 0;
+    bool has_meter = screen->protocol.meter.kind != METER_NONE;
     if (run_screen_episode(screen)->kind == EPISODE_OUTAGE ||
         (has_meter && run_screen_is_upright(screen)))
         text_clear(&screen->caption.reason);

@@ -69,8 +69,7 @@ static bool has_wide_row(const RunScreen *screen)
 /* The meter needs the room of some buttons, which the menu More has too. A page has the meter as text. */
 static bool has_meter_line(const RunScreen *screen)
 {
-    return protocol_has_line(&screen->protocol) && screen->protocol.progress.meter_count > 0 &&
-           !surface_is_bare(screen->surface);
+    return screen->protocol.meter.kind != METER_NONE && !surface_is_bare(screen->surface);
 }
 
 void controls_add_views(const RunScreen *screen, Content *content)

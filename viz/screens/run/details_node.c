@@ -74,7 +74,10 @@ static void add_election(const Model *model, const HostState *state, Content *co
             content, CONTENT_TEXT, "Its last election, in epoch %llu, has %u of %u votes needed.",
             (unsigned long long)state->auth_epoch, state->votes, sides_quorum(state->size));
     else if (wait > -TURN_LASTS)
-        content_format(content, CONTENT_TEXT, "Its election delay has %.2f s left.", fmax(wait, 0));
+        content_format(content, CONTENT_TEXT,
+                       "Its election delay lets FAIL reach the voters first. It is partly random, "
+                       "and longer for each replica with more data (its rank is %u).",
+                       state->rank);
 }
 
 static void add_open_slots(const Model *model, const HostState *state, Content *content)
@@ -181,6 +184,7 @@ void details_add_node(const RunScreen *screen, Content *content)
         content_format(content, CONTENT_TEXT, "*%s* is not in cluster mode.", state->name);
     } else {
         add_self(model, host, content);
+        protocol_describe_gaps(&screen->protocol, content);
         add_peers(model, host, content);
         content_add_button(content, "Show as CLUSTER NODES", DOCK_ACTION_TAB, DOCK_TABLE);
     }

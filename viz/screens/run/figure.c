@@ -18,11 +18,6 @@
 #define CLUSTER_HEIGHT  420.0F
 #define END_HEIGHT      350.0F
 #define RECEIPTS_HEIGHT 75.0F
-#define COLUMN_NODES    12U /* with more nodes or shards, the figure needs the width of the meters */
-#define COLUMN_SHARDS   5U
-#define COLUMN_GAP      8.0F
-#define KEY_WIDTH       370.0F
-#define SHORT_KEY_WIDTH 190.0F
 #define VIEW_TITLE      44.0F
 
 #define SLOT_SCALE ((float)TEXT_SIZE_DENSE / TEXT_SIZE_SMALL)
@@ -159,50 +154,14 @@ void run_protocol_read(RunScreen *screen)
                 ? episode->begin.time
                 : episodes_begin_at(screen->episodes, (Moment){model->state.seq, model->time}).time;
     protocol_read(layer, episode, &screen->caption);
-    if (!episode || screen->ui->has_choice || screen->ui->remark || cut_is_active(&screen->cut))
-        return;
-    protocol_caption_election(layer, &screen->caption);
-    if (screen->ui->is_simplified) run_caption_simplify(screen);
-    if (screen->note.size == 0) protocol_describe_gaps(layer, &screen->note);
-    if (screen->note.size > 0) text_clear(&screen->caption.reason);
 }
 
-/* Takes the room for the meters from a wide figure of few nodes. The layout of a migration keeps its width. Free play
- * reserves the room, so that the nodes do not move away from the pointer when a failover begins or ends. */
-static Rect take_column(RunScreen *screen, FigureInput *input)
-{
-    TraceText value;
-    uint32_t nodes = 0;
-    for (uint32_t i = 0; i < input->model->hosts.count; i++)
-        nodes += state_in_cluster(&input->model->state.hosts.items[i]);
-    screen->protocol.has_column =
-        (screen->protocol.progress.meter_count > 0 ||
-         (screen->is_endless && screen->protocol.mode != PROTOCOL_OFF)) &&
-        nodes <= COLUMN_NODES && input->model->shards.count <= COLUMN_SHARDS &&
-        input->area.w >= FIGURE_AREA.w && !figure_option(input, "migration", 0, &value) &&
-        !(screen->surface->is_export && screen->is_slide);
-    if (!screen->protocol.has_column) return (Rect){0};
-    Rect frame = figure_frame(input->area);
-    input->area.w -= PROTOCOL_COLUMN + COLUMN_GAP;
-    return rect_take_right(&frame, PROTOCOL_COLUMN);
-}
-
-static void draw_protocol(RunScreen *screen, Rect area, Rect column)
+static void draw_protocol(RunScreen *screen, Rect area)
 {
     ProtocolLayer *layer = &screen->protocol;
-    const LiveFigure *figure = &screen->figure;
     if (layer->mode == PROTOCOL_OFF) return;
-    float part =
-        figure->elapsed < figure->change_ms ? (float)figure->elapsed / (float)figure->change_ms : 1;
-    protocol_draw_over(layer, &figure->before, &figure->still, part, figure_frame(area));
-    if (column.w > 0) protocol_draw_column(layer, column);
-    /* A page has no row below the figure, so the key takes a free corner of it. */
-    Rect key = {rect_right(layer->frame) - KEY_WIDTH, rect_bottom(layer->frame) - 26, KEY_WIDTH - 4,
-                22};
-    if (!protocol_is_free(layer, key)) key = rect_take_right(&key, SHORT_KEY_WIDTH);
-    if (surface_is_bare(screen->surface) && layer->mode != PROTOCOL_STILL &&
-        protocol_is_free(layer, key))
-        protocol_draw_key(layer, &layer->diagram, key);
+    protocol_draw_over(layer, &screen->figure.still, &screen->surface->figure,
+                       &screen->figure.travel, figure_frame(area));
     diagram_finish(&layer->diagram);
     copy_still(screen, &layer->diagram, 1);
 }
@@ -227,15 +186,16 @@ static void draw_view(RunScreen *screen, FigureInput *input, HostId observer)
     draw_rect(&still->list, frame, 12, COLOR_NONE, stroke_dashed(still->colors.text2, 2, 8, 6));
     model_seen_destroy(seen);
     screen->figure.change_ms = 0;
+    travel_advance(&screen->figure.travel, 1);
     copy_still(screen, still, 1);
-    draw_protocol(screen, input->area, (Rect){0});
+    draw_protocol(screen, input->area);
 }
 
 static Rect draw_cluster(RunScreen *screen, FigureInput input, Rect room)
 {
     Surface *surface = screen->surface;
     const SlotWalk *slot = run_screen_slot(screen);
-    Rect area = input.area, column = {0};
+    Rect area = input.area;
     if (!screen->lab && picture_now(input.model, screen->ui).kind == PICTURE_RECEIPTS) {
         Diagram receipts = {0};
         picture_draw_still(&receipts, input.model, screen->ui,
@@ -250,12 +210,11 @@ static Rect draw_cluster(RunScreen *screen, FigureInput input, Rect room)
     } else {
         if (slot) choose_slot(&input, slot);
         else choose_cluster(&input, screen);
-        column = take_column(screen, &input);
         figure_input_prepare(&input);
         if (slot) area = input.area;
     }
     live_figure_show(&surface->figure, &screen->figure, screen->source, &input, screen->is_still);
-    draw_protocol(screen, input.area, column);
+    draw_protocol(screen, input.area);
     return area;
 }
 

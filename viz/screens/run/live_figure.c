@@ -141,6 +141,46 @@ static uint64_t shape_of(const Diagram *still)
     return hash;
 }
 
+/* Of two texts that meet, hides the fainter one. It also hides a text over which a box is passing. */
+static void hide_overprinted(DrawList *list, uint32_t first, const TextMetrics *metrics)
+{
+    DrawItem *end = list->items.items + list->items.count;
+    for (DrawItem *text = list->items.items + first; text < end; text++) {
+        if (text->kind != DRAW_TEXT) continue;
+        Rect box = rect_inset(diagram_item_bounds(list, text, metrics), 1, 0.5F);
+        for (DrawItem *other = text + 1; other < end && (text->fill & 0xFF); other++) {
+            bool is_box = other->kind == DRAW_RECT && (other->fill & 0xFF) > 0x80;
+            if ((is_box || other->kind == DRAW_TEXT) &&
+                rect_meets(box, diagram_item_bounds(list, other, metrics)))
+                (is_box || (text->fill & 0xFF) <= (other->fill & 0xFF) ? text : other)->fill =
+                    COLOR_NONE;
+        }
+    }
+}
+
+static void begin_change(LiveFigure *figure, uint32_t ms)
+{
+    figure->change_ms = ms;
+    figure->elapsed = 0;
+}
+
+static void draw_frame(DrawList *list, LiveFigure *figure, bool is_overview)
+{
+    uint32_t first = list->items.count;
+    float part =
+        figure->elapsed < figure->change_ms ? (float)figure->elapsed / (float)figure->change_ms : 1;
+    travel_advance(&figure->travel, part);
+    if (part >= 1) {
+        draw_copy(list, &figure->still.list, 0, figure->still.list.items.count, TRANSFORM_NONE, 1);
+    } else if (is_overview) {
+        travel_draw(list, &figure->travel, &figure->still);
+    } else {
+        transition_draw(list, &figure->before, &figure->still, part);
+        hide_overprinted(list, first, figure->still.metrics);
+    }
+}
+
+/* In the overview of the cluster, only the hosts move. A figure with keys or commands is animated as in a lesson. */
 void live_figure_show(DrawList *list, LiveFigure *figure, const MotionSource *source,
                       const FigureInput *input, bool is_still)
 {
@@ -159,21 +199,23 @@ void live_figure_show(DrawList *list, LiveFigure *figure, const MotionSource *so
     Model *revealed = has_terminal ? live_commands_apply(figure, &shown) : NULL;
     figure_draw_with(&figure->still, &shown, source->metrics, &palette);
     model_seen_destroy(revealed);
-    uint64_t shape = shape_of(&figure->still);
-    if (message_ms > 0) {
-        figure->change_ms = message_ms;
-        figure->elapsed = 0;
+    bool is_overview = !has_terminal && figure_lists(input, "show", "service");
+    bool has_moved = travel_aim(&figure->travel, &figure->still);
+    uint64_t shape = is_overview ? 0 : shape_of(&figure->still);
+    if (is_overview) {
+        if (has_moved)
+            begin_change(
+                figure, is_still || fabsf(input->area.w - figure->width) > 1 ? 0 : TRAVEL_TOTAL_MS);
+    } else if (message_ms > 0) {
+        begin_change(figure, message_ms);
     } else if (shape != figure->shape && !is_changing && is_animated &&
                figure->before.objects.count > 0) {
         TransitionTime time = transition_time(&figure->before, &figure->still);
-        figure->change_ms = time.travel + time.change;
-        figure->elapsed = 0;
+        begin_change(figure, time.travel + time.change);
     }
     figure->shape = shape;
-    if (figure->elapsed < figure->change_ms)
-        transition_draw(list, &figure->before, &figure->still,
-                        (float)figure->elapsed / (float)figure->change_ms);
-    else draw_copy(list, &figure->still.list, 0, figure->still.list.items.count, TRANSFORM_NONE, 1);
+    figure->width = input->area.w;
+    draw_frame(list, figure, is_overview);
 }
 
 HostId live_figure_observer(const Model *model, const UiState *ui)
@@ -212,6 +254,7 @@ void live_figure_deinit(LiveFigure *figure)
 {
     forget_commands(figure);
     text_deinit(&figure->rows);
+    travel_deinit(&figure->travel);
     diagram_deinit(&figure->before);
     diagram_deinit(&figure->still);
 }

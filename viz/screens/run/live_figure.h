@@ -6,6 +6,7 @@
 #include "viz/draw/transform.h"
 #include "viz/figures/motion/motion.h"
 #include "viz/scene/actions.h"
+#include "viz/screens/run/travel.h"
 #include "viz/ui/hit.h"
 
 typedef struct LiveFigure {
@@ -14,6 +15,8 @@ typedef struct LiveFigure {
     uint32_t host_count; /* hosts when the figure began; those added later are always drawn */
     HostId subject;      /* the node that was changed last; its cluster is diagnosed */
     Diagram before, still;
+    Travel travel;
+    float width;                          /* of the area in which the hosts have travelled */
     uint64_t shape;                       /* a hash of `still` without its traffic */
     uint32_t change_ms, elapsed;          /* the length and progress of the transition, in ms */
     struct LiveCommands *commands;        /* animates the terminal's last command; owned */

@@ -10,7 +10,7 @@
 #include <math.h>
 #include <stdio.h>
 
-/* Begins the frame of the protocol layer, which may change the caption that has been read. */
+/* Begins the frame of the protocol layer, after the caption has been read. */
 void run_protocol_read(RunScreen *screen);
 /* Draws the figure into surface->figure, and returns the area in which it is laid out. That may be larger than
  * `room`. */

@@ -165,8 +165,6 @@ static void draw_header(RunScreen *screen, RunLayout *layout)
     take_label(page, row, style, screen->file);
     style.color = page->colors.text2;
     take_label(page, row, style, controls_step_title(screen).chars);
-    if (surface->is_export && protocol_has_line(&screen->protocol))
-        protocol_draw_line(&screen->protocol, page, *row);
 }
 
 static void draw_play_and_speed(Surface *surface, const UiState *ui, Point at, Rect speed)
@@ -258,12 +256,9 @@ static void draw_parts(RunScreen *screen, RunLayout layout)
     draw_row(screen, controls_add_actions, &layout.actions, ALIGN_RIGHT);
     TextStyle style = {TEXT_SIZE_DENSE, .color = page->colors.text2};
     FigureText status = controls_status(screen);
-    bool has_meter = protocol_has_line(&screen->protocol) && !screen->status[0];
-    if (layout.actions.h > 0 && !screen->is_loading && !has_meter &&
+    if (layout.actions.h > 0 && !screen->is_loading &&
         diagram_text_width(page, style, status.chars) <= layout.actions.w)
         take_label(page, &layout.actions, style, status.chars);
-    if (layout.actions.h > 0 && !cut_is_active(&screen->cut))
-        protocol_draw_line(&screen->protocol, page, layout.actions);
     run_caption_draw(screen, layout.caption);
     draw_transport(screen, &layout);
 }

@@ -13,7 +13,7 @@
 #define EXAMINED_MAX    20000U
 #define ARROWS_MAX      8U
 #define LISTED_MAX      24U
-#define LABEL_HEIGHT    26.0F
+#define LABEL_HEIGHT    28.0F
 #define HEAD            16.0F  /* the length of the arrow that forms the head of a route */
 #define CROWD_HOSTS     14U    /* among more hosts, an arrow must be nearly whole */
 #define VISIBLE_LEAST   0.7F   /* the share of an arrow that must be visible otherwise */
@@ -81,14 +81,15 @@ static bool draw_label(ProtocolLayer *layer, const Shown *shown, float part, flo
     const Transit *message = shown->message;
     Diagram *diagram = &layer->diagram;
     FigureText text = label_of(layer->model, message);
-    PillLook look = {message->seq,    PILL_REQUEST,          text.chars,
-                     number,          ALIGN_CENTER,          color_of(diagram, message),
-                     TEXT_SIZE_DENSE, .height = LABEL_HEIGHT};
+    PillLook look = {message->seq,       PILL_REQUEST,
+                     text.chars,         number,
+                     ALIGN_CENTER,       color_of(diagram, message),
+                     PROTOCOL_TEXT_SIZE, .height = LABEL_HEIGHT};
     float width = diagram_pill_width(diagram, look);
     for (int i = 0; (float)i * 0.01F <= reach; i++) {
         Point at = route_point(&shown->route, part + (i % 2 == 0 ? 0.01F : -0.01F) * (float)i);
         Rect bounds = {at.x - width / 2, at.y - LABEL_HEIGHT / 2, width, LABEL_HEIGHT};
-        if (!protocol_has_room(layer, bounds)) continue;
+        if (!protocol_is_free(layer, bounds)) continue;
         diagram_pill(diagram, look, at);
         array_push(NULL, &layer->obstacles, bounds);
         array_push(NULL, &layer->messages, ((DrawnMessage){*message, bounds, shown->is_blocked}));
@@ -287,6 +288,7 @@ static void draw_arrows(ProtocolLayer *layer)
                  chosen[i].message->sent > transit_flight(chosen[i + 1].message, 0).to;
         numbers[i] = steps;
     }
+    bool is_labelled[ARROWS_MAX] = {false};
     /* A step whose label finds no room is left out, and gets no number. */
     for (uint32_t i = count, shown = 0; i-- > 0;) {
         Point ends[] = {route_point(&chosen[i].route, 0), route_point(&chosen[i].route, 1)};
@@ -295,10 +297,13 @@ static void draw_arrows(ProtocolLayer *layer)
             !draw_label(layer, &chosen[i], 0.5F, 0.4F, steps > 1 ? shown + 1 : 0))
             continue;
         labelled |= 1U << numbers[i];
+        is_labelled[i] = true;
         shown++;
     }
+    /* In a crowd, one arrow stands for its step. */
     for (uint32_t i = count; i-- > 0;)
-        if (labelled >> numbers[i] & 1) draw_arrow(layer, &chosen[i]);
+        if (layer->places.count > CROWD_HOSTS ? is_labelled[i] : labelled >> numbers[i] & 1)
+            draw_arrow(layer, &chosen[i]);
 }
 
 void protocol_draw_decisive(ProtocolLayer *layer)

@@ -103,7 +103,6 @@ static void draw_traced(ProtocolLayer *layer, SimTime from, float alpha)
     TraceRecord record;
     if (end > first + EXAMINED_MAX) first = end - EXAMINED_MAX;
     uint32_t one_in = protocol_thinning(end > first ? end - first : 0, SAMPLE_MAX);
-    layer->is_sample = one_in > 1;
     for (uint32_t i = first; i < end; i++) {
         trace_get(model->trace, seqs->items[i], &record);
         Transit heartbeat = transit_of(&record);
@@ -116,7 +115,6 @@ static void draw_logged(ProtocolLayer *layer, SimTime from, float alpha)
     const BusLog *log = layer->ui->bus;
     uint64_t end = bus_log_find(log, layer->model->time + 1), first = bus_log_find(log, from);
     if (end > first + EXAMINED_MAX) first = end - EXAMINED_MAX;
-    layer->is_sample = true;
     for (uint64_t number = first; number < end; number++) {
         const LoggedHeartbeat *logged = bus_log_at(log, number);
         Transit heartbeat = {logged->seq ? logged->seq : MESSAGE_LOGGED | number,
@@ -133,7 +131,7 @@ static void draw_logged(ProtocolLayer *layer, SimTime from, float alpha)
     }
 }
 
-void protocol_describe_gaps(const ProtocolLayer *layer, Text *out)
+void protocol_describe_gaps(const ProtocolLayer *layer, Content *content)
 {
     const Model *model = layer->model;
     const BusLog *log = layer->ui->bus;
@@ -142,15 +140,16 @@ void protocol_describe_gaps(const ProtocolLayer *layer, Text *out)
         host >= model->hosts.count || !state_runs_node(&model->state.hosts.items[host]))
         return;
     if (!log)
-        text_append(
-            out,
+        content_format(
+            content, CONTENT_NOTE,
             "This trace has no heartbeats and no pings of %s. A run with `--level 2` records them.",
             panel_host(model, host));
     else if (log->focus != host || log->focus_since > model->time + layer->flight)
-        text_append(out,
-                    "Only some heartbeats and pings of %s were kept for this moment. With `--level "
-                    "2`, all are.",
-                    panel_host(model, host));
+        content_format(
+            content, CONTENT_NOTE,
+            "Only some heartbeats and pings of %s were kept for this moment. With `--level "
+            "2`, all are.",
+            panel_host(model, host));
 }
 
 void protocol_draw_heartbeats(ProtocolLayer *layer, float alpha)

@@ -6,7 +6,6 @@
 #include "viz/ui/rect.h"
 
 #include <math.h>
-#include <string.h>
 
 #define SAMPLES      32U /* the straight pieces in which a route is drawn */
 #define LINKED_HOSTS 9U
@@ -14,17 +13,8 @@
 
 /* --- the figure --- */
 
-static Rect between(Rect a, Rect b, float part)
+static void find_places(ProtocolLayer *layer, const Diagram *still, const DrawList *shown)
 {
-    return (Rect){a.x + (b.x - a.x) * part, a.y + (b.y - a.y) * part, a.w + (b.w - a.w) * part,
-                  a.h + (b.h - a.h) * part};
-}
-
-/* Returns whether a node is still on its way from its place in `before`, or is fading in. */
-static bool find_places(ProtocolLayer *layer, const Diagram *before, const Diagram *still,
-                        float part)
-{
-    bool is_moving = false;
     array_clear(&layer->places);
     array_clear(&layer->programs);
     array_clear(&layer->obstacles);
@@ -41,35 +31,16 @@ static bool find_places(ProtocolLayer *layer, const Diagram *before, const Diagr
             layer->programs.items[object->host - REAL_FIRST] = object->bounds;
         }
         if (!diagram_is_host(object) || object->host >= layer->places.count) continue;
-        const DiagramObject *old =
-            part < 1 ? diagram_find(before, object->kind, object->host, NULL) : NULL;
-        Rect place = old ? between(old->bounds, object->bounds, part) : object->bounds;
-        /* A node that is still fading in gets no ring or message, which would float over the old figure. */
-        if (old || part >= 1) layer->places.items[object->host] = place;
-        float way = fabsf(place.x - object->bounds.x) + fabsf(place.y - object->bounds.y);
-        is_moving |= object->kind == OBJECT_NODE && (old ? way > CLEARANCE : part < 1);
-        if (place.h >= NAMED_SIZE) array_push(NULL, &layer->obstacles, place);
+        layer->places.items[object->host] = object->bounds;
+        if (object->bounds.h >= NAMED_SIZE) array_push(NULL, &layer->obstacles, object->bounds);
     }
-    for (uint32_t i = 0; i < still->list.items.count; i++) {
-        const DrawItem *item = &still->list.items.items[i];
+    for (uint32_t i = 0; i < shown->items.count; i++) {
+        const DrawItem *item = &shown->items.items[i];
         if (item->kind != DRAW_TEXT) continue;
-        Rect text = diagram_item_bounds(&still->list, item, still->metrics);
+        Rect text = diagram_item_bounds(shown, item, still->metrics);
         array_push(NULL, &layer->texts, rect_inset(text, -1, -CLEARANCE));
         array_push(NULL, &layer->obstacles, rect_inset(text, -CLEARANCE, -CLEARANCE - 2));
     }
-    return is_moving;
-}
-
-/* A figure that gives the epochs of claims would seem to contradict the current epochs beside the same nodes. */
-static bool has_config_epochs(const Diagram *still)
-{
-    for (uint32_t i = 0; i < still->list.items.count; i++) {
-        const DrawItem *item = &still->list.items.items[i];
-        if (item->kind == DRAW_TEXT &&
-            strncmp(still->list.chars.items + item->first, "epoch ", strlen("epoch ")) == 0)
-            return true;
-    }
-    return false;
 }
 
 Rect protocol_place(const ProtocolLayer *layer, HostId host)
@@ -104,19 +75,11 @@ uint32_t protocol_thinning(uint64_t count, uint32_t most)
     return one_in;
 }
 
-bool protocol_has_room(const ProtocolLayer *layer, Rect rect)
+bool protocol_is_free(const ProtocolLayer *layer, Rect rect)
 {
     return rect_contains(layer->frame, (Point){rect.x, rect.y}) &&
            rect_contains(layer->frame, (Point){rect_right(rect), rect_bottom(rect)}) &&
            !rect_meets_any(rect, layer->obstacles.items, layer->obstacles.count);
-}
-
-bool protocol_is_free(const ProtocolLayer *layer, Rect rect)
-{
-    for (uint32_t i = 0; i < layer->numbers.count; i++) {
-        if (rect_meets(rect, layer->numbers.items[i].bounds)) return false;
-    }
-    return protocol_has_room(layer, rect);
 }
 
 /* --- routes --- */
@@ -261,38 +224,36 @@ bool protocol_is_in_wave(const ProtocolLayer *layer)
            decisive_is_in_wave(&layer->index->decisive, layer->model->time);
 }
 
-void protocol_draw_over(ProtocolLayer *layer, const Diagram *before, const Diagram *still,
-                        float part, Rect frame)
+void protocol_draw_over(ProtocolLayer *layer, const Diagram *still, const DrawList *shown,
+                        const Travel *travel, Rect frame)
 {
     diagram_begin(&layer->diagram, still->metrics, &still->palette);
     layer->diagram.is_dense = true;
     layer->diagram.background = layer->diagram.colors.hull1;
     layer->frame = frame;
     layer->is_zoomed = still->zoom_title[0] != '\0';
-    bool is_moving = find_places(layer, before, still, part);
-    if (!is_moving && !has_config_epochs(still)) protocol_place_numbers(layer, still);
-    if (layer->mode != PROTOCOL_STILL) draw_links(layer);
-    protocol_draw_timers(layer);
-    protocol_draw_lights(layer);
+    find_places(layer, still, shown);
+    protocol_draw_meter(layer, still, travel);
+    if (travel->swept.count > 0) return;
+    protocol_draw_timers(layer, still);
+    protocol_draw_numbers(layer, still);
+    protocol_draw_pings(layer);
     if (layer->mode != PROTOCOL_STILL) {
         bool is_slow = protocol_is_in_wave(layer);
+        protocol_draw_key(layer, still);
+        draw_links(layer);
         if (!is_slow) protocol_draw_requests(layer);
         protocol_draw_heartbeats(layer, is_slow ? 0.3F : 1);
     }
     protocol_draw_decisive(layer);
-    protocol_draw_numbers(layer);
 }
 
 void protocol_deinit(ProtocolLayer *layer)
 {
     diagram_deinit(&layer->diagram);
-    for (uint32_t i = 0; i < layer->progress.meter_count; i++)
-        voters_deinit(&layer->progress.meters[i]);
-    layer->progress.meter_count = 0;
     array_deinit(NULL, &layer->messages);
     array_deinit(NULL, &layer->requests);
     array_deinit(NULL, &layer->timers);
-    array_deinit(NULL, &layer->numbers);
     array_deinit(NULL, &layer->places);
     array_deinit(NULL, &layer->programs);
     array_deinit(NULL, &layer->obstacles);

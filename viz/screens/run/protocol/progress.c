@@ -1,34 +1,69 @@
-/* progress.c -- chooses the failover that the meters follow, and counts the nodes that know of it; see protocol.h. */
+/* progress.c -- chooses the decision that the meter follows, and finds how far it has come; see protocol.h. */
 #include "viz/screens/run/protocol/protocol.h"
 
+#include "sim/base/text/duration.h"
 #include "sim/trace/record.h"
-#include "viz/figures/gossip/fact.h"
 #include "viz/scene/panel.h"
 
+#include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
-#include <string.h>
 
-#define RESULT_SPAN     ((SimSpan)2 * SIM_SEC) /* how long the meters stay after a promotion */
-#define SETTLE_SPAN     ((SimSpan)1200 * SIM_MS)
-#define SEARCHED_SHARDS 64U
-#define LIT_NODES_MIN   48U /* among fewer nodes, the lights of a slide show only suspicions */
-#define JOIN_SPAN       ((SimSpan)30 * SIM_SEC) /* how long a node counts as new */
+/* A delay is played slowly only if no election has begun for this long. */
+#define QUIET_SPAN ((SimSpan)3 * SIM_SEC)
+/* A replica notices the end of its delay at its next tick. */
+#define TICK_SPAN ((SimSpan)150 * SIM_MS)
 
-/* Returns the primary that has been replaced just now in the shard of `host`, or HOST_NONE. */
+#define SET_TEXT(text, ...) snprintf((text).chars, sizeof((text).chars), __VA_ARGS__)
+
+static SimSpan delay_of(const Model *model, HostId host)
+{
+    const HostModel *replica = &model->hosts.items[host];
+    bool waits = replica->deadline == DEADLINE_ELECTION &&
+                 replica->deadline_at > replica->deadline_from &&
+                 model->time < replica->deadline_at + TICK_SPAN;
+    return waits ? replica->deadline_at - replica->deadline_from : 0;
+}
+
+HostId protocol_waiting_replica(const Model *model, const RunIndex *index)
+{
+    Records elections =
+        records_between(&index->records, TRACE_ELECTION_STARTED, 0, model->state.seq);
+    TraceRecord last;
+    HostId first = HOST_NONE;
+    if (records_take_last(&elections, &last) && last.time + QUIET_SPAN > model->time)
+        return HOST_NONE;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        if (delay_of(model, (HostId)host) > 0 &&
+            (first == HOST_NONE ||
+             model->hosts.items[host].deadline_at < model->hosts.items[first].deadline_at))
+            first = (HostId)host;
+    }
+    return first;
+}
+
+/* --- the subject --- */
+
+static bool needs_successor(const Model *model, HostId owner)
+{
+    int severity = owner == HOST_NONE ? 0 : failover_severity(model, owner);
+    return severity > 1 || (severity == 1 && model->hosts.items[owner].worst_flag == FLAG_FAIL);
+}
+
+/* Returns the primary that has been replaced in this step in the shard of `host`, or HOST_NONE. */
 static HostId replaced_in(const ProtocolLayer *layer, HostId host)
 {
     const Model *model = layer->model;
     const Failovers *failovers = &layer->index->facts->failovers;
     for (uint32_t i = array_until(&failovers->promotions, model->state.seq); i-- > 0;) {
         const Promotion *promotion = &failovers->promotions.items[i];
-        if (promotion->time + RESULT_SPAN < model->time) break;
+        if (promotion->time < layer->since) break;
         if (promotion->host == host || promotion->replaced == host) return promotion->replaced;
     }
     return HOST_NONE;
 }
 
-/* Returns the primary of the host's shard if it is silent or has been replaced just now; otherwise HOST_NONE. */
+/* Returns the primary of the host's shard if it is silent or has been replaced in this step; otherwise HOST_NONE. */
 static HostId subject_for(const ProtocolLayer *layer, HostId host)
 {
     const Model *model = layer->model;
@@ -36,9 +71,9 @@ static HostId subject_for(const ProtocolLayer *layer, HostId host)
         return HOST_NONE;
     HostId owner = model->shards.items[model->hosts.items[host].shard].owner;
     if (owner == HOST_NONE) return HOST_NONE;
-    return failover_severity(model, owner) > 1 || model->hosts.items[owner].worst_flag == FLAG_FAIL
-               ? owner
-               : replaced_in(layer, owner);
+    bool is_suspect = layer->kind == EPISODE_DETECTION && hosts_has(&layer->named, owner) &&
+                      failover_severity(model, owner) > 0;
+    return is_suspect || needs_successor(model, owner) ? owner : replaced_in(layer, owner);
 }
 
 /* Whether the shard of `subject` has the replica `waiting`, or has begun or won the latest election a moment ago, so
@@ -56,8 +91,15 @@ static bool is_electing(const ProtocolLayer *layer, HostId subject, HostId waiti
     return last && last->replaced == subject && model->time < last->time + ELECTION_SPAN;
 }
 
-/* The selected shard comes first, and then one that is electing. A primary that is marked FAIL comes before one that
- * is only silent, and among equals, one that the caption names. */
+static bool names_defeat(const Caption *caption, uint32_t candidate)
+{
+    return (caption->cause.form == RECORDED_ELECTION_LOST ||
+            caption->cause.form == RECORDED_VOTE_REFUSED) &&
+           hosts_has(&caption->cause.data.who, candidate);
+}
+
+/* The selected shard comes first, then one whose lost election the caption gives, and then one that is electing. A
+ * primary that the caption names comes before the others, and among equals, one that is marked FAIL. */
 static HostId choose_subject(const ProtocolLayer *layer, const Caption *caption)
 {
     const Model *model = layer->model;
@@ -69,7 +111,7 @@ static HostId choose_subject(const ProtocolLayer *layer, const Caption *caption)
         names_node |= bitset_has(caption->named.words, host) &&
                       state_in_cluster(&model->state.hosts.items[host]);
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        bool is_named = bitset_has(caption->named.words, host);
+        bool is_named = hosts_has(&caption->named, host) || names_defeat(caption, host);
         if (!is_named && model->hosts.items[host].slot_count == 0) continue;
         HostId subject = subject_for(layer, (HostId)host);
         /* A finished failover gives way as soon as the caption is about another shard. */
@@ -78,8 +120,9 @@ static HostId choose_subject(const ProtocolLayer *layer, const Caption *caption)
             continue;
         int rank = subject == HOST_NONE
                        ? 0
-                       : 1 + is_named + 2 * (model->hosts.items[subject].worst_flag == FLAG_FAIL) +
-                             4 * is_electing(layer, subject, waiting);
+                       : 1 + 2 * is_named + (model->hosts.items[subject].worst_flag == FLAG_FAIL) +
+                             4 * is_electing(layer, subject, waiting) +
+                             8 * names_defeat(caption, host);
         if (rank <= best_rank) continue;
         best = subject;
         best_rank = rank;
@@ -87,114 +130,185 @@ static HostId choose_subject(const ProtocolLayer *layer, const Caption *caption)
     return best;
 }
 
-/* After the FAIL, a large cluster shows only the votes. Finding the reporters would take most of a frame there. */
-static Voters read_reports(const FigureInput *input, const Failover *failover)
-{
-    Voters meter = {.name = "suspects", .counts_reports = true};
-    if (!failover->failed.seq || input->model->shards.count <= SEARCHED_SHARDS)
-        return voters_of_suspicions(input, failover);
-    snprintf(meter.answer, sizeof(meter.answer), "%s marked %s FAIL with %u reports.",
-             panel_host(input->model, failover->decider),
-             panel_host(input->model, failover->subject), failover->reports);
-    return meter;
-}
+/* --- the meter --- */
 
-static void read_failover(ProtocolLayer *layer, HostId subject)
+/* Takes the count and frees `voters`. Their names are ordered by host, so that none moves when it is counted. */
+static void take_voters(ProtocolMeter *meter, Voters voters)
 {
-    ProtocolProgress *progress = &layer->progress;
-    Failover *failover = &progress->failover;
-    Text rows = {0};
-    text_append(&rows, "subject\t%u\n", subject);
-    FigureInput input = {.model = layer->model,
-                         .index = layer->index,
-                         .kind = FIGURE_ELECTION,
-                         .rows = {text_chars(&rows), rows.size}};
-    *failover = failover_find(&input);
-    if (!failover->recovered.seq && failover->begin.seq) {
-        progress->meters[progress->meter_count++] = read_reports(&input, failover);
-        if (failover->failed.seq || failover->asked.seq)
-            progress->meters[progress->meter_count++] = voters_of_votes(&input, failover);
-        protocol_explain_meters(layer);
-        progress->spread = failover->promoted.seq ? SPREAD_OWNER
-                           : failover->failed.seq ? SPREAD_FAIL
-                                                  : SPREAD_SUSPICION;
-        progress->subject = failover->promoted.seq ? failover->candidate : subject;
+    meter->count = voters.counted;
+    meter->total = voters_quorum(&voters);
+    meter->voter_count = 0;
+    uint32_t others = 0;
+    for (uint32_t i = 0; i < voters.boxes.count; i++)
+        others += voters.boxes.items[i].host != meter->failover.subject;
+    for (uint32_t i = 0; i < voters.boxes.count && others <= METER_VOTERS_MAX; i++) {
+        Voter voter = voters.boxes.items[i];
+        if (voter.host == meter->failover.subject) continue;
+        uint32_t place = meter->voter_count++;
+        for (; place > 0 && meter->voters[place - 1].host > voter.host; place--)
+            meter->voters[place] = meter->voters[place - 1];
+        meter->voters[place] = voter;
     }
-    text_deinit(&rows);
+    SET_TEXT(meter->value, meter->count > meter->total ? "%u, with %u needed" : "%u of %u needed",
+             meter->count, meter->total);
+    voters_deinit(&voters);
 }
 
-/* Returns the node that has started last, if it has a new ID and that was a short time ago. */
-static HostId newest_node(const ProtocolLayer *layer)
+/* The gauge has the reports that one node has collected. A named voter is marked as soon as it suspects. */
+static void read_reports(ProtocolMeter *meter, const FigureInput *input)
 {
-    const Model *model = layer->model;
-    Records starts =
-        records_between(&layer->index->records, TRACE_PROCESS_STARTED, 0, model->state.seq);
-    TraceRecord start;
-    if (!records_take_last(&starts, &start) || !start.u.PROCESS_STARTED.fresh ||
-        start.time + JOIN_SPAN < model->time)
-        return HOST_NONE;
-    return state_runs_node(&model->state.hosts.items[start.host]) ? start.host : HOST_NONE;
+    const Failover *failover = &meter->failover;
+    if (failover->observer == HOST_NONE) return;
+    meter->kind = METER_REPORTS;
+    uint32_t size = input->model->state.hosts.items[failover->observer].size;
+    /* The search for the reporters of a FAIL is slow in a large cluster, and a gauge needs only their number. */
+    take_voters(meter, failover->failed.seq && size > METER_VOTERS_MAX + 1
+                           ? (Voters){.size = size, .counted = failover->reports}
+                           : voters_of_suspicions(input, failover));
+    for (Voter *voter = meter->voters;
+         voter < meter->voters + meter->voter_count && !failover->failed.seq; voter++) {
+        bool suspects = state_runs_node(&input->model->state.hosts.items[voter->host]) &&
+                        failover_flag(input->model, voter->host, failover->subject);
+        voter->state = suspects ? VOTER_COUNTED : VOTER_PENDING;
+    }
+    SET_TEXT(meter->title, "Failure reports");
+    SET_TEXT(meter->question, "Who suspects %s?", panel_host(input->model, failover->subject));
 }
 
-static bool knows(const Model *model, HostId host, const ProtocolProgress *progress)
+static void read_delay(ProtocolMeter *meter, const Model *model)
 {
-    if (progress->spread > SPREAD_FAIL)
-        return fact_is_known(model, progress->spread == SPREAD_OWNER ? FACT_SLOTS : FACT_NODE, host,
-                             progress->subject);
-    uint16_t flag = failover_flag(model, host, progress->subject);
-    return progress->spread == SPREAD_FAIL ? flag == FLAG_FAIL : flag != 0;
+    HostId host = meter->failover.candidate;
+    meter->kind = METER_DELAY;
+    meter->count =
+        (uint32_t)(clock_since(model->time, model->hosts.items[host].deadline_from) / SIM_MS);
+    meter->total = (uint32_t)(delay_of(model, host) / SIM_MS);
+    SET_TEXT(meter->title, "Election delay of %s", panel_host(model, host));
+    SET_TEXT(meter->value, "%s", duration_text(meter->total * SIM_MS, DURATION_EXACT).chars);
 }
 
-static void count_informed(ProtocolLayer *layer)
+/* Turns a meter of votes into two tallies, if another replica has asked in the same epoch. The vote is split once all
+ * `possible` votes have arrived, and nobody has a quorum. */
+static void read_tallies(ProtocolMeter *meter, const Model *model, uint32_t possible)
 {
-    static const char *const phrases[][2] = {[SPREAD_SUSPICION] = {"suspect", ""},
-                                             [SPREAD_FAIL] = {"have marked", " FAIL"},
-                                             [SPREAD_OWNER] = {"know that", " is the owner"},
-                                             [SPREAD_NODE] = {"know", ""}};
-    const Model *model = layer->model;
-    ProtocolProgress *progress = &layer->progress;
+    const HostState *hosts = model->state.hosts.items;
+    HostId own = meter->failover.candidate, rival = HOST_NONE;
+    uint32_t all = 0;
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        if (host == progress->subject || !state_runs_node(&model->state.hosts.items[host]) ||
-            model->hosts.items[host].is_apart)
-            continue;
-        progress->listeners++;
-        if (!knows(model, (HostId)host, progress)) continue;
-        bitset_add(progress->knows, host);
-        progress->informed++;
+        if (!hosts[host].auth_sent || hosts[host].auth_epoch != meter->failover.epoch) continue;
+        all += hosts[host].votes;
+        if (host != own && (rival == HOST_NONE || hosts[host].votes > hosts[rival].votes))
+            rival = (HostId)host;
     }
-    bool is_known = progress->informed == progress->listeners;
-    if (layer->is_slide)
-        progress->is_settled = is_known || (progress->spread != SPREAD_SUSPICION &&
-                                            progress->listeners < LIT_NODES_MIN);
-    else
-        progress->is_settled = is_known && progress->spread == SPREAD_FAIL &&
-                               model->time > progress->failover.failed.time + SETTLE_SPAN;
-    snprintf(progress->counter.chars, sizeof(progress->counter.chars),
-             "%.5s of %.5s nodes %s %.23s%s", count_text(progress->informed).chars,
-             count_text(progress->listeners).chars, phrases[progress->spread][0],
-             panel_host(model, progress->subject), phrases[progress->spread][1]);
+    if (rival == HOST_NONE || !hosts[own].auth_sent) return;
+    bool is_split =
+        all >= possible && hosts[own].votes < meter->total && hosts[rival].votes < meter->total;
+    meter->kind = METER_TALLIES;
+    meter->rivals[own > rival] = own;
+    meter->rivals[own < rival] = rival;
+    SET_TEXT(meter->title, "%s in epoch %" PRIu64, is_split ? "Split vote" : "Votes",
+             meter->failover.epoch);
+    SET_TEXT(meter->value, "%u needed", meter->total);
+}
+
+static void read_votes(ProtocolMeter *meter, const FigureInput *input)
+{
+    const Failover *failover = &meter->failover;
+    const char *name = panel_host(input->model, failover->candidate);
+    Voters voters = voters_of_votes(input, failover);
+    uint32_t possible = 0;
+    for (uint32_t i = 0; i < voters.boxes.count; i++)
+        possible += voters.boxes.items[i].state != VOTER_SILENT;
+    meter->kind = METER_VOTES;
+    take_voters(meter, voters);
+    SET_TEXT(meter->title, "Votes for %s", name);
+    SET_TEXT(meter->question, "Who voted for %s?", name);
+    if (!failover->promoted.seq) read_tallies(meter, input->model, possible);
+}
+
+/* Counts the primaries that need a successor, and those that have got one while their failures overlapped. */
+static void count_failovers(const ProtocolLayer *layer, uint32_t *done, uint32_t *total)
+{
+    const Model *model = layer->model;
+    const Failovers *failovers = &layer->index->facts->failovers;
+    SimTime since = layer->meter.failover.begin.time;
+    HostBits primaries = {{0}};
+    for (uint32_t i = array_until(&failovers->promotions, model->state.seq); i-- > 0;) {
+        const Promotion *promotion = &failovers->promotions.items[i];
+        if (promotion->time < since) break;
+        if (promotion->kind == FAILOVER_MANUAL || promotion->replaced == HOST_NONE) continue;
+        if (promotion->began < since) since = promotion->began;
+        bitset_add(primaries.words, promotion->replaced);
+    }
+    *done = hosts_count(&primaries);
+    for (uint32_t i = 0; i < model->shards.count; i++) {
+        if (needs_successor(model, model->shards.items[i].owner))
+            bitset_add(primaries.words, model->shards.items[i].owner);
+    }
+    *total = hosts_count(&primaries);
+}
+
+/* Several failovers share a gauge, unless the user or the caption singles one out, or only lost elections are left. */
+static bool read_failovers(ProtocolLayer *layer, const Caption *caption)
+{
+    ProtocolMeter *meter = &layer->meter;
+    const Failover *failover = &meter->failover;
+    uint32_t done, total;
+    count_failovers(layer, &done, &total);
+    bool is_lost = failover->asked.seq && !failover->promoted.seq &&
+                   layer->model->time > failover->asked.time + ELECTION_SPAN;
+    if (total < 2 || subject_for(layer, layer->ui->selected) != HOST_NONE ||
+        (is_lost && (total - done <= 2 || names_defeat(caption, failover->candidate))))
+        return false;
+    meter->kind = METER_FAILOVERS;
+    meter->count = done;
+    meter->total = total;
+    SET_TEXT(meter->title, "Failovers");
+    SET_TEXT(meter->value, "%u of %u", done, total);
+    return true;
+}
+
+static void read_meter(ProtocolLayer *layer, const FigureInput *input, const Caption *caption)
+{
+    const Model *model = layer->model;
+    ProtocolMeter *meter = &layer->meter;
+    const Failover *failover = &meter->failover;
+    HostId candidate = failover->candidate;
+    bool runs = candidate != HOST_NONE && state_runs_node(&model->state.hosts.items[candidate]);
+    bool waits = runs && !failover->promoted.seq && delay_of(model, candidate) > 0;
+    bool has_asked = runs && failover->asked.seq;
+    bool is_detecting =
+        !failover->promoted.seq &&
+        (!failover->failed.seq || failover->failed.time + TICK_SPAN >= layer->since);
+    if (failover->recovered.seq || !failover->begin.seq) return;
+    bool is_replacing = has_asked || (runs && is_detecting) || layer->kind == EPISODE_FAILOVER;
+    for (uint32_t host = 0; host < model->hosts.count; host++)
+        is_replacing |= delay_of(model, (HostId)host) > 0;
+    if (failover->failed.seq && is_replacing && read_failovers(layer, caption)) return;
+    if (waits) read_delay(meter, model);
+    else if (has_asked) read_votes(meter, input);
+    else if (is_detecting) read_reports(meter, input);
 }
 
 void protocol_read(ProtocolLayer *layer, const Episode *episode, const Caption *caption)
 {
-    ProtocolProgress *progress = &layer->progress;
-    for (uint32_t i = 0; i < progress->meter_count; i++) voters_deinit(&progress->meters[i]);
-    memset(progress, 0, sizeof(*progress));
+    layer->meter = (ProtocolMeter){0};
     array_clear(&layer->messages);
     array_clear(&layer->requests);
     array_clear(&layer->timers);
-    array_clear(&layer->numbers);
-    layer->has_column = layer->is_sample = layer->hides_wave = false;
+    layer->hides_wave = false;
     layer->kind = episode ? episode->kind : EPISODE_END;
     layer->named = caption->named;
     if (layer->mode == PROTOCOL_OFF || layer->observer != HOST_NONE ||
         trace_header(layer->model->trace)->level == 0)
         return;
     HostId subject = choose_subject(layer, caption);
-    if (subject != HOST_NONE) read_failover(layer, subject);
-    if (progress->spread == SPREAD_NONE && layer->kind == EPISODE_JOIN) {
-        progress->subject = newest_node(layer);
-        if (progress->subject != HOST_NONE) progress->spread = SPREAD_NODE;
-    }
-    if (progress->spread != SPREAD_NONE) count_informed(layer);
+    if (subject == HOST_NONE) return;
+    FigureText rows;
+    SET_TEXT(rows, "subject\t%u\n", subject);
+    FigureInput input = {.model = layer->model,
+                         .index = layer->index,
+                         .kind = FIGURE_ELECTION,
+                         .rows = trace_text(rows.chars)};
+    layer->meter.failover = failover_find(&input);
+    read_meter(layer, &input, caption);
 }

@@ -9,9 +9,10 @@
 #include "sim/analysis/episodes/episodes.h"
 #include "viz/figures/election/voters.h"
 #include "viz/screens/lesson/content.h"
+#include "viz/screens/run/travel.h"
 
-#define PROTOCOL_FLIGHT_MS 400U   /* the wall time in which a heartbeat is drawn to fly */
-#define PROTOCOL_COLUMN    304.0F /* the width of the meters beside the figure */
+#define PROTOCOL_FLIGHT_MS 400U /* the wall time in which a heartbeat is drawn to fly */
+#define METER_VOTERS_MAX   6U   /* with more voters, the meter is a gauge */
 
 /* Decisive messages are drawn where they really are. While real clients are served, playback cannot slow for them, so
  * they trail behind as heartbeats do. Without motion, numbered arrows show those of the episode. */
@@ -44,38 +45,26 @@ typedef struct DrawnTimer {
     Point center;
 } DrawnTimer;
 
-/* The numbers beside a node. */
-typedef struct DrawnNumbers {
-    HostId host;
-    uint64_t epoch, offset; /* its currentEpoch and its replication offset */
-    bool has_offset;
-    Rect bounds;
-} DrawnNumbers;
+typedef enum MeterKind {
+    METER_NONE,
+    METER_REPORTS,
+    METER_DELAY, /* before an election, in ms */
+    METER_VOTES,
+    METER_TALLIES, /* the votes of two candidates in one epoch */
+    METER_FAILOVERS
+} MeterKind;
 
-/* The fact whose spread is shown. */
-typedef enum SpreadKind {
-    SPREAD_NONE,
-    SPREAD_SUSPICION,
-    SPREAD_FAIL,
-    SPREAD_OWNER,
-    SPREAD_NODE
-} SpreadKind;
-
-/* How far the failover that the screen follows has come, and which nodes know. */
-typedef struct ProtocolProgress {
+/* How far the decision that the screen follows has come. */
+typedef struct ProtocolMeter {
+    MeterKind kind;
     Failover failover;
-    Voters meters[2]; /* the failure reports and the votes */
-    uint32_t meter_count;
-    /* The replicas that have asked for votes in the epoch of the failover's election. */
-    HostBits candidates;
-    SpreadKind spread;
-    HostId subject;
-    uint64_t knows[BITSET_WORDS_HOSTS];
-    uint32_t informed, listeners;
-    /* All nodes have known for a while, or a slide does not need the lights and the counter, so they are left out. */
-    bool is_settled;
-    FigureText counter; /* such as "31 of 99 nodes suspect n25" */
-} ProtocolProgress;
+    uint32_t count, total;
+    FigureText title, value; /* such as "Failure reports" and "8 of 26 needed" */
+    FigureText question;     /* replaces both if the voters are named */
+    Voter voters[METER_VOTERS_MAX];
+    uint32_t voter_count; /* 0 if there are too many */
+    HostId rivals[2];
+} ProtocolMeter;
 
 typedef struct ProtocolLayer {
     /* The caller sets these before each frame. */
@@ -95,14 +84,11 @@ typedef struct ProtocolLayer {
     EpisodeKind kind; /* of the episode */
     HostBits named;   /* the hosts that the caption is about */
     Diagram diagram;
-    ProtocolProgress progress;
+    ProtocolMeter meter;
     ARRAY_OF(DrawnMessage) messages;
     ARRAY_OF(DrawnRequest) requests;
     ARRAY_OF(DrawnTimer) timers;
-    ARRAY_OF(DrawnNumbers) numbers;
-    bool hides_wave; /* decisive messages fly, but only between hosts that are not drawn */
-    bool is_sample;  /* there are more heartbeats than those drawn */
-    bool has_column; /* the meters stand beside the figure; otherwise the screen draws one line */
+    bool hides_wave;          /* decisive messages fly, but only between hosts that are not drawn */
     ARRAY_OF(Rect) places;    /* by host; empty if the figure does not draw it */
     ARRAY_OF(Rect) programs;  /* the same for real clients, from REAL_FIRST on */
     ARRAY_OF(Rect) obstacles; /* the texts and named hosts of the figure */
@@ -112,25 +98,16 @@ typedef struct ProtocolLayer {
     bool is_zoomed; /* the figure shows only some shards */
 } ProtocolLayer;
 
-/* Begins a frame: finds the failover to follow and the fact that spreads. `caption` is the one below the figure. */
+/* Begins a frame: finds what the meter shows. `caption` is the one below the figure. */
 void protocol_read(ProtocolLayer *layer, const Episode *episode, const Caption *caption);
 /* Returns the replica whose delay before its election is played slowly, or HOST_NONE. */
 HostId protocol_waiting_replica(const Model *model, const RunIndex *index);
-/* While a replica waits or its votes are in flight, replaces the first and the third line of the caption. */
-void protocol_caption_election(const ProtocolLayer *layer, Caption *caption);
-/* Appends a sentence if the heartbeats or the pings of the selected node are not all known. */
-void protocol_describe_gaps(const ProtocolLayer *layer, Text *out);
-/* Draws into layer->diagram, over the figure `still`, which is `part` of the way from the figure `before`. */
-void protocol_draw_over(ProtocolLayer *layer, const Diagram *before, const Diagram *still,
-                        float part, Rect frame);
-void protocol_draw_column(ProtocolLayer *layer,
-                          Rect column); /* adds the meters to layer->diagram */
-/* Draws one line in `row`: the meter and the counter if the layer has no column, and otherwise the key of the
- * symbols. */
-void protocol_draw_line(const ProtocolLayer *layer, Diagram *page, Rect row);
-void protocol_draw_key(const ProtocolLayer *layer, Diagram *page, Rect row);
-bool protocol_has_line(const ProtocolLayer *layer); /* the line has a meter or a counter */
-/* Lists what the layer shows as text: the meters, and the episode's decisive messages in order of time. */
+/* Adds a note if the heartbeats or the pings of the selected node are not all known. */
+void protocol_describe_gaps(const ProtocolLayer *layer, Content *content);
+/* Draws into layer->diagram, over the figure `still`. `shown` is that figure, or a frame of the transition to it. */
+void protocol_draw_over(ProtocolLayer *layer, const Diagram *still, const DrawList *shown,
+                        const Travel *travel, Rect frame);
+/* Lists what the layer shows as text: the meter, and the episode's decisive messages in order of time. */
 void protocol_content(const ProtocolLayer *layer, Content *content);
 bool protocol_is_in_wave(const ProtocolLayer *layer); /* decisive messages are in flight */
 void protocol_deinit(ProtocolLayer *layer);
@@ -138,8 +115,14 @@ void protocol_deinit(ProtocolLayer *layer);
 /* --- for the files of this folder --- */
 
 /* The time in which a request and its votes usually arrive. */
-#define ELECTION_SPAN ((SimSpan)100 * SIM_MS)
-#define NAMED_SIZE    30.0F /* a smaller node is a symbol without a name */
+#define ELECTION_SPAN      ((SimSpan)100 * SIM_MS)
+#define PROTOCOL_TEXT_SIZE 18.0F
+#define NAMED_SIZE         30.0F /* a smaller node is a symbol without a name */
+
+/* The objects of the figure, besides its texts and hosts, that a text of the layer must not cover. */
+#define PROTOCOL_AVOIDED                                                                           \
+    (1U << OBJECT_RANGE | 1U << OBJECT_LINK | 1U << OBJECT_ARROW | 1U << OBJECT_PILL |             \
+     1U << OBJECT_KEY | 1U << OBJECT_PARTITION | 1U << OBJECT_NODE)
 
 /* The curve between two nodes. It is the same in both directions. */
 typedef struct Route {
@@ -166,17 +149,12 @@ void route_draw(ProtocolLayer *layer, const Route *route, float from, float to, 
 /* Returns the share of a route that route_draw would draw. */
 float route_visible_share(const ProtocolLayer *layer, const Route *route);
 bool protocol_is_free(const ProtocolLayer *layer, Rect rect);
-/* The same, but the numbers of the nodes do not count, because they give way to a label. */
-bool protocol_has_room(const ProtocolLayer *layer, Rect rect);
 
-/* Adds to the answers of the meters what the text of a beat says in a lesson: the reasons, and the other candidates. */
-void protocol_explain_meters(ProtocolLayer *layer);
-void protocol_place_numbers(ProtocolLayer *layer, const Diagram *still);
-void protocol_draw_numbers(ProtocolLayer *layer); /* except where a label or a ring is */
-void protocol_draw_timers(ProtocolLayer *layer);
-void protocol_draw_ring(Diagram *diagram, Point center, float part, DeadlineKind kind);
-void protocol_draw_lights(ProtocolLayer *layer);
-void protocol_draw_light(Diagram *diagram, SpreadKind kind, Point center, float radius);
+void protocol_draw_meter(ProtocolLayer *layer, const Diagram *still, const Travel *travel);
+void protocol_draw_key(ProtocolLayer *layer, const Diagram *still);
+void protocol_draw_numbers(ProtocolLayer *layer, const Diagram *still);
+void protocol_draw_timers(ProtocolLayer *layer, const Diagram *still);
+void protocol_draw_pings(ProtocolLayer *layer); /* those whose timers have been drawn */
 void protocol_draw_requests(ProtocolLayer *layer);
 void protocol_draw_heartbeats(ProtocolLayer *layer, float alpha);
 void protocol_draw_disc(Diagram *diagram, Point center, Point ahead, MsgKind kind, Color color);

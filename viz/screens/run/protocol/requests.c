@@ -58,6 +58,7 @@ static void draw_mark(Diagram *diagram, const DrawnRequest *request, Point at)
     else (request->end == CLIENT_OK ? symbol_success : symbol_error)(diagram, at, RADIUS);
 }
 
+/* The arrows of a client say what it gets, so single requests are drawn only for the selected host. */
 static void draw_results(ProtocolLayer *layer, SimTime from)
 {
     uint32_t end, first = run_index_clients(layer->index, layer->model->state.seq, from, &end);
@@ -68,7 +69,8 @@ static void draw_results(ProtocolLayer *layer, SimTime from)
                               event->operation.end};
         Point at;
         bool may_be_read = event->operation.is_read || !event->operation.is_workload;
-        if (drawn.end == CLIENT_REDIRECT || is_outdated(layer->model, &drawn, may_be_read) ||
+        if ((drawn.client != layer->ui->selected && drawn.node != layer->ui->selected) ||
+            drawn.end == CLIENT_REDIRECT || is_outdated(layer->model, &drawn, may_be_read) ||
             !find_point(layer, drawn.client, drawn.node, part_of(layer, event->time), &at))
             continue;
         draw_mark(&layer->diagram, &drawn, at);
@@ -90,8 +92,8 @@ static void draw_redirects(ProtocolLayer *layer, SimTime from)
                          redirect->ask ? PILL_ASK : PILL_REPLY,
                          redirect->ask ? "ASK" : "MOVED",
                          .align = ALIGN_CENTER,
-                         .size = TEXT_SIZE_DENSE,
-                         .height = 24};
+                         .size = PROTOCOL_TEXT_SIZE,
+                         .height = 26};
         Point at;
         if (!find_point(layer, drawn.client, drawn.node, part < 1 ? 1 - part : part - 1, &at))
             continue;
@@ -161,10 +163,16 @@ static void draw_keys(ProtocolLayer *layer, SimTime from)
     const KeysMoved *moves = layer->index->moves.items;
     uint32_t end = array_until(&layer->index->moves, layer->model->state.seq), first, with_keys = 0;
     array_search(first, 0, end, moves[first].time < from);
-    for (uint32_t i = first; i < end; i++) with_keys += moves[i].keys > 0;
+    HostBits sources = {{0}}; /* those that have not handed over to the next source yet */
+    for (uint32_t i = first; i < end; i++) {
+        with_keys += moves[i].keys > 0;
+        if (i + 1 == end || moves[i].time + layer->flight / 4 > layer->model->time)
+            bitset_add(sources.words, moves[i].from);
+    }
     uint32_t one_in = protocol_thinning(with_keys, DRAWN_MAX / 2);
     for (uint32_t i = (first + one_in - 1) / one_in * one_in; i < end; i += one_in) {
-        if (moves[i].keys == 0 || !protocol_shows_traffic(layer, moves[i].from, moves[i].to) ||
+        if (moves[i].keys == 0 || !hosts_has(&sources, moves[i].from) ||
+            !protocol_shows_traffic(layer, moves[i].from, moves[i].to) ||
             !can_migrate(&layer->model->state, &moves[i]))
             continue;
         Route route = route_between(layer, moves[i].from, moves[i].to, false);
