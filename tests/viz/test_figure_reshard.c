@@ -442,7 +442,7 @@ static void an_unfinished_plan_stays_after_a_repair(void)
     model_seek_moment(&play.model, end.seq, end.time);
     FigureInput input = {.model = &play.model, .index = &play.index, .begin = end, .end = end};
     CU_ASSERT_EQUAL(play.model.open_slots.count, 0);
-    CU_ASSERT(reshard_strip_height(&input) > 0);
+    CU_ASSERT(reshard_summary(&input).forms[0].chars[0]);
     play_close(&play);
 }
 
