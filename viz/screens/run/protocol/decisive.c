@@ -300,9 +300,9 @@ static void draw_arrows(ProtocolLayer *layer)
         is_labelled[i] = true;
         shown++;
     }
-    /* In a crowd, one arrow stands for its step. */
+    /* Among more than a few hosts, one arrow stands for its step. */
     for (uint32_t i = count; i-- > 0;)
-        if (layer->places.count > CROWD_HOSTS ? is_labelled[i] : labelled >> numbers[i] & 1)
+        if (layer->places.count > ARROWS_MAX ? is_labelled[i] : labelled >> numbers[i] & 1)
             draw_arrow(layer, &chosen[i]);
 }
 

@@ -245,7 +245,9 @@ void protocol_draw_over(ProtocolLayer *layer, const Diagram *still, const DrawLi
         if (!is_slow) protocol_draw_requests(layer);
         protocol_draw_heartbeats(layer, is_slow ? 0.3F : 1);
     }
-    protocol_draw_decisive(layer);
+    /* A still figure that has messages of its own, such as refused votes, needs no further arrows. */
+    if (layer->mode != PROTOCOL_STILL || !diagram_find(still, OBJECT_PILL, HOST_NONE, NULL))
+        protocol_draw_decisive(layer);
 }
 
 void protocol_deinit(ProtocolLayer *layer)
