@@ -146,7 +146,7 @@ static void a_target_keeps_its_planned_total(void)
     check_planned_totals(CLUSTER(18) "c:scale { primaries = 24 }", 24);
 }
 
-static void each_member_of_a_group_gets_its_own_arrow(void)
+static void each_target_gets_its_own_arrow(void)
 {
     Play play;
     uint64_t targets[BITSET_WORDS_HOSTS] = {0};
@@ -171,7 +171,8 @@ static uint32_t recorded_moves(const Play *play, uint64_t until)
     return count;
 }
 
-static void check_objects(const Play *play, Rect frame)
+/* With many sources and targets, only the moves in progress have arrows. */
+static void check_objects(const Play *play, Rect frame, bool has_all_arrows)
 {
     unsigned long moved = 0, planned = 0;
     for (uint32_t i = 0; i < play->still.objects.count; i++) {
@@ -186,16 +187,38 @@ static void check_objects(const Play *play, Rect frame)
         moved += fill;
         planned += slots;
     }
+    char meter[64];
+    snprintf(meter, sizeof(meter), "%s of %s slots moved",
+             count_text(recorded_moves(play, play->model.state.seq)).chars,
+             count_text(recorded_moves(play, play->index.seq)).chars);
+    CU_ASSERT(still_has_text(&play->still, meter));
+    if (!has_all_arrows) return;
     CU_ASSERT_EQUAL(moved, recorded_moves(play, play->model.state.seq));
     CU_ASSERT_EQUAL(planned, recorded_moves(play, play->index.seq));
 }
 
+/* Every node is drawn, apart from the others, and where it was in the earlier pictures. */
+static void check_places(const Play *play, Rect *places)
+{
+    for (uint32_t host = 0; host < play->model.hosts.count; host++) {
+        const DiagramObject *node = diagram_find(&play->still, OBJECT_NODE, (HostId)host, NULL);
+        CU_ASSERT_EQUAL(node == NULL, play->model.state.hosts.items[host].status == PROCESS_NEVER);
+        if (!node) continue;
+        CU_ASSERT(places[host].w <= 0 ||
+                  point_distance(rect_center(places[host]), rect_center(node->bounds)) < 0.1F);
+        places[host] = node->bounds;
+        for (uint32_t other = 0; other < host; other++)
+            CU_ASSERT_FALSE(rect_meets(places[other], node->bounds));
+    }
+}
+
 /* Checks the plan, middle and result slides of the run's last migration, which must be complete. */
-static void check_slides(ScriptRun run)
+static void check_slides(ScriptRun run, bool has_all_arrows)
 {
     const Rect areas[] = {{16, 8, 350, 452}, FIGURE_PORTRAIT, FIGURE_NARROW, {40, 60, 1200, 452}};
     Play play;
     play_open(&play, run);
+    Rect places[HOSTS_MAX] = {{0}};
     const SlotWalk *walk = &play.slides.slot;
     Moment moments[] = {play.slides.plan, play.slides.middle, play.slides.result};
     CU_ASSERT(moments[0].seq < walk->steps[walk->shown].at.seq);
@@ -204,14 +227,9 @@ static void check_slides(ScriptRun run)
         for (size_t k = 0; k < THEME_COUNT * ARRAY_LENGTH(areas); k++) {
             draw(&play, FIGURE_CLUSTER, moments[i], areas[k / THEME_COUNT],
                  (ThemeName)(k % THEME_COUNT));
-            check_objects(&play, figure_frame(areas[k / THEME_COUNT]));
-            CU_ASSERT(still_has_text(&play.still, "slots moved"));
+            check_objects(&play, figure_frame(areas[k / THEME_COUNT]), has_all_arrows);
         }
-        for (uint32_t k = 0; k < play.migration->plan.count; k++) {
-            const PlannedRange *range = &play.migration->plan.items[k];
-            CU_ASSERT_PTR_NOT_NULL(diagram_find(&play.still, OBJECT_NODE, range->from, NULL));
-            CU_ASSERT_PTR_NOT_NULL(diagram_find(&play.still, OBJECT_NODE, range->to, NULL));
-        }
+        check_places(&play, places);
     }
     play_close(&play);
 }
@@ -223,10 +241,10 @@ static void arrows_add_up_to_the_plan_and_fills_to_the_moves(void)
                                         "tests/scenarios/plain/fragments-6.lua"};
     for (uint64_t seed = 1; seed <= test_depth(1, 5); seed++) {
         for (size_t i = 0; i < ARRAY_LENGTH(files); i++)
-            check_slides(script_run_file(files[i], seed, NULL, 0));
-        check_slides(script_run_whole(CLUSTER(9) "c:scale { primaries = 12 }", seed));
-        check_slides(script_run_whole(CLUSTER(100) "c:scale { primaries = 99 }", seed));
-        check_slides(script_run_whole(CLUSTER(40) "c:scale { primaries = 45 }", seed));
+            check_slides(script_run_file(files[i], seed, NULL, 0), true);
+        check_slides(script_run_whole(CLUSTER(9) "c:scale { primaries = 12 }", seed), true);
+        check_slides(script_run_whole(CLUSTER(100) "c:scale { primaries = 99 }", seed), false);
+        check_slides(script_run_whole(CLUSTER(40) "c:scale { primaries = 45 }", seed), false);
     }
 }
 
@@ -268,8 +286,7 @@ static void moves_without_a_plan_are_drawn_and_can_be_clicked(void)
     draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
     CU_ASSERT(still_has_text(&play.still, "21 slots moved") &&
               !still_has_text(&play.still, "plan"));
-    CU_ASSERT(still_has_text(&play.still, "5,440 slots now") &&
-              still_has_text(&play.still, "5,461 → 5,440"));
+    CU_ASSERT(still_has_text(&play.still, "5,461 → 5,440"));
     Point at = rect_center(diagram_find(&play.still, OBJECT_SHAPE, 1, RESHARD_MOVING)->bounds);
     CU_ASSERT_EQUAL(reshard_slot_at(&play.still, at), 710);
     CU_ASSERT_EQUAL(reshard_slot_at(&play.still, (Point){at.x + 50, at.y}), -1);
@@ -303,21 +320,19 @@ static void a_fault_brings_back_all_nodes(void)
     play_close(&play);
 }
 
-static void the_middle_slide_gives_shares_and_explains_its_colours(void)
+static void the_middle_slide_gives_the_shares(void)
 {
     static const struct {
         const char *script, *source, *target;
         uint32_t arrows;
-        bool has_key;
-    } rows[] = {
-        {CLUSTER(3) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", "5,461 → 5,452",
-         "5,462 → 5,471", 1, false},
-        {CLUSTER(8) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", "2,048 → 2,039",
-         "2,048 → 2,057", 1, true},
-        {CLUSTER(6) "c:scale { primaries = 7 }", "each about 2,731 → 2,341", "0 → 2,340", 6, true},
-        {CLUSTER(7) "c:scale { primaries = 6 }", "2,341 → 0", "2,341 → 2,731", 6, false},
-        {CLUSTER(40) "c:scale { primaries = 50 }", "40 sources, each about 410 → 328 slots",
-         "10 targets, each 0 → ", 1, true}};
+    } rows[] = {{CLUSTER(3) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", "5,461 → 5,452",
+                 "5,462 → 5,471", 1},
+                {CLUSTER(8) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", "2,048 → 2,039",
+                 "2,048 → 2,057", 1},
+                {CLUSTER(6) "c:scale { primaries = 7 }", "about 2,731 → 2,341", "0 → 2,340", 6},
+                {CLUSTER(7) "c:scale { primaries = 6 }", "2,341 → 0", "2,341 → 2,731", 6},
+                {CLUSTER(40) "c:scale { primaries = 50 }", "40 sources: about 410 → 328 slots",
+                 "10 targets: 0 → ", 1}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Play play;
         play_open(&play, script_run_whole(rows[i].script, 1));
@@ -325,23 +340,8 @@ static void the_middle_slide_gives_shares_and_explains_its_colours(void)
         CU_ASSERT(still_has_text(&play.still, rows[i].source));
         CU_ASSERT(still_has_text(&play.still, rows[i].target));
         CU_ASSERT_EQUAL(still_count(&play.still, OBJECT_ARROW), rows[i].arrows);
-        CU_ASSERT_EQUAL(still_has_text(&play.still, "not moving"), rows[i].has_key);
         play_close(&play);
     }
-}
-
-static void a_target_shows_the_keys_that_it_has_received(void)
-{
-    Play play;
-    play_open(
-        &play,
-        script_run_whole(
-            "local c = cluster { formed = true } wait '1s' "
-            "c.n1:call 'MSET {06S}a 1 {06S}b 2' c:reshard { slots = 9, from = c.n1, to = c.n2 }",
-            1));
-    draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
-    CU_ASSERT(still_has_text(&play.still, "5,471 slots, +2 keys"));
-    play_close(&play);
 }
 
 static void an_atomic_migration_shows_its_copy_and_its_slow_link(void)
@@ -378,46 +378,27 @@ static void a_drained_source_is_planned_to_keep_nothing(void)
     play_close(&play);
 }
 
-static float node_x(const Play *play, HostId host)
-{
-    const DiagramObject *node = diagram_find(&play->still, OBJECT_NODE, host, NULL);
-    CU_ASSERT_PTR_NOT_NULL(node);
-    return node ? node->bounds.x : 0;
-}
-
-static void a_scale_in_has_its_final_hues_and_no_crossing_arrows(void)
+static void a_scale_in_has_its_final_hues(void)
 {
     Play play;
     play_open(&play, script_run_whole(CLUSTER(8) "c:scale { primaries = 5 }", 1));
     Moment moments[] = {play.slides.plan, play.slides.middle, play.slides.result};
-    const PlannedRange *plan = play.migration->plan.items;
     for (size_t i = 0; i < ARRAY_LENGTH(moments); i++) {
         draw(&play, FIGURE_CLUSTER, moments[i], FIGURE_AREA, THEME_DARK);
         const Theme *colors = &play.still.colors;
         for (uint16_t shard = 0; shard < 8; shard++)
             CU_ASSERT_EQUAL(diagram_fill(&play.still, shard),
                             shard < 5 ? colors->shard[shard] : colors->neutral[2]);
-        for (uint32_t a = 0; a < play.migration->plan.count; a++) {
-            for (uint32_t b = 0; b < a; b++)
-                CU_ASSERT((node_x(&play, plan[a].from) - node_x(&play, plan[b].from)) *
-                              (node_x(&play, plan[a].to) - node_x(&play, plan[b].to)) >=
-                          0);
-        }
     }
     play_close(&play);
 }
 
-static void crowded_bars_name_the_subjects_and_no_bystander(void)
+static void crowded_bars_separate_their_owners(void)
 {
     Play play;
     play_open(&play, script_run_whole(
                          CLUSTER(36) "c:rebalance { weights = { [c.n3] = 0, [c.n20] = 0 } }", 1));
     draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
-    for (HostId host = 0; host < 36; host++) {
-        const char *name = play.model.state.hosts.items[host].name;
-        CU_ASSERT_EQUAL(diagram_find(&play.still, OBJECT_LABEL, HOST_NONE, name) != NULL,
-                        host == 2 || host == 19);
-    }
     uint32_t borders = 0; /* between owners in the bar "now"; a drained 31 px range has several */
     for (uint32_t i = 0; i < play.still.list.items.count; i++) {
         const DrawItem *item = &play.still.list.items.items[i];
@@ -458,10 +439,9 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, a_drained_source_is_planned_to_keep_nothing);
     CU_ADD_TEST(suite, an_atomic_migration_shows_its_copy_and_its_slow_link);
     CU_ADD_TEST(suite, a_fault_brings_back_all_nodes);
-    CU_ADD_TEST(suite, a_target_shows_the_keys_that_it_has_received);
-    CU_ADD_TEST(suite, the_middle_slide_gives_shares_and_explains_its_colours);
-    CU_ADD_TEST(suite, a_scale_in_has_its_final_hues_and_no_crossing_arrows);
-    CU_ADD_TEST(suite, crowded_bars_name_the_subjects_and_no_bystander);
+    CU_ADD_TEST(suite, the_middle_slide_gives_the_shares);
+    CU_ADD_TEST(suite, a_scale_in_has_its_final_hues);
+    CU_ADD_TEST(suite, crowded_bars_separate_their_owners);
     CU_ADD_TEST(suite, an_unfinished_plan_stays_after_a_repair);
-    CU_ADD_TEST(suite, each_member_of_a_group_gets_its_own_arrow);
+    CU_ADD_TEST(suite, each_target_gets_its_own_arrow);
 }

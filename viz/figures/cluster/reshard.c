@@ -1,15 +1,13 @@
-/* reshard.c -- the layout of a migration, and its header; see reshard.h and reshard_parts.h. */
+/* reshard.c -- the layout of a migration, with its header and its legend; see reshard.h and reshard_parts.h. */
 #include "viz/figures/cluster/reshard_parts.h"
 
-#include "sim/analysis/metrics/impact.h"
-#include "viz/figures/input/outcomes.h"
+#include "viz/figures/input/areas.h"
 
 #include <math.h>
 #include <string.h>
 
-#define HEIGHT_MIN  420.0F
-#define GUTTER      84.0F  /* width of the left margin, which names the bars and rows */
-#define KEY_X       420.0F /* x of the legend, to the right of the migration's status text */
+#define HEIGHT_MIN  300.0F
+#define LEGEND_ROW  26.0F
 #define CLICK_REACH 4.0F
 
 FigureText reshard_count(uint64_t count, const char *noun)
@@ -36,162 +34,177 @@ void reshard_meter(Diagram *diagram, Rect rect, uint32_t moved, uint32_t planned
 
 /* --- the header --- */
 
-/* Draws a text at the left of *row if it fits, and removes that width from the row. */
-static void put_text(Diagram *diagram, Rect *row, TextStyle style, const char *text)
-{
-    float width = diagram_text_width(diagram, style, text);
-    style.width = row->w;
-    if (reshard_label(diagram, (Point){row->x, rect_center(*row).y}, style, text))
-        rect_take_left(row, width + 16);
-}
-
-static FigureText title_of(const Reshard *self)
-{
-    const MigrationProgress *progress = &self->progress;
-    if (!self->has_plan)
-        return bands_text("%s moved", reshard_count(progress->moved, "slot").chars);
-    return bands_text("%s of %s moved", count_text(progress->moved).chars,
-                      reshard_count(progress->planned, "slot").chars);
-}
-
-static void put_progress(const Reshard *self, Rect *row, float meter_width)
+static void draw_progress(const Reshard *self, Rect rect)
 {
     const MigrationProgress *progress = &self->progress;
     Diagram *diagram = self->diagram;
-    FigureText keys = reshard_count(progress->keys, "key");
-    TextStyle style = {.size = figure_is_narrow(self->input) ? TEXT_SIZE_DENSE : 20};
-    if (self->has_plan) {
-        keys = bands_text("%u%%, %s", progress->moved * 100 / progress->planned, keys.chars);
-        if (progress->moved == 0 && self->copy.text.chars[0]) {
-            put_text(diagram, row, style, self->copy.text.chars);
-            return;
-        }
-        float width =
-            fminf(meter_width, row->w - diagram_text_width(diagram, style, keys.chars) - 18);
-        reshard_meter(diagram, rect_inset(rect_take_left(row, width), 0, row->h / 2 - 7),
+    TextStyle style = {figure_is_narrow(self->input) ? RESHARD_TEXT : 20, WEIGHT_SEMIBOLD,
+                       .align = ALIGN_RIGHT};
+    FigureText all = reshard_count(self->has_plan ? progress->planned : progress->moved, "slot");
+    FigureText text =
+        self->has_plan ? bands_text("%s of %s moved", count_text(progress->moved).chars, all.chars)
+                       : bands_text("%s moved", all.chars);
+    bool is_copying = progress->moved == 0 && self->copy.text.chars[0];
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "progress");
+    diagram_text(diagram, (Point){rect_right(rect), rect_center(rect).y}, style,
+                 is_copying ? self->copy.text.chars : text.chars);
+    /* The bar leaves room for the longest count, so that it does not move. */
+    rect_take_right(
+        &rect,
+        diagram_text_width(
+            diagram, style,
+            bands_text("0%s of %s moved", count_text(progress->planned).chars, all.chars).chars) +
+            6);
+    if (self->has_plan && !is_copying && rect.w > 30)
+        reshard_meter(diagram,
+                      rect_inset(rect_take_right(&rect, fminf(rect.w, 160)), 0, rect.h / 2 - 7),
                       progress->moved, progress->planned, diagram->colors.text);
-        rect_take_left(row, 16);
-    }
-    put_text(diagram, row, style, keys.chars);
 }
 
-static void put_status(const Reshard *self, Rect *row)
+/* Returns why the migration does not go on, or "". */
+static FigureText obstacle_of(const Reshard *self)
 {
-    static const char *const states[] = {[MIGRATION_RUNNING] = "running for",
-                                         [MIGRATION_FINISHED] = "finished in",
-                                         [MIGRATION_STOPPED] = "stopped after"};
-    const MigrationProgress *progress = &self->progress;
-    const Theme *colors = &self->diagram->colors;
-    SimTime end =
-        progress->status == MIGRATION_RUNNING ? self->input->model->time : self->last->end.time;
-    const char *way = progress->is_atomic ? "Atomic migration" : "Migration";
-    FigureText text = bands_text("%s %s %s s", way, states[progress->status],
-                                 impact_seconds(end - self->first->begin.time).chars);
-    if (end == self->first->begin.time) text = bands_text("%s begins", way);
-    bool has_stopped = progress->status == MIGRATION_STOPPED;
-    if (has_stopped && progress->open_slot < SLOT_COUNT)
-        text = bands_text("Stopped; slot %u is open", progress->open_slot);
-    FigureText stall = reshard_stall(self->input, self->last);
-    if (stall.chars[0]) text = bands_text("%s: %s", way, stall.chars);
-    put_text(self->diagram, row,
-             (TextStyle){18, .color = has_stopped || stall.chars[0] ? colors->danger_text
-                                                                    : colors->text2},
-             text.chars);
+    if (self->progress.status != MIGRATION_STOPPED) return reshard_stall(self->input, self->last);
+    if (self->progress.open_slot == SLOT_COUNT) return bands_text("stopped");
+    return bands_text("stopped; slot %u is open", self->progress.open_slot);
 }
 
-/* Draws the numbers of redirects and errors since the migration began. */
-static void draw_requests(const Reshard *self, Rect row)
+/* Draws the first clients that fit, from the right of `row`. */
+static void draw_clients(const Reshard *self, Rect row)
 {
-    const RunIndex *index = self->input->index;
     const Model *model = self->input->model;
-    if (array_until(&index->clients, model->state.seq) == 0) return;
-    Outcomes got = outcomes_since(self->input, self->first->begin);
-    const Theme *colors = &self->diagram->colors;
-    TextStyle style = {figure_is_narrow(self->input) ? TEXT_SIZE_DENSE : 18, .align = ALIGN_RIGHT,
-                       .width = row.w,
-                       .color = got.errors > 0 ? colors->danger_text : colors->text2};
-    FigureText text = bands_text("%s, %s", reshard_count(got.redirects, "redirect").chars,
-                                 reshard_count(got.errors, "error").chars);
-    reshard_label(self->diagram, (Point){rect_right(row), rect_center(row).y}, style, text.chars);
+    for (uint32_t host = 0, count = 0; host < model->hosts.count && count < 3; host++) {
+        if (!figure_is_client(self->input, (HostId)host)) continue;
+        ClientLook look = figure_client_look(model, (HostId)host);
+        float width = diagram_client_width(self->diagram, look) + 32;
+        if (width > row.w) return;
+        diagram_client(self->diagram, look, rect_inset(rect_take_right(&row, width), 16, 6));
+        count++;
+    }
 }
 
+/* A narrow area has room only for the meter, or for an obstacle. */
 static void draw_header(const Reshard *self, Rect *room)
 {
-    bool is_narrow = figure_is_narrow(self->input), is_portrait = figure_is_portrait(self->input);
-    Rect row = rect_take_top(room, is_portrait ? 30 : 38);
-    put_text(self->diagram, &row, (TextStyle){is_portrait ? 20 : 24, .weight = WEIGHT_BOLD},
-             title_of(self).chars);
-    if (is_portrait) row = rect_take_top(room, 26);
-    put_progress(self, &row, is_narrow ? 240 : fminf(240, row.w - 520));
-    if (is_narrow) row = rect_take_top(room, 36);
-    float left =
-        vantage_draw_worst(self->diagram, self->input,
-                           is_portrait ? (Rect){row.x + row.w / 2, row.y, row.w / 2, row.h} : row);
-    if (is_narrow) row.w = left - row.x;
-    else row = rect_take_top(room, 26);
-    if (!is_narrow || self->progress.status == MIGRATION_STOPPED) put_status(self, &row);
-    if (!is_narrow && self->diagram->palette.by_position) {
-        rect_take_left(&row, fmaxf(room->x + KEY_X - row.x, 0));
-        reshard_draw_key(self, &row);
+    Diagram *diagram = self->diagram;
+    Rect frame = figure_frame(*room), meter = figure_meter_rect(frame);
+    Rect row = {room->x, meter.y, meter.x - room->x - 40, meter.h};
+    FigureText obstacle = obstacle_of(self);
+    TextStyle style = {22, .weight = WEIGHT_SEMIBOLD};
+    float y = rect_center(row).y;
+    bool is_wide = frame.w >= FIGURE_METER_BESIDE;
+    if (is_wide) {
+        const char *title = self->progress.is_atomic ? "Atomic migration" : "Migration";
+        diagram_label(diagram, (Point){row.x, y}, style, "%s", title);
+        rect_take_left(&row, diagram_text_width(diagram, style, title) + 14);
     }
-    draw_requests(self, row);
+    style = (TextStyle){RESHARD_TEXT, WEIGHT_SEMIBOLD, .color = diagram->colors.danger_text};
+    if (obstacle.chars[0]) {
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "progress");
+        diagram_text(diagram, (Point){row.x, y}, style, obstacle.chars);
+        rect_take_left(&row, diagram_text_width(diagram, style, obstacle.chars));
+    }
+    if (is_wide) draw_clients(self, row);
+    if (is_wide || !obstacle.chars[0]) draw_progress(self, meter);
+    rect_take_top(room, rect_bottom(meter) + 6 - room->y);
+}
+
+/* --- the legend --- */
+
+/* Returns the slots of each node of a side: their mean if the counts are within 5%, and otherwise their range. */
+static FigureText share_text(const Reshard *self, const ReshardSide *side, ReshardBar bar,
+                             bool *is_rounded)
+{
+    uint32_t least = SLOT_COUNT, most = 0, sum = 0, count = side->host_count;
+    SIM_ASSERT(count > 0);
+    for (uint32_t i = 0; i < count; i++) {
+        uint32_t share = self->shares[bar][side->hosts[i]];
+        if (share < least) least = share;
+        if (share > most) most = share;
+        sum += share;
+    }
+    if (most - least > most / 20)
+        return bands_text("%s–%s", count_text(least).chars, count_text(most).chars);
+    *is_rounded = least < most && !*is_rounded;
+    return bands_text("%s%s", *is_rounded ? "about " : "",
+                      count_text((sum + count / 2) / count).chars);
+}
+
+/* Draws the hues of a side and its change, such as "40 sources: about 410 → 328 slots each". */
+static void draw_side(const Reshard *self, const ReshardSide *side, const char *noun, Rect row)
+{
+    Diagram *diagram = self->diagram;
+    bool is_rounded = false, is_one = side->host_count == 1;
+    FigureText before = share_text(self, side, BAR_BEFORE, &is_rounded);
+    FigureText after = share_text(self, side, BAR_PLAN, &is_rounded);
+    FigureText who = is_one ? bands_text("%s %s", noun,
+                                         self->input->model->state.hosts.items[side->hosts[0]].name)
+                            : reshard_count(side->host_count, noun);
+    FigureText brief = bands_text("%s: %s → %s", who.chars, before.chars, after.chars);
+    FigureText forms[] = {bands_text("%s slots%s", brief.chars, is_one ? "" : " each"), brief, who};
+    TextStyle style = {figure_is_narrow(self->input) ? RESHARD_TEXT : 20,
+                       .color = diagram->colors.text2};
+    if (side == &self->targets && !figure_is_narrow(self->input))
+        row = rect_take_right(
+            &row, fminf(row.w, diagram_text_width(diagram, style, forms[0].chars) + 34));
+    Rect swatch = rect_inset(rect_take_left(&row, 24), 0, row.h / 2 - 8);
+    uint32_t hues = side->host_count <= SHARD_HUES ? side->host_count : 1;
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "legend");
+    for (uint32_t i = 0; i < hues; i++)
+        draw_rect(&diagram->list, rect_column(swatch, i, hues, 0), 0,
+                  diagram_fill(diagram, self->shards[side->hosts[i]]), STROKE_NONE);
+    style.width = row.w - 8;
+    for (size_t i = 0; i < ARRAY_LENGTH(forms); i++) {
+        if (reshard_label(diagram, (Point){row.x + 8, rect_center(row).y}, style, forms[i].chars))
+            return;
+    }
 }
 
 /* --- the whole --- */
 
-/* Draws what hinders the nodes of a row. Nodes with the same first remark share it. */
-static void draw_remarks(Diagram *diagram, const FigureInput *input, const ReshardRow *row)
+/* Draws what hinders the first source or target that has an obstacle, for all nodes that share it. */
+static void draw_remark(const Reshard *self, const FigureInput *input)
 {
-    const unsigned topics = ABOUT_SERVICE | ABOUT_MACHINE;
-    uint64_t done[BITSET_WORDS_HOSTS] = {0};
-    for (uint32_t i = 0; i < row->host_count; i++) {
-        Remark remark = remark_on_node(input, row->hosts[i], topics).items[0];
-        uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
-        if (!remark.forms[0].chars[0] || bitset_has(done, row->hosts[i])) continue;
-        for (uint32_t k = i; k < row->host_count; k++) {
-            Remarks other = remark_on_node(input, row->hosts[k], topics);
-            if (strcmp(other.items[0].forms[0].chars, remark.forms[0].chars) != 0) continue;
-            bitset_add(hosts, row->hosts[k]);
-            bitset_add(done, row->hosts[k]);
+    uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
+    Remark first = {0};
+    Rect anchor = {0};
+    for (uint32_t host = 0; host < input->model->hosts.count; host++) {
+        if (!reshard_takes_part(self, (HostId)host)) continue;
+        Remark remark = remark_on_node(input, (HostId)host, ABOUT_SERVICE | ABOUT_MACHINE).items[0];
+        if (!remark.forms[0].chars[0]) continue;
+        if (!first.forms[0].chars[0]) {
+            first = remark;
+            anchor = self->places[host];
         }
-        const ReshardColumn *column = &row->columns[row->column_of[row->hosts[i]]];
-        callout_on_hosts(diagram, input, hosts, remark,
-                         (Rect){column->x, column->rect.y, 0, column->rect.h});
+        if (strcmp(remark.forms[0].chars, first.forms[0].chars) == 0) bitset_add(hosts, host);
     }
+    if (first.forms[0].chars[0]) callout_on_hosts(self->diagram, input, hosts, first, anchor);
 }
 
 static void draw_all(Reshard *self)
 {
     Diagram *diagram = self->diagram;
-    Rect room = self->input->area;
-    bool is_narrow = figure_is_narrow(self->input);
+    FigureInput rest = *self->input;
+    Rect *room = &rest.area;
     Color background = diagram->background;
     diagram->is_dense = true;
     diagram->background = diagram->colors.hull1;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "band");
-    draw_rect(&diagram->list, figure_frame(room), 12, diagram->background, STROKE_NONE);
-    reshard_find_columns(self, room.w - (is_narrow ? 0 : GUTTER));
-    draw_header(self, &room);
-    reshard_draw_bars(self, &room, is_narrow ? 58 : GUTTER);
-    if (is_narrow && diagram->palette.by_position) {
-        Rect key = rect_take_top(&room, 18);
-        reshard_draw_key(self, &key);
-    }
-    rect_take_top(&room, 8);
-    rect_take_bottom(&room, 4);
-    FigureInput below_bars = *self->input;
-    below_bars.area = room;
-    Rect gutter = rect_take_left(&room, is_narrow ? 0 : GUTTER);
-    reshard_draw_arrows(self, reshard_draw_nodes(self, room));
-    TextStyle style = {20, WEIGHT_BOLD, .width = gutter.w};
-    reshard_label(diagram, (Point){gutter.x, rect_center(self->sources.columns[0].rect).y}, style,
-                  "from");
-    reshard_label(diagram, (Point){gutter.x, rect_center(self->targets.columns[0].rect).y}, style,
-                  "to");
-    draw_remarks(diagram, &below_bars, &self->sources);
-    draw_remarks(diagram, &below_bars, &self->targets);
-    DegradedLinks links = callout_find_links(&below_bars);
-    callout_on_links(diagram, &below_bars, &links);
+    draw_rect(&diagram->list, figure_frame(*room), 12, diagram->background, STROKE_NONE);
+    draw_header(self, room);
+    reshard_draw_bars(self, room);
+    Rect legend = rect_take_bottom(room, LEGEND_ROW);
+    draw_side(self, &self->sources, "source",
+              figure_is_narrow(self->input) ? rect_take_bottom(room, LEGEND_ROW)
+                                            : rect_take_left(&legend, legend.w / 2));
+    draw_side(self, &self->targets, "target", legend);
+    rect_take_bottom(room, room->h / 20);
+    reshard_draw_arrows(self, reshard_draw_nodes(self, *room));
+    diagram->is_dense = figure_is_narrow(self->input); /* for the size of the remarks */
+    draw_remark(self, &rest);
+    DegradedLinks links = callout_find_links(&rest);
+    callout_on_links(diagram, &rest, &links);
+    diagram->is_dense = true;
     diagram->background = background;
 }
 
@@ -216,22 +229,6 @@ static bool hinders(const FigureInput *input, const SlotMigration *migration, co
     return false;
 }
 
-/* Whether the option `crash` allows this fault, and it is the end of a source's or a target's process. */
-static bool is_shown_crash(const FigureInput *input, const SlotMigration *migration,
-                           const Fault *fault)
-{
-    uint32_t since;
-    if (!figure_number(input, "crash", UINT32_MAX, &since) || fault->seq < since || fault->rule ||
-        !figure_node_look(input->model, fault->host).is_down)
-        return false;
-    for (uint32_t i = 0; i < migration->plan.count; i++) {
-        if (touches(fault, migration->plan.items[i].from) ||
-            touches(fault, migration->plan.items[i].to))
-            return true;
-    }
-    return false;
-}
-
 /* Whether an unplanned fault is active. A fault from before the migration counts only if it cuts a link, hinders the
  * migration, or stops a primary with slots. */
 static bool has_fault(const FigureInput *input, const SlotMigration *migration)
@@ -240,7 +237,6 @@ static bool has_fault(const FigureInput *input, const SlotMigration *migration)
     for (uint32_t i = 0; i < faults->all.count; i++) {
         const Fault *fault = &faults->all.items[i];
         if (fault->planned || !fault_is_active(fault, input->model->state.seq)) continue;
-        if (is_shown_crash(input, migration, fault)) continue;
         if (fault->seq > migration->begin.seq || fault_is_cut(fault)) return true;
         if (hinders(input, migration, fault)) return true;
         if (figure_is_voter(input->model, fault->host) &&

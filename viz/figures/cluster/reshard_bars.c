@@ -4,15 +4,14 @@
 #include <math.h>
 
 #define MANY_RANGES 32U   /* with more slot ranges, those that do not move are dimmed */
-#define WIDE_RANGE  80.0F /* a slot range this wide always shows its owner's name */
+#define NAMES_MAX   16U   /* with more sources and targets, the bars name none */
+#define GUTTER      66.0F /* the room for the name of a bar */
 
 typedef struct Bar {
     const Reshard *reshard;
     ReshardBar which;
     Rect rect;
     bool is_fragmented;
-    bool names_bystanders; /* names fit into the bar for owners not drawn individually */
-    bool names_subjects;   /* names fit into the bar for sources and targets drawn individually */
 } Bar;
 
 static float slot_x(Rect bar, uint32_t slot)
@@ -136,80 +135,6 @@ static uint32_t cursor_slot(const Reshard *self)
                                    : self->progress.open_slot;
 }
 
-static bool has_column(const ReshardRow *row, HostId host)
-{
-    return !row->is_grouped && row->columns[row->column_of[host]].host == host;
-}
-
-static bool is_subject(const Reshard *self, HostId host)
-{
-    return has_column(&self->sources, host) || has_column(&self->targets, host);
-}
-
-static float name_width(const Reshard *self, HostId host)
-{
-    return diagram_text_width(self->diagram,
-                              (TextStyle){TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD},
-                              self->input->model->state.hosts.items[host].name);
-}
-
-/* Decides whether owners' names fit into the slot bars. It decides once for all sources and targets that are drawn
- * individually, and once for all other nodes. */
-static void choose_names(Bar *bar, float width)
-{
-    const Reshard *self = bar->reshard;
-    uint16_t longest[HOSTS_MAX] = {0};
-    for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
-        HostId owner = self->owners[BAR_BEFORE][slot];
-        end = end_of_run(self, BAR_BEFORE, slot);
-        if (owner != HOST_NONE && end - slot > longest[owner])
-            longest[owner] = (uint16_t)(end - slot);
-    }
-    bar->names_subjects = bar->names_bystanders = true;
-    for (HostId host = 0; host < HOSTS_MAX; host++) {
-        if (longest[host] == 0 ||
-            width * (float)longest[host] / SLOT_COUNT >= name_width(self, host) + 7)
-            continue;
-        if (is_subject(self, host)) bar->names_subjects = false;
-        else bar->names_bystanders = false;
-    }
-}
-
-/* Names each individually drawn source and target above its first slot range. Returns false if `row` is too short. */
-static bool draw_callouts(const Reshard *self, Rect row)
-{
-    Diagram *diagram = self->diagram;
-    uint64_t left[BITSET_WORDS_HOSTS] = {0};
-    float needed = 0, taken = row.x;
-    for (HostId host = 0; host < HOSTS_MAX; host++) {
-        if (self->shares[BAR_BEFORE][host] == 0 || !is_subject(self, host)) continue;
-        bitset_add(left, host);
-        needed += name_width(self, host) + 8;
-    }
-    if (needed > row.w) return false;
-    for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
-        HostId host = self->owners[BAR_BEFORE][slot];
-        end = end_of_owner(self->owners[BAR_BEFORE], slot, SLOT_COUNT);
-        if (host == HOST_NONE || !bitset_has(left, host)) continue;
-        bitset_remove(left, host);
-        float width = name_width(self, host) + 8, middle = slot_x(row, (slot + end) / 2);
-        float x = fminf(fmaxf(middle - width / 2, taken), rect_right(row) - needed) + width / 2;
-        diagram_label(diagram, (Point){x, row.y + 9},
-                      (TextStyle){TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER}, "%s",
-                      self->input->model->state.hosts.items[host].name);
-        draw_line(&diagram->list, (Point){x, rect_bottom(row) - 7},
-                  (Point){middle, rect_bottom(row)}, stroke_solid(diagram->colors.text, 1.5F));
-        taken = x + width / 2;
-        needed -= width;
-    }
-    return true;
-}
-
-static bool is_wide(const Bar *bar, uint32_t first, uint32_t after)
-{
-    return slot_x(bar->rect, after) - slot_x(bar->rect, first) >= WIDE_RANGE;
-}
-
 static void draw_name(const Bar *bar, uint32_t first, uint32_t after)
 {
     const Reshard *self = bar->reshard;
@@ -220,72 +145,63 @@ static void draw_name(const Bar *bar, uint32_t first, uint32_t after)
         *(cursor - first > after - cursor ? &after : &first) = cursor;
     float left = slot_x(bar->rect, first), right = slot_x(bar->rect, after);
     uint16_t shard = self->shards[owner];
-    TextStyle style = {bar->which == BAR_NOW && right - left > 56 ? 18 : TEXT_SIZE_DENSE,
-                       WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .on = fill_of(bar, first),
-                       .width = right - left - 6};
+    TextStyle style = {RESHARD_TEXT, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
+                       .on = fill_of(bar, first), .width = right - left - 6};
     if (style.on == diagram_fill(diagram, shard)) style.color = diagram_ink(diagram, shard);
     reshard_label(diagram, (Point){(left + right) / 2, rect_center(bar->rect).y}, style,
                   self->input->model->state.hosts.items[owner].name);
 }
 
-/* Draws each owner's name in every wide single-coloured part of its range, or else in the longest part. */
+/* Where hues identify the shards, each owner is named in the bar "now", and a target also in the plan. Otherwise the
+ * sources are named before, and the targets in the plan. */
+static bool is_named(const Bar *bar, HostId owner)
+{
+    const Reshard *self = bar->reshard;
+    bool has_hues = !self->diagram->palette.by_position;
+    if (self->sources.host_count + self->targets.host_count > NAMES_MAX) return false;
+    if (bar->which == BAR_BEFORE) return !has_hues && bitset_has(self->sources.members, owner);
+    return bar->which == BAR_NOW ? has_hues : bitset_has(self->targets.members, owner);
+}
+
+/* Names an owner once, in its longest range. */
 static void draw_names(const Bar *bar)
 {
-    const Reshard *self = bar->reshard;
-    const HostId *owners = self->owners[bar->which];
+    const HostId *owners = bar->reshard->owners[bar->which];
+    uint16_t first[HOSTS_MAX] = {0}, length[HOSTS_MAX] = {0};
     for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
-        end = end_of_owner(owners, slot, SLOT_COUNT);
-        if (owners[slot] == HOST_NONE ||
-            (bar->which == BAR_NOW && reshard_look(self, owners[slot]).is_down))
-            continue;
-        bool is_named =
-            is_subject(self, owners[slot]) ? bar->names_subjects : bar->names_bystanders;
-        if (slot_x(bar->rect, end) - slot_x(bar->rect, slot) < 20) continue;
-        uint32_t first = slot, after = slot;
-        for (uint32_t at = slot, from = slot; at < end;) {
-            at = end_of_run(self, bar->which, at);
-            if (at < end && fill_of(bar, at) == fill_of(bar, from)) continue;
-            if (is_wide(bar, from, at)) draw_name(bar, from, at);
-            if (at - from > after - first) {
-                first = from;
-                after = at;
-            }
-            from = at;
-        }
-        if (is_named && !is_wide(bar, first, after)) draw_name(bar, first, after);
+        end = end_of_run(bar->reshard, bar->which, slot);
+        if (owners[slot] == HOST_NONE || end - slot <= length[owners[slot]]) continue;
+        first[owners[slot]] = (uint16_t)slot;
+        length[owners[slot]] = (uint16_t)(end - slot);
+    }
+    for (HostId host = 0; host < HOSTS_MAX; host++) {
+        if (length[host] > 0 && is_named(bar, host))
+            draw_name(bar, first[host], (uint32_t)first[host] + length[host]);
     }
 }
 
-static void draw_axis(Diagram *diagram, Rect row)
+/* Marks the slots in which a write would wait or fail, as the other layouts do. Returns whether there are any. */
+static bool draw_unserved(const Bar *bar)
 {
-    TextStyle style = {TEXT_SIZE_DENSE, .is_mono = true, .color = diagram->colors.text3};
-    float y = rect_center(row).y;
-    for (uint32_t slot = 0; slot < SLOT_COUNT; slot += SLOT_COUNT / 4) {
-        float x = slot_x(row, slot);
-        diagram_label(diagram, (Point){x + 5, y}, style, "%s%u", slot == 0 ? "slot " : "", slot);
-        draw_line(&diagram->list, (Point){x, y - 6}, (Point){x, rect_bottom(row)},
-                  stroke_solid(diagram->colors.line2, 1));
+    Diagram *diagram = bar->reshard->diagram;
+    Availability all = {0};
+    bool has_any = false;
+    const Model *model = bar->reshard->input->model;
+    HostId observer = bar->reshard->targets.hosts[0];
+    if (!model->hosts.items[observer].is_apart && model->factions.count > 0)
+        observer = model->factions.items[0].first;
+    availability_from(&all, &model->state, HOST_NONE, observer);
+    for (uint32_t i = 0; i < all.ranges.count; i++) {
+        const ServiceRange *range = &all.ranges.items[i];
+        Rect rect = {slot_x(bar->rect, range->first), bar->rect.y, 0, bar->rect.h};
+        rect.w = slot_x(bar->rect, range->last + 1U) - rect.x;
+        if (range->state < SERVICE_PAUSED || rect.w < 2) continue;
+        diagram_object(diagram, OBJECT_SHAPE, range->host, "unserved")->id += range->first;
+        symbol_availability(diagram, rect, range_state_of(range->state), COLOR_NONE);
+        has_any = true;
     }
-    if (row.w / 4 < diagram_text_width(diagram, style, "12288 16383") + 5) return;
-    style.align = ALIGN_RIGHT;
-    diagram_label(diagram, (Point){rect_right(row), y}, style, "%u", SLOT_COUNT - 1U);
-}
-
-/* Marks the slots of owners that are down, as the slot bar of the other layouts does. */
-static void draw_unserved(const Bar *bar)
-{
-    const Reshard *self = bar->reshard;
-    const HostId *owners = self->owners[BAR_NOW];
-    for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
-        end = end_of_owner(owners, slot, SLOT_COUNT);
-        if (owners[slot] == HOST_NONE || !reshard_look(self, owners[slot]).is_down) continue;
-        float x = slot_x(bar->rect, slot);
-        diagram_object(self->diagram, OBJECT_SHAPE, owners[slot], "unserved")->id += slot;
-        symbol_availability(
-            self->diagram,
-            (Rect){x, bar->rect.y, fmaxf(slot_x(bar->rect, end) - x, 2), bar->rect.h},
-            RANGE_REFUSED, COLOR_NONE);
-    }
+    availability_deinit(&all);
+    return has_any;
 }
 
 static void draw_cursor(const Bar *bar)
@@ -294,67 +210,34 @@ static void draw_cursor(const Bar *bar)
     uint32_t slot = cursor_slot(bar->reshard);
     float moving = bar->rect.w *
                    (float)bitset_count(bar->reshard->moving, BITSET_WORDS(SLOT_COUNT)) / SLOT_COUNT;
-    if (slot == SLOT_COUNT || (moving < 12 && diagram->palette.by_position))
+    if (slot == SLOT_COUNT || (moving < 12 && diagram->palette.by_position &&
+                               bar->reshard->progress.status == MIGRATION_RUNNING))
         return; /* the marker of the current slot would hide the few moving slots */
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "cursor");
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "cursor")->first_slot = (uint16_t)slot;
     draw_rect(&diagram->list,
               (Rect){slot_x(bar->rect, slot) - 2, bar->rect.y - 4, 5, bar->rect.h + 8}, 1,
               diagram->colors.text, stroke_solid(diagram->colors.stage, 1));
 }
 
-void reshard_draw_key(const Reshard *self, Rect *row)
-{
-    Diagram *diagram = self->diagram;
-    const struct {
-        const char *text;
-        const ReshardRow *owners;
-    } entries[] = {
-        {"not moving", NULL}, {"at source", &self->sources}, {"at target", &self->targets}};
-    TextStyle style = {TEXT_SIZE_DENSE, .color = diagram->colors.text2};
-    for (size_t i = 0; i < ARRAY_LENGTH(entries); i++) {
-        const ReshardRow *owners = entries[i].owners;
-        uint32_t hues = owners && owners->host_count <= SHARD_TARGETS_MAX ? owners->host_count : 1;
-        Rect swatch = rect_inset(rect_take_left(row, 24), 0, row->h / 2 - 7);
-        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "legend");
-        for (uint32_t k = 0; k < hues; k++)
-            draw_rect(&diagram->list, rect_column(swatch, k, hues, 0), 0,
-                      owners ? diagram_fill(diagram, self->shards[owners->hosts[k]])
-                             : staying_color(diagram),
-                      STROKE_NONE);
-        diagram_label(diagram, (Point){row->x + 5, rect_center(*row).y}, style, "%s",
-                      entries[i].text);
-        rect_take_left(row, diagram_text_width(diagram, style, entries[i].text) + 15);
-    }
-}
-
-void reshard_draw_bars(const Reshard *self, Rect *room, float gutter)
+void reshard_draw_bars(const Reshard *self, Rect *room)
 {
     static const char *const names[BAR_COUNT] = {"before", "now", "plan"};
     Diagram *diagram = self->diagram;
-    bool is_portrait = figure_is_portrait(self->input);
     Bar bar = {.reshard = self, .is_fragmented = is_fragmented(self)};
-    choose_names(&bar, room->w - gutter);
-    /* Names that do not fit into the bars go above them, unless the hues already identify the nodes. */
-    bool has_callouts = !bar.names_subjects && diagram->palette.by_position;
-    bar.names_subjects = !has_callouts;
-    Rect axis = rect_take_top(room, has_callouts ? 26.0F : is_portrait ? 4.0F : 22.0F);
-    rect_take_left(&axis, gutter);
-    if (!(has_callouts && draw_callouts(self, axis)) && !is_portrait) draw_axis(diagram, axis);
     for (; bar.which < (self->has_plan ? BAR_COUNT : BAR_PLAN); bar.which++) {
         bool is_now = bar.which == BAR_NOW;
-        bar.rect = rect_take_top(room, !is_now ? 22.0F : is_portrait ? 30.0F : 38.0F);
+        bar.rect = rect_take_top(room, is_now && self->input->area.h > 400 ? 38 : 24);
         rect_take_top(room, 5);
-        TextStyle style = {TEXT_SIZE_DENSE, .color = diagram->colors.text2};
+        TextStyle style = {RESHARD_TEXT, .color = diagram->colors.text2};
         if (is_now) style = (TextStyle){20, .weight = WEIGHT_BOLD};
         diagram_label(diagram, (Point){room->x, rect_center(bar.rect).y}, style, "%s",
                       names[bar.which]);
-        rect_take_left(&bar.rect, gutter);
+        rect_take_left(&bar.rect, GUTTER);
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, names[bar.which]);
         draw_runs(&bar, false);
         draw_runs(&bar, true);
-        if (is_now) draw_unserved(&bar);
         draw_borders(&bar);
-        draw_names(&bar);
+        if (!is_now || !draw_unserved(&bar)) draw_names(&bar);
         if (is_now) draw_cursor(&bar);
     }
 }

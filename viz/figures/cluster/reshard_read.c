@@ -8,14 +8,6 @@
 
 #define STALL_LEAST (2 * SIM_SEC)
 
-void reshard_add(PairProgress *sum, const PairProgress *pair)
-{
-    sum->planned += pair->planned;
-    sum->moved += pair->moved;
-    sum->keys += pair->keys;
-    sum->is_active = sum->is_active || pair->is_active;
-}
-
 ReshardCopy reshard_copy(const Model *model, const SlotMigration *migration)
 {
     AtomicModel move = model_atomic_move(model, migration, SLOT_COUNT);
@@ -46,12 +38,11 @@ FigureText reshard_stall(const FigureInput *input, const SlotMigration *migratio
     return bands_text("no progress for %u s", (unsigned)((now.time - last) / SIM_SEC));
 }
 
-static void add_host(ReshardRow *row, HostId host, const PairProgress *pair)
+static void add_host(ReshardSide *side, HostId host, const PairProgress *pair)
 {
-    uint32_t at = row->host_count;
-    while (at > 0 && row->hosts[at - 1] != host) at--;
-    if (at == 0) row->hosts[row->host_count++] = host;
-    reshard_add(&row->sums[host], pair);
+    if (!bitset_has(side->members, host)) side->hosts[side->host_count++] = host;
+    bitset_add(side->members, host);
+    side->planned[host] += pair->planned;
 }
 
 static void read_progress(Reshard *self)
@@ -68,7 +59,6 @@ static void read_progress(Reshard *self)
         if (one.open_slot < SLOT_COUNT) all->open_slot = one.open_slot;
         all->planned += one.planned;
         all->moved += one.moved;
-        all->keys += one.keys;
         all->is_atomic = one.is_atomic;
         self->has_plan = self->has_plan && one.planned > 0;
         for (uint32_t i = 0; i < one.pairs.count; i++) {
@@ -150,65 +140,20 @@ static void read_hues(Reshard *self)
     figure_color_targets(self->diagram, model, &self->progress);
 }
 
-/* Counts each host's slots before, now and as planned. A slot counts for its source until its move is complete. */
+/* Counts each host's slots before, now and as planned. */
 static void read_shares(Reshard *self)
 {
     for (ReshardBar bar = 0; bar < BAR_COUNT; bar++) {
         for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
             if (self->owners[bar][slot] != HOST_NONE) self->shares[bar][self->owners[bar][slot]]++;
     }
-    if (!self->has_plan || self->progress.status != MIGRATION_RUNNING) return;
+    /* `scale` chooses its slots again after each step, but keeps the totals. Those of several plans can overlap. */
+    if (!self->has_plan || self->progress.status != MIGRATION_RUNNING || self->first != self->last)
+        return;
     for (uint32_t host = 0; host < self->input->model->hosts.count; host++) {
-        const PairProgress *in = &self->targets.sums[host], *out = &self->sources.sums[host];
-        uint32_t before = self->shares[BAR_BEFORE][host];
-        if (before + in->planned < out->planned || before + in->moved < out->moved) continue;
-        self->shares[BAR_NOW][host] = (uint16_t)(before + in->moved - out->moved);
-        if (self->first == self->last) /* the plans of several migrations can overlap */
-            self->shares[BAR_PLAN][host] = (uint16_t)(before + in->planned - out->planned);
-    }
-}
-
-/* Sorts the sources, or the targets, by their first migrating slot. */
-static void sort_row(const Reshard *self, ReshardRow *row, ReshardBar bar)
-{
-    uint16_t rank[HOSTS_MAX] = {0}; /* a host with a higher rank goes further left */
-    for (uint32_t slot = SLOT_COUNT; slot-- > 0;) {
-        HostId owner = self->owners[bar][slot];
-        if (owner != HOST_NONE && bitset_has(self->moving, slot))
-            rank[owner] = (uint16_t)(SLOT_COUNT - slot);
-    }
-    for (uint32_t i = 1; i < row->host_count; i++) {
-        HostId host = row->hosts[i];
-        uint32_t at = i;
-        for (; at > 0 && rank[row->hosts[at - 1]] < rank[host]; at--)
-            row->hosts[at] = row->hosts[at - 1];
-        row->hosts[at] = host;
-    }
-}
-
-static void reverse_row(ReshardRow *row)
-{
-    for (uint32_t i = 0, k = row->host_count - 1; i < k; i++, k--) {
-        HostId host = row->hosts[i];
-        row->hosts[i] = row->hosts[k];
-        row->hosts[k] = host;
-    }
-}
-
-/* Orders sources and targets so that no arrows cross: as in the migration's plan, which finishes one node before it
- * begins the next, or by slot if either row has only one column. */
-void reshard_order(Reshard *self)
-{
-    ReshardRow *sources = &self->sources, *targets = &self->targets;
-    bool has_pairs = sources->host_count > 1 && targets->host_count > 1 &&
-                     sources->count + targets->count > 2 &&
-                     self->progress.pairs.count <= RESHARD_PAIRS_MAX;
-    if (!has_pairs && (sources->count == 1 || targets->count == 1)) {
-        sort_row(self, sources, BAR_BEFORE);
-        sort_row(self, targets, BAR_PLAN);
-    } else if (sources->hosts[0] > sources->hosts[sources->host_count - 1]) {
-        reverse_row(sources);
-        reverse_row(targets);
+        uint32_t most = self->shares[BAR_BEFORE][host] + self->targets.planned[host];
+        if (most >= self->sources.planned[host])
+            self->shares[BAR_PLAN][host] = (uint16_t)(most - self->sources.planned[host]);
     }
 }
 
@@ -221,20 +166,7 @@ void reshard_read(Reshard *self)
     read_hues(self);
 }
 
-bool reshard_is_drained(const Reshard *self, HostId host)
+bool reshard_takes_part(const Reshard *self, HostId host)
 {
-    const PairProgress *sent = &self->sources.sums[host];
-    const Model *model = self->input->model;
-    return sent->moved > 0 && figure_node_look(model, host).role == NODE_REPLICATES &&
-           model_shard_of(model, host) != self->shards[host];
-}
-
-NodeLook reshard_look(const Reshard *self, HostId host)
-{
-    const PairProgress *sent = &self->sources.sums[host];
-    NodeLook look = figure_node_look(self->input->model, host);
-    if (look.role != NODE_REPLICATES) look.shard = self->shards[host];
-    if (look.role != NODE_OWNS_SLOTS && sent->moved > 0 && sent->moved >= sent->planned)
-        look.is_down = false; /* a node that gave up all slots is shut down on purpose */
-    return look;
+    return bitset_has(self->sources.members, host) || bitset_has(self->targets.members, host);
 }

@@ -66,21 +66,21 @@ static void append_script_options(const FigureInput *input, Text *rows)
     }
 }
 
-/* Selects the layout of a migration during its episode, and during that of a crash that interrupts it. */
+/* Selects the layout of a migration while it runs, and afterwards until something else happens to the cluster. */
 static void append_migration(const FigureInput *input, const RunScreen *screen, Text *rows)
 {
-    const Episode *episode = run_screen_episode(screen);
-    bool is_first = screen->steps.items[screen->step].episode == 0;
-    const Episode *shown = episode->kind == EPISODE_FAULT && !is_first ? episode - 1 : episode;
-    if (shown->kind != EPISODE_MIGRATION || shown->record == 0) return;
-    const SlotMigration *last = migrations_last(&input->index->facts->migrations, shown->end.seq);
-    if (shown != episode && (!last || migration_status(last, shown->end) != MIGRATION_RUNNING))
+    const SlotMigration *last = migrations_last(&input->index->facts->migrations, input->end.seq);
+    if (!last) return;
+    bool is_running = migration_status(last, input->end) == MIGRATION_RUNNING;
+    if (screen->is_endless && !is_running && input->end.time >= last->end.time + RESULT_SPAN)
         return;
-    if (screen->is_endless && last && migration_status(last, input->end) != MIGRATION_RUNNING &&
-        input->end.time >= last->end.time + RESULT_SPAN)
-        return;
-    text_append(rows, "migration\t%" PRIu64 "\n", shown->record);
-    if (shown != episode) text_append(rows, "crash\t%" PRIu64 "\n", episode->begin.seq);
+    const Episode *shown = run_screen_episode(screen);
+    for (uint32_t i = screen->steps.items[screen->step].episode;
+         i > 0 && shown->kind != EPISODE_MIGRATION; i--, shown--) {
+        if (!is_running && shown->kind != EPISODE_SAY && shown->kind != EPISODE_QUESTION) return;
+    }
+    if (shown->kind == EPISODE_MIGRATION && shown->record > 0)
+        text_append(rows, "migration\t%" PRIu64 "\n", shown->record);
 }
 
 static void choose_cluster(FigureInput *input, RunScreen *screen)
