@@ -304,6 +304,23 @@ static bool draws_keys_at(SimTime time)
     return diagram_find(&layer->diagram, OBJECT_SHAPE, 0, "migrated keys") != NULL;
 }
 
+static void no_key_leaves_a_source_that_has_finished(void)
+{
+    bench_open(&bench, "local c = cluster { primaries = 3, keys = 50000, formed = true } "
+                       "c:reshard { slots = '4461-6460', to = c.n3 } wait '1s'");
+    run_complete(app);
+    const MovedSlot *last = &app->index.facts->migrations.list.items[0].moves.items[999];
+    uint32_t before = 0, after = 0;
+    CU_ASSERT_FATAL(last[0].from == 0 && last[1].from == 1);
+    for (SimSpan gap = SIM_MS; gap < 200 * SIM_MS; gap += 20 * SIM_MS) {
+        before += draws_keys_at(last->time - gap);
+        after += draws_keys_at(last->time + gap);
+    }
+    CU_ASSERT(before > 0);
+    CU_ASSERT_EQUAL(after, 0);
+    bench_close(&bench);
+}
+
 static void no_key_travels_after_a_fault_has_stopped_its_migration(void)
 {
     static const char *const faults[] = {"c.n3:kill()", "c.n3:freeze()", "c.n1:power_off()",
@@ -332,5 +349,6 @@ void test_protocol_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the protocol on the stage", NULL, NULL);
     CU_ADD_TEST(suite, the_picture_of_random_runs_is_true);
+    CU_ADD_TEST(suite, no_key_leaves_a_source_that_has_finished);
     CU_ADD_TEST(suite, no_key_travels_after_a_fault_has_stopped_its_migration);
 }

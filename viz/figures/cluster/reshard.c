@@ -24,14 +24,6 @@ bool reshard_label(Diagram *diagram, Point at, TextStyle style, const char *text
     return true;
 }
 
-void reshard_meter(Diagram *diagram, Rect rect, uint32_t moved, uint32_t planned, Color color)
-{
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "progress");
-    draw_rect(&diagram->list, rect, rect.h / 2, diagram->colors.line2, STROKE_NONE);
-    if (moved < planned) rect.w = fmaxf(rect.w * (float)moved / (float)planned, rect.h);
-    if (moved > 0) draw_rect(&diagram->list, rect, rect.h / 2, color, STROKE_NONE);
-}
-
 /* --- the header --- */
 
 static void draw_progress(const Reshard *self, Rect rect)
@@ -44,10 +36,10 @@ static void draw_progress(const Reshard *self, Rect rect)
     FigureText text =
         self->has_plan ? bands_text("%s of %s moved", count_text(progress->moved).chars, all.chars)
                        : bands_text("%s moved", all.chars);
-    bool is_copying = progress->moved == 0 && self->copy.text.chars[0];
+    bool is_copying = progress->moved == 0 && self->copy.chars[0];
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "progress");
     diagram_text(diagram, (Point){rect_right(rect), rect_center(rect).y}, style,
-                 is_copying ? self->copy.text.chars : text.chars);
+                 is_copying ? self->copy.chars : text.chars);
     /* The bar leaves room for the longest count, so that it does not move. */
     rect_take_right(
         &rect,
@@ -55,10 +47,13 @@ static void draw_progress(const Reshard *self, Rect rect)
             diagram, style,
             bands_text("0%s of %s moved", count_text(progress->planned).chars, all.chars).chars) +
             6);
-    if (self->has_plan && !is_copying && rect.w > 30)
-        reshard_meter(diagram,
-                      rect_inset(rect_take_right(&rect, fminf(rect.w, 160)), 0, rect.h / 2 - 7),
-                      progress->moved, progress->planned, diagram->colors.text);
+    if (!self->has_plan || is_copying || rect.w < 30) return;
+    Rect bar = rect_inset(rect_take_right(&rect, fminf(rect.w, 160)), 0, rect.h / 2 - 7);
+    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "progress");
+    draw_rect(&diagram->list, bar, bar.h / 2, diagram->colors.line2, STROKE_NONE);
+    bar.w = fmaxf(bar.w * fminf((float)progress->moved / (float)progress->planned, 1), bar.h);
+    if (progress->moved > 0)
+        draw_rect(&diagram->list, bar, bar.h / 2, diagram->colors.text, STROKE_NONE);
 }
 
 /* Returns why the migration does not go on, or "". */

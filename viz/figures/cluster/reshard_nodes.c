@@ -38,7 +38,7 @@ static void find_heads(const Reshard *self, HostId *heads)
 {
     const Model *model = self->input->model;
     const FaultList *faults = &self->input->index->facts->faults;
-    HostId primaries[HOSTS_MAX];
+    NodeId primaries[HOSTS_MAX];
     model_primaries_at(model, self->first->begin.seq, primaries);
     for (uint32_t host = 0; host < HOSTS_MAX; host++)
         heads[host] = host < model->hosts.count && !figure_is_client(self->input, (HostId)host)
@@ -51,8 +51,8 @@ static void find_heads(const Reshard *self, HostId *heads)
             heads[fault->host] = HOST_NONE;
     }
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        HostId primary = primaries[host];
-        if (heads[host] != HOST_NONE && primary != HOST_NONE && primaries[primary] == HOST_NONE &&
+        HostId primary = figure_host_of(model, primaries[host]);
+        if (heads[host] != HOST_NONE && primary != HOST_NONE && primaries[primary] == NODE_NONE &&
             heads[primary] == primary)
             heads[host] = primary;
     }

@@ -19,21 +19,13 @@ typedef struct ReshardSide {
     uint32_t planned[HOSTS_MAX]; /* by host: the slots that it is to give or get */
 } ReshardSide;
 
-/* The keys that a running atomic migration has copied to its target, which does not own their slots yet. */
-typedef struct ReshardCopy {
-    HostId source, target; /* HOST_NONE if no copy is running */
-    SlotsId slots;
-    float part;
-    FigureText text; /* "1,200 of 7,318 keys copied", or "" */
-} ReshardCopy;
-
 typedef struct Reshard {
     Diagram *diagram;
     const FigureInput *input;
     const SlotMigration *first, *last; /* all migrations in this range are shown as one */
     MigrationProgress progress; /* the sum of the shown migrations; a pair of nodes may repeat */
     bool has_plan;
-    ReshardCopy copy;
+    FigureText copy; /* while an atomic migration copies: "1,200 of 7,318 keys copied"; else "" */
     HostId owners[BAR_COUNT][SLOT_COUNT];
     uint16_t shares[BAR_COUNT][HOSTS_MAX]; /* each host's slot count: in each bar */
     uint64_t moving[BITSET_WORDS(SLOT_COUNT)];
@@ -44,7 +36,6 @@ typedef struct Reshard {
 
 /* Reads slot owners, sources and targets, and sets the palette. `diagram`, `input`, `first` and `last` must be set. */
 void reshard_read(Reshard *self);
-ReshardCopy reshard_copy(const Model *model, const SlotMigration *migration);
 /* Returns "no progress for 5 s" if the trace shows none for a running migration for some time, else "". */
 FigureText reshard_stall(const FigureInput *input, const SlotMigration *migration);
 bool reshard_takes_part(const Reshard *self, HostId host); /* as a source or a target */
@@ -52,7 +43,6 @@ bool reshard_takes_part(const Reshard *self, HostId host); /* as a source or a t
 FigureText reshard_count(uint64_t count, const char *noun); /* "1 key", "3,125 keys" */
 /* Draws the label only if it fits into style.width. */
 bool reshard_label(Diagram *diagram, Point at, TextStyle style, const char *text);
-void reshard_meter(Diagram *diagram, Rect rect, uint32_t moved, uint32_t planned, Color color);
 
 /* Draws the three slot bars at the top of *room, and takes their height from it. */
 void reshard_draw_bars(const Reshard *self, Rect *room);

@@ -8,18 +8,17 @@
 
 #define STALL_LEAST (2 * SIM_SEC)
 
-ReshardCopy reshard_copy(const Model *model, const SlotMigration *migration)
+static FigureText copy_text(const Model *model, const SlotMigration *migration)
 {
     AtomicModel move = model_atomic_move(model, migration, SLOT_COUNT);
     if (!move.is_there || move.keys == 0 || move.taken != SIM_TIME_NEVER ||
         move.released != SIM_TIME_NEVER ||
         migration_status(migration, (Moment){model->state.seq, model->time}) != MIGRATION_RUNNING)
-        return (ReshardCopy){HOST_NONE, .target = HOST_NONE};
+        return (FigureText){""};
     uint32_t keys =
         move.came > move.keys ? move.came : move.keys; /* clients add keys during the copy */
-    return (ReshardCopy){move.source, move.target, move.set, (float)move.came / (float)keys,
-                         bands_text("%s of %s copied", count_text(move.came).chars,
-                                    reshard_count(keys, "key").chars)};
+    return bands_text("%s of %s copied", count_text(move.came).chars,
+                      reshard_count(keys, "key").chars);
 }
 
 FigureText reshard_stall(const FigureInput *input, const SlotMigration *migration)
@@ -159,7 +158,7 @@ static void read_shares(Reshard *self)
 
 void reshard_read(Reshard *self)
 {
-    self->copy = reshard_copy(self->input->model, self->last);
+    self->copy = copy_text(self->input->model, self->last);
     read_progress(self);
     read_owners(self);
     read_shares(self);

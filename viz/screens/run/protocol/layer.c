@@ -242,7 +242,7 @@ void protocol_draw_over(ProtocolLayer *layer, const Diagram *still, const DrawLi
         bool is_slow = protocol_is_in_wave(layer);
         protocol_draw_key(layer, still);
         draw_links(layer);
-        if (!is_slow) protocol_draw_requests(layer);
+        if (!is_slow) protocol_draw_requests(layer, still);
         protocol_draw_heartbeats(layer, is_slow ? 0.3F : 1);
     }
     /* A still figure that has messages of its own, such as refused votes, needs no further arrows. */

@@ -155,7 +155,7 @@ void protocol_draw_key(ProtocolLayer *layer, const Diagram *still);
 void protocol_draw_numbers(ProtocolLayer *layer, const Diagram *still);
 void protocol_draw_timers(ProtocolLayer *layer, const Diagram *still);
 void protocol_draw_pings(ProtocolLayer *layer); /* those whose timers have been drawn */
-void protocol_draw_requests(ProtocolLayer *layer);
+void protocol_draw_requests(ProtocolLayer *layer, const Diagram *still);
 void protocol_draw_heartbeats(ProtocolLayer *layer, float alpha);
 void protocol_draw_disc(Diagram *diagram, Point center, Point ahead, MsgKind kind, Color color);
 void protocol_draw_decisive(ProtocolLayer *layer);

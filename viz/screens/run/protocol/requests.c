@@ -1,6 +1,7 @@
 /* requests.c -- draws the results of the clients' requests, and migrated keys, as marks that travel; see protocol.h. */
 #include "viz/screens/run/protocol/protocol.h"
 
+#include "viz/figures/cluster/reshard.h"
 #include "viz/scene/real.h"
 #include "viz/ui/rect.h"
 
@@ -149,35 +150,23 @@ static void draw_real_clients(ProtocolLayer *layer, SimTime from)
     }
 }
 
-/* Keys trail behind the run too, so they could be shown on a path that no key can take any more. */
-static bool can_migrate(const TraceState *state, const KeysMoved *move)
-{
-    return state_runs_node(&state->hosts.items[move->from]) &&
-           state_runs_node(&state->hosts.items[move->to]) &&
-           !rules_cut_path(state->rules.items, state->rules.count, move->from, move->to);
-}
-
-static void draw_keys(ProtocolLayer *layer, SimTime from)
+/* Keys trail behind the run, so they are drawn only on the arrow of a move that is still in progress. */
+static void draw_keys(ProtocolLayer *layer, const Diagram *still, SimTime from)
 {
     Diagram *diagram = &layer->diagram;
     const KeysMoved *moves = layer->index->moves.items;
     uint32_t end = array_until(&layer->index->moves, layer->model->state.seq), first, with_keys = 0;
     array_search(first, 0, end, moves[first].time < from);
-    HostBits sources = {{0}}; /* those that have not handed over to the next source yet */
-    for (uint32_t i = first; i < end; i++) {
-        with_keys += moves[i].keys > 0;
-        if (i + 1 == end || moves[i].time + layer->flight / 4 > layer->model->time)
-            bitset_add(sources.words, moves[i].from);
-    }
+    for (uint32_t i = first; i < end; i++) with_keys += moves[i].keys > 0;
     uint32_t one_in = protocol_thinning(with_keys, DRAWN_MAX / 2);
     for (uint32_t i = (first + one_in - 1) / one_in * one_in; i < end; i += one_in) {
-        if (moves[i].keys == 0 || !hosts_has(&sources, moves[i].from) ||
-            !protocol_shows_traffic(layer, moves[i].from, moves[i].to) ||
-            !can_migrate(&layer->model->state, &moves[i]))
+        if (moves[i].keys == 0 || !protocol_shows_traffic(layer, moves[i].from, moves[i].to))
             continue;
-        Route route = route_between(layer, moves[i].from, moves[i].to, false);
-        route.bend = point_between(route.from, route.to, 0.5F); /* as the migration's arrow runs */
-        Point at = route_point(&route, part_of(layer, moves[i].time));
+        const DiagramObject *arrow = reshard_active_arrow(still, moves[i].from, moves[i].to);
+        if (!arrow) continue;
+        const Point *path = still->paths.items + arrow->path_first;
+        Point at = path_point(path, arrow->path_count,
+                              path_length(path, arrow->path_count) * part_of(layer, moves[i].time));
         Rect key = {at.x - 9, at.y - 6, 18, 12};
         if (!protocol_is_free(layer, key)) continue;
         diagram_object(diagram, OBJECT_SHAPE, moves[i].from, "migrated keys");
@@ -185,12 +174,12 @@ static void draw_keys(ProtocolLayer *layer, SimTime from)
     }
 }
 
-void protocol_draw_requests(ProtocolLayer *layer)
+void protocol_draw_requests(ProtocolLayer *layer, const Diagram *still)
 {
     SimTime now = layer->model->time;
     SimSpan span = SLOWNESS * layer->flight;
     draw_redirects(layer, now > 2 * span ? now - 2 * span : 0);
     draw_results(layer, now > span ? now - span : 0);
     draw_real_clients(layer, now > span ? now - span : 0);
-    if (layer->observer == HOST_NONE) draw_keys(layer, now > span ? now - span : 0);
+    draw_keys(layer, still, now > span ? now - span : 0);
 }
