@@ -34,11 +34,14 @@ static void describe(Checker *checker, App *app, Text *figure, Text *words)
 {
     app_frame(app, checker->metrics);
     RequestTotals totals = requests_totals(app->index.measure, ALL_CLIENTS, app->time);
-    const Caption *caption = &app->run.screen.caption;
+    /* The words on the screen are those of the whole step, which screen.c checks. */
+    Caption caption = {0};
+    episodes_caption_at(app->run.screen.episodes, &app->model.state, app->time, &caption);
     draw_dump(&app_still(app)->list, figure);
-    text_append(words, "%s %s (%s, %s, %s)", text_chars(&caption->event),
-                text_chars(&caption->effect), count_text(totals.served).chars,
+    text_append(words, "%s %s (%s, %s, %s)", text_chars(&caption.event),
+                text_chars(&caption.effect), count_text(totals.served).chars,
                 count_text(totals.waiting).chars, count_text(totals.failed).chars);
+    caption_deinit(&caption);
 }
 
 static void check_same(Checker *checker, App *app, const Text *played_figure,
@@ -105,10 +108,8 @@ static void check_end(Checker *checker)
     const App *app = checker->app;
     ClientImpact impact = impact_of_trace(app->source.trace, SIM_TIME_NEVER);
     RequestTotals totals = requests_totals(app->index.measure, ALL_CLIENTS, app->time);
-    uint32_t episodes;
-    episodes_list(app->run.screen.episodes, &episodes);
-    if (app->run.screen.chapters.count != episodes)
-        report(checker, "the chapters are not the episodes");
+    if (app->time > 0 && app->run.screen.span.to != app->time)
+        report(checker, "the time bar does not end with the run");
     if (totals.served != impact.requests - impact.failed ||
         totals.failed != impact.failed - impact.pending || totals.hanging < impact.pending)
         report(checker, "the totals differ from the impact of the run");

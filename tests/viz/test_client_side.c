@@ -106,16 +106,14 @@ static void metrics_count_failures_as_the_time_bar_does(void)
         "local c = cluster { primaries = 3, replicas = 0, node_timeout = '1s', formed = true }\n"
         "c:client { name = 'shop', rate = 20, keys = 'k:{1..50}' }\n"
         "wait '3s' c.n1:freeze() wait '9s'\n");
-    Content bar = {0}, tab = {0};
-    char words[48];
+    Content tab = {0};
     draw_metrics(&play, 11500 * SIM_MS);
-    time_bar_content(&play.view.screen, &bar);
+    RequestTotals totals =
+        requests_totals(play.view.screen.source->index->measure, ALL_CLIENTS, 11500 * SIM_MS);
     details_content(&play.view.screen, &tab);
     CU_ASSERT_STRING_EQUAL_FATAL(text_chars(&tab.items.items[4].text), "Failed requests");
-    snprintf(words, sizeof(words), " waiting, %s failed.", text_chars(&tab.items.items[4].value));
-    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&bar.items.items[0].text), words));
-    CU_ASSERT_PTR_NULL(strstr(text_chars(&bar.items.items[0].text), " 0 waiting"));
-    content_deinit(&bar);
+    CU_ASSERT_STRING_EQUAL(text_chars(&tab.items.items[4].value), count_text(totals.failed).chars);
+    CU_ASSERT(totals.hanging > 0);
     content_deinit(&tab);
     script_view_close(&play);
 }

@@ -83,10 +83,6 @@ static void a_newcomer_gets_a_simplified_view_with_a_next_step(void)
     CU_ASSERT(!bench_says(&bench, "and restart it"));
     bench_play(&bench, 12000);
     CU_ASSERT(bench_says(&bench, "click n1 and restart it"));
-    CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_TOGGLE_DETAILS, 0));
-
-    click_on(&bench, RUN_SHOW_ALL, 0);
-    bench_play(&bench, 100);
     CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, RUN_TOGGLE_DETAILS, 0));
     bench_close(&bench);
 }

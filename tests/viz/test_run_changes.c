@@ -56,7 +56,8 @@ static void the_preview_of_a_cut_counts_no_crashed_voter(void)
     bench_play(&bench, 500);
     click_on(&bench, RUN_CUT_MODE, 0);
     click_on(&bench, RUN_SELECT, N3);
-    CU_ASSERT(bench_says(&bench, "1 of 3 voters, the other side 1. Neither side has a majority."));
+    CU_ASSERT(
+        bench_says(&bench, "1 of 3 primaries, the other side 1. Neither side has a majority."));
     bench_close(&bench);
 }
 
@@ -90,11 +91,13 @@ static void a_preview_counts_only_the_voters_that_stay_connected(void)
     act(&bench, RUN_CUT_MODE, 0);
     act(&bench, RUN_SELECT, N2);
     frame(&bench);
-    CU_ASSERT(bench_says(&bench, "1 of 3 voters, the other side 1. Neither side has a majority."));
+    CU_ASSERT(
+        bench_says(&bench, "1 of 3 primaries, the other side 1. Neither side has a majority."));
 
     act(&bench, RUN_SELECT, N1);
     frame(&bench);
-    CU_ASSERT(bench_says(&bench, "1 of 3 voters, the other side 1. Neither side has a majority."));
+    CU_ASSERT(
+        bench_says(&bench, "1 of 3 primaries, the other side 1. Neither side has a majority."));
     bench_close(&bench);
 }
 
@@ -108,7 +111,7 @@ static void a_replaced_primary_is_no_voter_in_a_preview_or_a_meter(void)
     act(&bench, RUN_CUT_MODE, 0);
     act(&bench, RUN_SELECT, N2);
     frame(&bench);
-    CU_ASSERT(bench_says(&bench, "This side has 1 of 3 voters, the other side 2."));
+    CU_ASSERT(bench_says(&bench, "This side has 1 of 3 primaries, the other side 2."));
 
     act(&bench, RUN_CUT_MODE, 0);
     bench_command(&bench, RUN_CRASH, N3);
@@ -127,7 +130,7 @@ static void a_line_cuts_off_the_hosts_of_its_preview(void)
 
     drag_along(&bench, line, ARRAY_LENGTH(line));
     CU_ASSERT(bench_says(&bench, "Cut off n3, n6 and shop."));
-    CU_ASSERT(bench_says(&bench, "This side has 1 of 3 voters, the other side 2."));
+    CU_ASSERT(bench_says(&bench, "This side has 1 of 3 primaries, the other side 2."));
     CU_ASSERT_EQUAL(app->model.state.rules.count, 0);
     drop(&bench, line[0], line[2]);
 
@@ -685,24 +688,6 @@ static void the_cluster_returns_after_a_finished_or_stopped_migration(void)
     }
 }
 
-static void a_crowded_time_bar_names_its_failovers(void)
-{
-    uint32_t labels = 0;
-    open_free_play();
-    for (HostId host = N1; host <= (HostId)N2; host++) {
-        bench_command(&bench, RUN_CRASH, host);
-        go(&bench, app->time + 12 * SIM_SEC);
-        bench_command(&bench, RUN_RESTART, host);
-        go(&bench, app->time + 5 * SIM_SEC);
-    }
-    Text dump = {0};
-    draw_dump(time_bar_draw_alone(screen, 900), &dump);
-    for (const char *at = text_chars(&dump); (at = strstr(at, "over")); at++) labels++;
-    text_deinit(&dump);
-    CU_ASSERT_EQUAL(labels, 2);
-    bench_close(&bench);
-}
-
 static void the_terminal_changes_the_figure_only_with_its_first_command(void)
 {
     open_free_play();
@@ -812,7 +797,6 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, an_uninvolved_node_stays_in_place_through_a_failover);
     CU_ADD_TEST(suite, heal_and_undo_stay_in_place_beside_meters_and_panels);
     CU_ADD_TEST(suite, the_cluster_returns_after_a_finished_or_stopped_migration);
-    CU_ADD_TEST(suite, a_crowded_time_bar_names_its_failovers);
     CU_ADD_TEST(suite, the_terminal_changes_the_figure_only_with_its_first_command);
     CU_ADD_TEST(suite, no_frame_visits_all_keys_of_a_node);
 }

@@ -80,15 +80,15 @@ static void keys_step_and_dragging_scrubs(void)
 
     Point at = rect_center(rect_of(RUN_SCRUB, 0));
     app_input(app, &(Input){.kind = INPUT_MOUSE_DOWN, .button = BUTTON_LEFT, .at = at});
-    at = (Point){rect_center(rect_of(LESSON_GO_TO, 0)).x, 0};
+    at = (Point){screen->axis.x + screen->axis.w / 16, 0};
     app_input(app, &(Input){.kind = INPUT_MOUSE_MOVE, .buttons = BUTTON_LEFT, .at = at});
     app_input(app, &(Input){.kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = at});
-    CU_ASSERT_EQUAL(app->time, SIM_SEC);
+    CU_ASSERT_EQUAL(app->time, 22 * SIM_SEC / 16);
     type(&bench, "v");
     frame(&bench);
     CU_ASSERT(app->ui.has_panel && bench_says(&bench, "3 primaries"));
     type(&bench, "v ");
-    CU_ASSERT(run_is_shown(app) && app->time == SIM_SEC && !app->ui.paused);
+    CU_ASSERT(run_is_shown(app) && app->time == 22 * SIM_SEC / 16 && !app->ui.paused);
     bench_close(&bench);
 }
 
@@ -144,18 +144,20 @@ static void a_stored_trace_is_replayed_for_a_crash(void)
     bench_close(&bench);
 }
 
-static void a_question_waits_and_hides_later_chapters(void)
+static void a_question_waits_and_hides_later_steps(void)
 {
     open_run(CLUSTER "predict { 'Which?', choices = { 'A replica', 'None' }, answer = 1 } "
                      "c.n1:kill() wait '5s'");
     work();
-    CU_ASSERT_EQUAL(screen->chapters.count, 2);
+    CU_ASSERT_PTR_NULL(find_hit(&bench, LESSON_GO_TO, 2));
+    CU_ASSERT_NOT_EQUAL(screen->span.to, 7 * SIM_SEC);
     for (int i = 0; i < 200; i++) run_pass_time(app, 100, NULL);
     CU_ASSERT(kind() == EPISODE_QUESTION && status(&bench, 0) == PROCESS_RUNNING);
     click_on(&bench, LESSON_CHOOSE, 1);
     press(&bench, KEY_END);
     frame(&bench);
-    CU_ASSERT_EQUAL(screen->chapters.count, screen->steps.count);
+    CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, LESSON_GO_TO, 2));
+    CU_ASSERT_EQUAL(screen->span.to, 7 * SIM_SEC);
     CU_ASSERT_STRING_EQUAL(text_chars(&screen->note), "**Correct.** The answer: A replica");
     bench_close(&bench);
 }
@@ -340,21 +342,6 @@ static void each_target_keeps_its_colour_on_the_end_card(void)
     bench_close(&bench);
 }
 
-static void the_legend_counts_the_waiting_requests(void)
-{
-    char text[48];
-    open_run(crash);
-    work();
-    run_seek(app, 2950 * SIM_MS);
-    frame(&bench);
-    unsigned waiting = 0;
-    for (uint32_t i = 0; i < app->model.state.hosts.count; i++)
-        waiting += (unsigned)app->model.state.hosts.items[i].observed.waiting;
-    snprintf(text, sizeof(text), "\"%u waiting\"", waiting);
-    CU_ASSERT(has_text(time_bar_draw_alone(screen, 1200), text));
-    bench_close(&bench);
-}
-
 static void the_strip_has_no_served_request_while_the_cluster_is_down(void)
 {
     RequestBin bin = {{0}};
@@ -367,32 +354,23 @@ static void the_strip_has_no_served_request_while_the_cluster_is_down(void)
     bench_close(&bench);
 }
 
-static void the_present_chapter_of_a_crowded_bar_has_its_label(void)
+static void the_time_bar_names_the_last_action_at_its_time(void)
 {
+    static const struct {
+        const char *name;
+        SimTime seconds;
+    } actions[] = {{"n1 crashes", 2}, {"n1 returns", 8}, {"n2 freezes", 11}, {"n2 resumes", 17}};
     open_run(CLUSTER "c.n1:kill() wait '6s' c.n1:restart() wait '3s' c.n2:freeze() wait '6s' "
-                     "c.n2:thaw() wait '3s'");
+                     "c.n2:thaw() wait '83s'");
     work();
-    CU_ASSERT(screen->chapters.count >= 10);
-    for (uint32_t step = 0; step < screen->steps.count; step++) {
-        run_go_to(app, step, true);
-        CU_ASSERT(has_text(time_bar_draw_alone(screen, 700), run_screen_episode(screen)->label));
-    }
-    bench_close(&bench);
-}
-
-static void every_chapter_has_a_label_or_a_number(void)
-{
-    open_run(CLUSTER "c.n1:kill() wait '6s' c.n1:restart() wait '3s' c.n2:freeze() wait '6s' "
-                     "c.n2:thaw() wait '3s'");
-    work();
-    for (uint32_t step = 0; step < screen->steps.count; step++) {
-        run_go_to(app, step, true);
-        const DrawList *list = time_bar_draw_alone(screen, 1140);
-        uint32_t labels = 0;
-        for (uint32_t i = 0; i < list->items.count; i++)
-            labels += list->items.items[i].kind == DRAW_TEXT &&
-                      list->items.items[i].face == FONT_SANS_SEMIBOLD;
-        CU_ASSERT_EQUAL(labels, screen->chapters.count);
+    for (size_t i = 0; i < ARRAY_LENGTH(actions); i++) {
+        run_seek(app, actions[i].seconds * SIM_SEC + SIM_MS);
+        frame(&bench);
+        const DiagramObject *name =
+            diagram_find(&screen->surface->page, OBJECT_LABEL, HOST_NONE, actions[i].name);
+        float x = screen->axis.x + screen->axis.w * (float)actions[i].seconds / 100;
+        CU_ASSERT(name && name->bounds.x > x - 3 && name->bounds.x < x + 9);
+        CU_ASSERT_FALSE(has_text(&app->list, "Detection"));
     }
     bench_close(&bench);
 }
@@ -403,8 +381,8 @@ static void the_names_of_the_strip_are_beside_it(void)
     work();
     time_bar_draw_alone(screen, 1200);
     const DiagramObject *name =
-        diagram_find(&screen->surface->page, OBJECT_LABEL, HOST_NONE, "of shop");
-    CU_ASSERT(name && rect_right(name->bounds) <= screen->chapters.items[0].x);
+        diagram_find(&screen->surface->page, OBJECT_LABEL, HOST_NONE, "requests");
+    CU_ASSERT(name && rect_right(name->bounds) <= screen->axis.x);
     bench_close(&bench);
 }
 
@@ -692,7 +670,7 @@ static void a_long_start_is_loaded_past_its_peer_tables(void)
 }
 
 /* Lesson mode would run the whole script in search of a beat. */
-static void a_click_with_ctrl_chooses_a_chapter(void)
+static void a_click_with_ctrl_chooses_a_step(void)
 {
     open_run(crash);
     work();
@@ -713,7 +691,7 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, keys_step_and_dragging_scrubs);
     CU_ADD_TEST(suite, a_crash_in_the_past_changes_the_run_and_is_undone);
     CU_add_test(suite, "a stored trace", a_stored_trace_is_replayed_for_a_crash);
-    CU_ADD_TEST(suite, a_question_waits_and_hides_later_chapters);
+    CU_ADD_TEST(suite, a_question_waits_and_hides_later_steps);
     CU_ADD_TEST(suite, a_migration_has_four_steps_and_a_click_follows_a_slot);
     CU_ADD_TEST(suite, a_large_cluster_zooms);
     CU_ADD_TEST(suite, a_mass_crash_is_sliced_without_changing_the_run);
@@ -731,12 +709,10 @@ void test_walkthrough_suite(void)
     CU_ADD_TEST(suite, the_why_tab_gives_no_time_that_it_has_not_simulated);
     CU_ADD_TEST(suite, a_first_owner_keeps_its_colour_on_the_end_card);
     CU_ADD_TEST(suite, each_target_keeps_its_colour_on_the_end_card);
-    CU_ADD_TEST(suite, the_legend_counts_the_waiting_requests);
     CU_ADD_TEST(suite, the_strip_has_no_served_request_while_the_cluster_is_down);
     CU_ADD_TEST(suite, the_names_of_the_strip_are_beside_it);
-    CU_ADD_TEST(suite, the_present_chapter_of_a_crowded_bar_has_its_label);
-    CU_ADD_TEST(suite, every_chapter_has_a_label_or_a_number);
+    CU_ADD_TEST(suite, the_time_bar_names_the_last_action_at_its_time);
     CU_ADD_TEST(suite, drained_sources_stand_in_slot_order_and_are_explained);
     CU_ADD_TEST(suite, a_stored_trace_is_read_between_frames);
-    CU_ADD_TEST(suite, a_click_with_ctrl_chooses_a_chapter);
+    CU_ADD_TEST(suite, a_click_with_ctrl_chooses_a_step);
 }

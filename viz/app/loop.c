@@ -12,6 +12,8 @@
  * rest. A slow frame is followed by the next after FRAME_MS_MAX at the latest. */
 #define DRAW_SHARE   3U
 #define FRAME_MS_MAX 200U
+#define REST_MS      3000U /* in full screen, the buttons fade when the pointer has rested this long */
+#define FADE_MS      400.0F
 
 typedef struct Loop {
     Shell *shell;
@@ -23,6 +25,7 @@ typedef struct Loop {
     float scale;         /* the UI scale of the screens that have no desk_size */
     uint64_t frame_at;   /* wall ms at which the last frame began */
     uint32_t interval;   /* the wall ms from that frame to the next one */
+    uint64_t pointed_at; /* wall ms at which the pointer was last used */
 } Loop;
 
 /* A program started from the desktop has no terminal, so its desktop file sets SLOTSCOPE_DIALOG to get a dialog. */
@@ -127,6 +130,7 @@ static void give_input(Loop *loop, Input *input)
     if (input->kind == INPUT_KEY && input->key == KEY_PASTE) window_paste(&pasted);
     input->pasted =
         input->kind == INPUT_DROP ? window_dropped_file(loop->window) : text_chars(&pasted);
+    if (input->kind >= INPUT_MOUSE_MOVE && input->kind <= INPUT_MOUSE_UP) loop->pointed_at = begun;
     shell_input(shell, input);
     if (shell->reply_ms > 0)
         window_pause(shell->reply_ms -
@@ -143,6 +147,20 @@ static void take_input(Loop *loop, int timeout)
         give_input(loop, &input);
         if (input.kind == INPUT_MOUSE_UP || !loop->shell->drawn.list) break;
     }
+}
+
+/* Returns `due`, or less if the buttons must fade sooner. */
+static int fade_buttons(Loop *loop, int due)
+{
+    uint64_t now = window_milliseconds(loop->window);
+    bool is_full = window_is_fullscreen(loop->window);
+    if (!is_full) loop->pointed_at = now;
+    float left = (float)REST_MS - (float)(now - loop->pointed_at);
+    float fading = fminf(fmaxf(-left / FADE_MS, 0), 1);
+    loop->shell->is_dirty |= fading != loop->shell->fading;
+    loop->shell->fading = fading;
+    int next = (int)fmaxf(left, FRAME_MS);
+    return is_full && fading < 1 && (due == SHELL_IDLE || next < due) ? next : due;
 }
 
 static uint64_t milliseconds(void *window)
@@ -165,6 +183,7 @@ bool loop_run(Shell *shell, const Options *options)
         shell->wall.spare_ms = (uint32_t)rest_of_frame(&loop);
         int due = shell_work(shell);
         obey_requests(&loop);
+        due = fade_buttons(&loop, due);
         if (shell_is_dirty(shell) || due == FRAME_MS) due = due == 0 ? 0 : rest_of_frame(&loop);
         take_input(&loop, due);
     }

@@ -65,6 +65,8 @@ void render_attach(App *app, const Options *options, Painter *painter)
     /* An image, and any export with --tab, shows the screen as the window does, with its buttons. */
     app->ui.is_export = options->pictures.format != RENDER_PNG;
     app->lesson.screen.surface.is_export = app->ui.is_export && !options->app.has_tab;
+    app->run.screen.hides_time_bar =
+        app->lesson.screen.surface.is_export && options->pictures.format < RENDER_MP4;
 }
 
 void render_frame(App *app, Painter *painter)

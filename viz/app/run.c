@@ -71,6 +71,7 @@ static void jump_to(App *app, uint32_t step, Moment moment)
     run->screen.followed.count = run->wanted = 0;
     run->has_jumped = true;
     run->slowed_ms = 0;
+    run->screen.step_caption.is_playing = false;
     run->target.is_set = run->wants_time = false;
     move_to(app, moment);
 }
@@ -263,6 +264,7 @@ void run_notify(App *app, const char *format, ...)
     text_vappend(&app->run.screen.event, format, arguments);
     va_end(arguments);
     app->run.event_ms = 0;
+    app->run.leave_warning = LEAVE_UNWARNED;
     app->dirty = true;
 }
 
@@ -378,12 +380,11 @@ static void write_status(App *app)
     else if (is_seeking(run) || run->target.is_set) snprintf(status, size, "Seeking");
     else if (run->wants_time && run->wanted_time < SIM_TIME_MAX)
         snprintf(status, size, "%s: %.1f of %.1f s", work, read, (double)run->wanted_time / 1e9);
-    else if (run->wanted > 0 || run->wants_time || run->is_held_up)
+    else if (run->wanted > 0 || run->wants_time)
         snprintf(status, size, "%s: %.1f s so far", work, read);
     else if (!run->pending.action && !app->ui.paused && !app->ui.is_served &&
              (menu_is_open(app) || is_held(app)) && run->gesture != GESTURE_SCRUB)
         snprintf(status, size, "The clock waits");
-    else if (run->is_holding) snprintf(status, size, "The clock waits for the caption");
 }
 
 /* Opening the terminal leaves the figure as it is, unless the user must type addresses, or a command has run. */
@@ -409,6 +410,9 @@ static void bind_screen(App *app)
     screen->notice = lesson->work ? lesson->work->notice : NULL;
     screen->has_next_lesson = lesson->course.next_title[0] != '\0';
     screen->is_paused_lab = lesson->is_lab;
+    bool needs_buttons = app->ui.has_panel || is_held(app) || app_is_covered(app) ||
+                         app->shell->focus.action != HIT_NONE;
+    screen->fading = needs_buttons ? 0 : app->shell->fading;
     screen->hidden_after = screen->is_endless ? 0 : first_unanswered(app);
     screen->can_undo = run_can_undo(app);
     screen->has_acted = source->by_hand.count > 0;
@@ -451,11 +455,13 @@ static void play_next(App *app)
     app->run.has_jumped = had_slot || run_screen_slot(screen);
 }
 
-/* Plays the migration of one slot. Its steps are microseconds apart, so each is held for SLOT_STEP_MS. */
+/* Plays the migration of one slot. Its steps are microseconds apart, so each is held until its caption is read. */
 static void play_slot(App *app, const SlotWalk *slot)
 {
     uint32_t next = 0;
-    if (app->run.held_ms < SLOT_STEP_MS) return;
+    if (app->run.held_ms < SLOT_STEP_MS ||
+        app->run.held_ms < run_caption_reading_ms(&app->run.screen))
+        return;
     while (next < slot->count && !moment_is_after(slot->steps[next].at, now_of(app))) next++;
     if (next < slot->count) move_to(app, slot->steps[next].at);
     else if (app->run.screen.followed.count > 0) run_stop_following(app);
@@ -484,15 +490,25 @@ static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
     SimTime before = app->time;
     Moment shown = now_of(app);
     uint32_t step = screen->step;
-    screen->is_lagging = live_run_for(app, wall_ms, 0, wall) == PACE_REAL;
+    bool is_real = live_run_for(app, wall_ms, 0, wall) == PACE_REAL;
+    SimSpan wanted = is_real ? (SimSpan)(run_fixed_speed(app) * wall_ms * SIM_MS) : 0;
+    run_measure_speed(app, (SpeedSample){wanted, app->time - before, wall_ms});
     double speed = (double)(app->time - before) / SIM_MS / wall_ms;
     screen->speed = screen->speed > 0 ? 0.9 * screen->speed + 0.1 * speed : speed;
     screen->is_slide = false;
     settle(app);
     /* The picture stays one frame behind the simulation if that frame has something that must be shown slowly. */
-    if ((screen->step > step && run_must_hold(app, step + 1)) ||
-        run_slowed_span(app, before, app->time - before, wall_ms) < app->time - before)
-        move_to(app, shown);
+    bool stays = (screen->step > step && run_must_hold(app, step + 1)) ||
+                 run_slowed_span(app, before, app->time - before, wall_ms) < app->time - before;
+    if (!stays) shown = now_of(app);
+    /* A new caption is complete only when the harm of its event is known, so that much is simulated ahead. */
+    SimTime assessed = episodes_begin_at(screen->episodes, now_of(app)).time + EPISODES_DELAY;
+    if (is_real && app->ui.speed_permille == 0 && screen->step > 0 && app->time <= assessed) {
+        live_run_slices_towards(&app->source, assessed + SIM_MS);
+        live_show_present(app);
+        settle(app);
+    }
+    move_to(app, shown);
 }
 
 static void play(App *app, uint32_t wall_ms)
@@ -505,12 +521,12 @@ static void play(App *app, uint32_t wall_ms)
     bool is_last = run->screen.step + 1 == run->screen.steps.count;
     run->held_ms += (uint32_t)(wall_ms * fmax(run_fixed_speed(app), 1));
     run->screen.speed = 0;
-    run->screen.is_lagging = false;
     if (slot) {
         play_slot(app, slot);
     } else if (span < INSTANT && !run->screen.is_endless) {
         if (is_last) app->ui.paused = run->has_ended;
-        else if (run->held_ms >= RUN_STEP_MS_MIN) play_next(app);
+        else if (run->held_ms >= RUN_STEP_MS_MIN && !run_must_hold(app, run->screen.step + 1))
+            play_next(app);
     } else {
         SimSpan usual = (SimSpan)(run_usual_speed(app) * wall_ms * SIM_MS);
         SimSpan slowed = run_slowed_span(app, app->time, usual, wall_ms);
@@ -519,10 +535,12 @@ static void play(App *app, uint32_t wall_ms)
                                protocol_waiting_replica(&app->model, &app->index) != HOST_NONE);
         run->screen.speed = is_slow ? (double)slowed / SIM_MS / wall_ms : run_usual_speed(app);
         run->slowed_ms += is_slow ? wall_ms : 0;
+        SimTime before = app->time;
         if (moment_is_after(step->end, now_of(app))) advance(app, slowed, step->end);
-        if (moment_is_after(step->end, now_of(app))) return;
-        run->is_holding = !is_last && run_must_hold(app, run->screen.step + 1);
-        if (!run->is_holding) play_next(app);
+        bool is_over = !moment_is_after(step->end, now_of(app));
+        run_measure_speed(
+            app, (SpeedSample){is_over && !is_last ? 0 : slowed, app->time - before, wall_ms});
+        if (is_over && !is_last && !run_must_hold(app, run->screen.step + 1)) play_next(app);
     }
 }
 
@@ -601,13 +619,10 @@ void run_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
     settle(app);
     /* Play and seek first, so that simulating ahead gets only the wall time that is left in this frame. */
     bool plays = wall_ms > 0 && is_playing(app) && !learner_is_replaying(app);
-    run->is_holding = false;
+    run_time_caption(app, plays ? wall_ms : 0);
     if (plays && screen->is_endless && screen->followed.count == 0 && run_is_at_present(app))
         play_present(app, wall_ms, wall);
     else if (plays) play(app, wall_ms);
-    run_time_caption(app, wall_ms);
-    run->is_held_up =
-        is_playing(app) && !app->ui.is_served && app->time >= run->read.time && run_has_work(app);
     continue_seek(app);
     if (!is_seeking(run) && !run->target.is_set) run_work(app, wall);
     if (run_is_shown(app)) settle(app);

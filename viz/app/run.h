@@ -44,6 +44,15 @@ typedef ARRAY_OF(ReplacedRun) ReplacedRuns;
 
 typedef enum Gesture { GESTURE_NONE, GESTURE_SCRUB, GESTURE_CUT, GESTURE_SLOTS } Gesture;
 
+/* How the user confirms that unsaved actions may be discarded. */
+typedef enum LeaveWarning { LEAVE_UNWARNED, LEAVE_BY_ESCAPE, LEAVE_BY_REPEAT } LeaveWarning;
+
+/* The virtual time that playback should have covered in some frames, and the time that it has covered. */
+typedef struct SpeedSample {
+    SimSpan wanted, played;
+    uint32_t wall_ms;
+} SpeedSample;
+
 typedef struct RunPlayer {
     RunScreen screen;
     struct EndTrials *trials; /* NULL until the end card is shown */
@@ -60,13 +69,13 @@ typedef struct RunPlayer {
     bool wants_time;  /* show wanted_time once it is simulated */
     SimTime wanted_time;
     uint32_t held_ms;       /* how long the current moment has been shown during playback */
-    uint64_t caption_begin; /* the first record of the episode whose caption is shown */
-    uint32_t caption_ms;    /* how long that caption has stood */
+    uint64_t episode_begin; /* the first record of the episode that is shown */
     uint32_t slowed_ms;     /* how long playback has been slowed for decisive messages since */
-    bool is_holding;        /* the clock has stopped until it can be read */
-    uint32_t event_ms;      /* how long the message about the user's action has been shown */
-    uint32_t undrawn_ms;    /* the wall time of work since a frame was last asked for */
-    bool has_jumped;        /* the view has jumped, so the next frame is not animated */
+    SpeedSample sample;
+    LeaveWarning leave_warning; /* if the message is a warning about unsaved actions */
+    uint32_t event_ms;          /* how long the message about the user's action has been shown */
+    uint32_t undrawn_ms;        /* the wall time of work since a frame was last asked for */
+    bool has_jumped;            /* the view has jumped, so the next frame is not animated */
     SeekTarget target;
     Gesture gesture;
     int level_slots;     /* how many slots a drag has covered at the height at which it began */
@@ -88,7 +97,6 @@ typedef struct RunPlayer {
     uint32_t replayed;      /* the number of earlier user actions that have been replayed */
     uint32_t warning_count; /* the number of the script's warnings that have been reported */
     SimTime run_until; /* simulate at least up to here, so that the effects of a change are seen */
-    bool is_held_up;   /* playback has caught up with the simulation, and must wait */
 } RunPlayer;
 
 /* The run screen, and its variant for a goal of a lab. Their keys and clicks are in run_input.c and lab_input.c. */
@@ -134,10 +142,12 @@ double run_usual_speed(
 /* Returns the part of `span` by which playback may advance from `now` in `wall_ms`, so that decisive messages can be
  * followed. */
 SimSpan run_slowed_span(const App *app, SimTime now, SimSpan span, uint32_t wall_ms);
-/* Whether the clock must stop before this step of free play, so that the caption before it can be read. What the user
+/* Whether the clock must stop before this step, so that the caption before it can be read. What the user
  * does is never delayed, only its consequences. */
 bool run_must_hold(const App *app, uint32_t step);
 void run_time_caption(App *app, uint32_t wall_ms); /* counts how long the caption has stood */
+/* Adds a frame to the measurement of whether the machine keeps up with playback. */
+void run_measure_speed(App *app, SpeedSample frame);
 void run_bind_protocol(App *app); /* sets how the next frame draws messages, to match the pace */
 
 /* Simulating the run and dividing it into episodes, in run_ahead.c. */

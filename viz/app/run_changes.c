@@ -34,6 +34,7 @@ static void enter_lines(App *app, bool was_paused)
 
 void run_carry_out(App *app)
 {
+    app->run.screen.step_caption.is_playing = false;
     RunPlayer *run = &app->run;
     RunCommand command = run->pending;
     Source *source = &app->source;

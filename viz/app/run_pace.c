@@ -10,8 +10,7 @@
 #define STEP_MS_MAX 8000U
 #define DELAY_MS    3000U /* the least wall time in which the delay before an election is played */
 #define DELAY_MIN   ((SimSpan)200 * SIM_MS) /* a shorter delay is played at the speed of this one */
-#define READ_MS                                                                                    \
-    3500U /* the least time for which a caption of free play stands, at the speed Auto */
+#define SAMPLE_MS   1000U
 #define SLOWED_MS_MAX                                                                              \
     20000U /* the most wall time in an episode that is slowed for decisive messages */
 
@@ -67,8 +66,9 @@ bool run_must_hold(const App *app, uint32_t step)
     EpisodeKind kind = episodes_list(screen->episodes, &count)[episode].kind;
     bool is_consequence = (kind >= EPISODE_DETECTION && kind <= EPISODE_FAILOVER) ||
                           kind == EPISODE_RECOVERY || kind == EPISODE_LOSS;
-    return is_consequence && screen->is_endless && app->ui.speed_permille == 0 &&
-           app->run.caption_ms < READ_MS;
+    bool is_auto = screen->is_endless ? app->ui.speed_permille == 0 : run_fixed_speed(app) == 0;
+    return is_auto && (is_consequence || !screen->is_endless) &&
+           screen->step_caption.shown_ms < run_caption_reading_ms(screen);
 }
 
 void run_time_caption(App *app, uint32_t wall_ms)
@@ -77,9 +77,23 @@ void run_time_caption(App *app, uint32_t wall_ms)
     uint64_t begin =
         episodes_begin_at(run->screen.episodes, (Moment){app->model.state.seq, app->model.time})
             .seq;
-    run->caption_ms = begin != run->caption_begin ? 0 : run->caption_ms + wall_ms;
-    if (begin != run->caption_begin) run->slowed_ms = 0;
-    run->caption_begin = begin;
+    if (begin != run->episode_begin) run->slowed_ms = 0;
+    run->episode_begin = begin;
+    if (wall_ms == 0) return;
+    run_caption_read(&run->screen);
+    run->screen.step_caption.shown_ms += wall_ms;
+    run->screen.step_caption.is_playing = true;
+}
+
+void run_measure_speed(App *app, SpeedSample frame)
+{
+    SpeedSample *sum = &app->run.sample;
+    *sum = (SpeedSample){sum->wanted + frame.wanted, sum->played + frame.played,
+                         sum->wall_ms + frame.wall_ms};
+    if (sum->wall_ms < SAMPLE_MS) return;
+    double speed = fmax((double)sum->played / SIM_MS / sum->wall_ms, 1.0 / 99);
+    app->run.screen.cpu_limit = sum->played < sum->wanted / 5 * 4 ? speed : 0;
+    *sum = (SpeedSample){0};
 }
 
 void run_bind_protocol(App *app)

@@ -123,7 +123,11 @@ static void append_results(const App *app, Text *out)
 {
     Error now = script_errors_summary(app);
     const char *before = app->file.before.text;
-    if (!now.text[0]) return;
+    /* The end card has the outage, so that is repeated only for a comparison. */
+    if (!now.text[0] ||
+        (!before[0] &&
+         records_between(&app->index.records, TRACE_REPORT, 0, UINT64_MAX).count == 0))
+        return;
     begin_row(out);
     text_append(out, "Results: %s.", now.text);
     if (strcmp(before, now.text) == 0) text_append(out, " They are the same as before your edit.");

@@ -80,7 +80,7 @@ static const char *place_of(const ContentItem *item)
     if (item->action == RUN_MENU && item->argument == MENU_SETUP) return "setup";
     if (item->action == RUN_SETUP_START && item->argument == SETUP_UNCHANGED) return "setup";
     if (item->action == RUN_TOGGLE_SCRIPT || item->action == RUN_TOGGLE_TERMINAL) return "editor";
-    if (item->action == RUN_TOGGLE_DETAILS || item->action == RUN_SHOW_ALL) return "details";
+    if (item->action == RUN_TOGGLE_DETAILS) return "details";
     if (item->action == LESSON_SKIP) return "skip";
     return item->action == LESSON_WORK ? "work" : "";
 }

@@ -13,6 +13,7 @@ typedef struct Captioning {
     IndexRange groups, events; /* the episode, and its events up to `at` */
     uint64_t verbs;            /* the kinds of event that the first sentence names */
     uint8_t roles[HOSTS_MAX];  /* the HostRole of each host at `at` */
+    bool omits_counts;         /* more nodes may yet have the same event */
     Caption *out;
 } Captioning;
 

@@ -28,7 +28,9 @@ static bool say_cause(const Captioning *self, const RecordedCause *cause, Text *
     if (cause->form == RECORDED_NONE) return false;
     self->out->cause = *cause;
     self->out->is_risk = !*obstacle_reason(cause->form);
-    clause_append(&cause->data, recorded_template(cause->form), self->state, self->roles, out);
+    Clause clause = cause->data;
+    clause.omits_counts = self->omits_counts;
+    clause_append(&clause, recorded_template(cause->form), self->state, self->roles, out);
     return true;
 }
 
@@ -104,6 +106,19 @@ static void say_second(const Captioning *self, const Harm *harm)
     else if (!rule_text(self) && has_risk) say_cause(self, risk, out);
 }
 
+/* Beside a picture, the rule of full coverage is given in plain words instead of by its directive (protocol.md §5.6). */
+static void reword_coverage(Caption *out)
+{
+    static const char directive[] = " (`cluster-require-full-coverage yes`)";
+    char *at = strstr(out->event.chars, directive);
+    SIM_ASSERT(at != NULL);
+    memmove(at, at + strlen(directive), strlen(at + strlen(directive)) + 1);
+    text_cut(&out->event, (uint32_t)strlen(out->event.chars));
+    if (out->effect.size == 0)
+        text_append(&out->effect,
+                    "By default, one shard without a primary **stops the whole cluster**.");
+}
+
 void effect_text(const Captioning *self)
 {
     const Episodes *episodes = self->episodes;
@@ -118,11 +133,12 @@ void effect_text(const Captioning *self)
     if ((moment_is_after(last->at, harm->at) || has_handed_over) && opener->verb != VERB_SAY)
         harm = episodes->harms.items;
     say_second(self, harm);
+    if (out->has_picture && self->verbs & VERB_BIT(VERB_COVERAGE)) reword_coverage(out);
     if (opener->verb == VERB_CAUSE) before = &episodes->harms.items[opener->number];
     bool is_stopped = harm->share == SENTENCE_NONE_SERVED && self->verbs & VERB_BIT(VERB_COVERAGE);
     if (harm->share == SENTENCE_NONE || is_stopped) return;
     if (opener->verb != VERB_SAY && harm_has_same_share(before, harm)) return;
     if (out->effect.size == 0) say_share(self, harm, &out->effect);
-    else if (opener->verb != VERB_SAY && opener->verb != VERB_CAUSE)
+    else if (opener->verb != VERB_SAY && opener->verb != VERB_CAUSE && !out->has_picture)
         say_share(self, harm, &out->event);
 }

@@ -221,8 +221,7 @@ static void captioning_init(Captioning *self, const Episodes *episodes, IndexRan
     Caption *out = self->out;
     text_clear(&out->event);
     text_clear(&out->effect);
-    text_clear(&out->reason);
-    *out = (Caption){.event = out->event, .effect = out->effect, .reason = out->reason};
+    *out = (Caption){.event = out->event, .effect = out->effect, .has_picture = out->has_picture};
     self->episodes = episodes;
     if (!self->state) self->state = &episodes->facts->outline;
     self->at = at;
@@ -258,26 +257,41 @@ void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, 
     write_caption(&captioning, at);
 }
 
+static void write_whole(Captioning *captioning, const Episodes *self, IndexRange groups,
+                        const Episode *episode)
+{
+    captioning_init(captioning, self, groups, episode->shown);
+    bool is_series = groups.end > groups.first + 1 ||
+                     self->groups.items[groups.first].verbs & VERB_BIT(VERB_ROLL);
+    write_caption(captioning, is_series ? episode->end : episode->shown);
+}
+
 void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out)
 {
     const Episode *episode = &self->list.items[index];
-    if (episode->kind == EPISODE_END) {
-        episodes_verdict(self, out);
-        return;
-    }
-    IndexRange groups = self->parts.items[index];
     Captioning captioning = {.state = state, .out = out};
-    captioning_init(&captioning, self, groups, episode->shown);
-    bool is_series = groups.end > groups.first + 1 ||
-                     self->groups.items[groups.first].verbs & VERB_BIT(VERB_ROLL);
-    write_caption(&captioning, is_series ? episode->end : episode->shown);
+    if (episode->kind == EPISODE_END) episodes_verdict(self, out);
+    else write_whole(&captioning, self, self->parts.items[index], episode);
+}
+
+void episodes_caption_around(Episodes *self, Moment moment, const TraceState *state, Caption *out)
+{
+    uint32_t group = groups_find(self, moment);
+    IndexRange groups = {group, group + 1};
+    Episode episode = episode_of(self, groups);
+    Captioning captioning = {.state = state, .out = out};
+    if (groups.end == self->groups.count) {
+        episode.shown = self->now;
+        captioning.omits_counts =
+            episode.kind >= EPISODE_DETECTION && episode.kind <= EPISODE_FAILOVER;
+    }
+    write_whole(&captioning, self, groups, &episode);
 }
 
 void caption_deinit(Caption *caption)
 {
     text_deinit(&caption->event);
     text_deinit(&caption->effect);
-    text_deinit(&caption->reason);
 }
 
 /* --- the result --- */

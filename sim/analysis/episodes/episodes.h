@@ -46,7 +46,8 @@ typedef struct Caption {
     Text event; /* what has happened; for the end of a run, its harm */
     Text
         effect; /* how data was lost, what keeps requests from being served, or a rule; may be empty */
-    Text reason;         /* empty, unless the view explains an election in slow motion */
+    /* The caller sets this if a picture shows the harm. The sentences then leave its figures out. */
+    bool has_picture;
     bool is_harmful;     /* requests fail, or data is at risk */
     HostBits named;      /* the hosts that the first sentence is about */
     RecordedCause cause; /* the cause that one of the sentences gives, if any */
@@ -95,6 +96,9 @@ void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, 
 /* Replaces *out with the caption of episode `index` at its moment `shown`. Only the first episode needs the `state` of
  * that moment; otherwise it may be NULL. */
 void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out);
+/* Replaces *out with the caption of the whole unmerged episode that contains `moment`, as far as it has been read. While
+ * that episode lasts, the caption has no counts that would grow. */
+void episodes_caption_around(Episodes *self, Moment moment, const TraceState *state, Caption *out);
 /* Replaces *out with the harm of the run so far, and its cause. That is also the caption of EPISODE_END. */
 void episodes_verdict(Episodes *self, Caption *out);
 /* Returns a bit for each CauseForm that has kept requests from being served, or has put writes at risk. */

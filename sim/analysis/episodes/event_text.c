@@ -150,6 +150,7 @@ static void write_verbs(Captioning *self, const VerbList *list, IndexRange event
         EventClause clause = {.values.names_max = names_max};
         const Clause *values = &clause.values;
         clause_of(episodes, list->items[i], events, at, &clause);
+        clause.values.omits_counts = self->omits_counts;
         add_subjects(self, values);
         self->verbs |= VERB_BIT(list->items[i]);
         const char *text = list->count == 1 ? clause.full : clause.brief;

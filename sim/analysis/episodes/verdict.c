@@ -194,5 +194,12 @@ void verdict_text(const Captioning *self, const ClientImpact *impact)
     say_data(self, impact);
     out->is_harmful = has_outage || impact->discarded > 0 || impact->lost_keys > 0;
     say_causes(self, &verdict, has_outage);
-    if (out->effect.size == 0) say_unfinished(self);
+    /* The end card has all of the harm, except for keys that clients do not see. */
+    if (out->has_picture && out->effect.size > 0 && recorded_unseen_keys(self->state).n == 0) {
+        text_deinit(&out->event);
+        out->event = out->effect;
+        out->effect = (Text){0};
+    } else if (out->effect.size == 0) {
+        say_unfinished(self);
+    }
 }

@@ -91,8 +91,9 @@ struct Shell {
     ScreenFrame drawn;
     Diagram page; /* what the shell draws over a screen */
     HitList hits;
-    Hit focus;   /* the button that Enter presses; its action is HIT_NONE if there is none */
-    float wheel; /* the fraction of a notch that a touchpad has left over */
+    Hit focus;    /* the button that Enter presses; its action is HIT_NONE if there is none */
+    float wheel;  /* the fraction of a notch that a touchpad has left over */
+    float fading; /* rises from 0 to 1 when the pointer rests in full screen */
     bool is_dirty, shows_keys, is_blank;
 
     /* Requests to the window, which resets them. */

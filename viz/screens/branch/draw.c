@@ -141,7 +141,8 @@ static void draw_transport(BranchScreen *screen)
 {
     FigureText clock;
     snprintf(clock.chars, sizeof(clock.chars), "%.3f s", (double)screen->time / 1e9);
-    run_transport_draw(&screen->surface, &screen->ui, clock.chars);
+    run_transport_draw(&screen->surface, &screen->ui, clock.chars,
+                       run_speed_name(screen->ui.speed_permille).chars, LESSON_GRID.h);
     branch_screen_draw_time(screen);
 }
 

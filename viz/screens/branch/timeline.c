@@ -45,13 +45,12 @@ static void draw_states(BranchScreen *screen, Branch *side, Rect row)
 static void draw_requests(BranchScreen *screen, Branch *side, Rect row)
 {
     MotionSource source = {.model = &side->last, .index = &side->index};
-    StripRow all = {.client = UINT32_MAX, .is_rest = true};
     for (uint32_t i = 0; i <= side->states.count; i++) {
         Stretch span =
             i == 0 ? (Stretch){screen->from, screen->fork}
                    : (Stretch){side->states.items[i - 1].from, side->states.items[i - 1].to};
         if (span.to > span.from)
-            strip_draw(&screen->surface.page, &source, &all, span,
+            strip_draw(&screen->surface.page, &source, span,
                        part_of(screen, row, span.from, span.to));
     }
 }

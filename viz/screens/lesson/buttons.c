@@ -29,7 +29,7 @@ void button_draw(Surface *surface, Rect rect, ButtonKind kind, const char *label
                   : kind == BUTTON_DISABLED ? colors->text3
                                             : colors->text;
     style.on = kind == BUTTON_FILLED ? colors->text : colors->stage;
-    diagram_object(page, OBJECT_SHAPE, HOST_NONE, label);
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, label)->state = SHAPE_BUTTON;
     draw_rect(&page->list, rect, rect.h / 2, style.on,
               kind == BUTTON_FILLED
                   ? STROKE_NONE

@@ -12,7 +12,7 @@
 #define TEXT_SIZE    18.0F
 
 static const TextStyle button_style = {
-    .size = 17, .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .width = 560};
+    .size = TEXT_SIZE, .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .width = 560};
 
 /* --- buttons --- */
 
@@ -31,7 +31,7 @@ void content_draw_button(Surface *surface, const ContentItem *item, Rect rect)
     Point center = rect_center(rect);
     style.color = is_filled ? colors->ink : item->action ? colors->text : colors->text3;
     style.on = is_filled ? colors->text : is_menu ? colors->raised : page->background;
-    diagram_object(page, OBJECT_SHAPE, HOST_NONE, text_chars(&item->text));
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, text_chars(&item->text))->state = SHAPE_BUTTON;
     draw_rect(&page->list, rect, rect.h / 2, style.on,
               is_filled || is_menu
                   ? STROKE_NONE

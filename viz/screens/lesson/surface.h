@@ -56,6 +56,8 @@ void prose_draw_emphasized(Surface *surface, Prose prose, Point top_left, TraceT
 /* Draws the main text of a beat, and returns the y of its top. Text of over two lines takes room from the figure. */
 float sentence_draw(Surface *surface, TraceText text);
 
+#define SHAPE_BUTTON 1U /* the state of a button's object in the page */
+
 typedef enum ButtonKind { BUTTON_OUTLINED, BUTTON_FILLED, BUTTON_DISABLED } ButtonKind;
 
 float button_width(const Surface *surface, const char *label, ViewAction action);

@@ -8,6 +8,8 @@
 
 #define GLYPH_TEXT_MIN 26.0f /* in smaller text, a node's name is not drawn as a node symbol */
 #define GLYPH_SIZE     1.3f  /* height of a node symbol within text, relative to the font size */
+#define DENSE_GLYPH    1.18f /* the same where lines stand close */
+#define DENSE_NAME     18.0f
 #define GLYPH_GAP      2.0f
 #define EXPORTED_NAME                                                                              \
     0.82f /* size of a symbol's name relative to the text; PDF readers misplace smaller ones */
@@ -22,8 +24,9 @@ static float place_glyph(void *state, const char *chars, uint32_t count, float s
         !figure_find_node(surface->source->model, (TraceText){chars, count}, &look))
         return 0;
     look.hides_badge = surface->page.is_dense; /* in a compact layout, omit the status icon */
+    if (surface->page.is_dense) look.name_size = DENSE_NAME;
     if (surface->is_export) look.name_size = size * EXPORTED_NAME;
-    float height = roundf(size * GLYPH_SIZE),
+    float height = roundf(size * (surface->page.is_dense ? DENSE_GLYPH : GLYPH_SIZE)),
           width = diagram_node_width(&surface->page, look, height);
     if (at) {
         Point center = {at->x + GLYPH_GAP + width / 2, at->y - type_cap_middle(size)};

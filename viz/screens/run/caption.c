@@ -11,7 +11,7 @@
 #define CHOICE_GAP 8.0F
 #define FIRST_HINT "Click a node for its menu, or drag across the picture to cut the network."
 #define TOUCH_HINT "Tap a node for its menu, or Cut to split the network."
-#define HINT_DELAY ((SimSpan)2 * SIM_SEC) /* the time to read the result of a failover */
+#define WORD_MS    250U
 #define EMPTY_HINT                                                                                 \
     "No node has slots yet. In the terminal, form a cluster with `redis-cli --cluster create`."
 
@@ -96,14 +96,13 @@ static bool read_preview(RunScreen *screen)
 static void append_next_step(RunScreen *screen)
 {
     const Model *model = screen->source->model;
-    const Episode *episode = run_screen_episode(screen);
-    if (episode->kind != EPISODE_RECOVERY || model->time < episode->begin.time + HINT_DELAY) return;
-    for (uint32_t host = 0; host < model->hosts.count && screen->caption.effect.size == 0; host++) {
+    if (run_screen_episode(screen)->kind != EPISODE_RECOVERY) return;
+    for (uint32_t host = 0; host < model->hosts.count && screen->note.size == 0; host++) {
         if (user_action_is_enabled(RUN_RESTART, model, screen->ui, (HostId)host) &&
             !state_runs_node(&model->state.hosts.items[host]))
-            text_append(
-                &screen->caption.effect, "Next, %s *%s* and restart it, or cut the network.",
-                run_screen_is_upright(screen) ? "tap" : "click", panel_host(model, (HostId)host));
+            text_append(&screen->note, "Next, %s *%s* and restart it, or cut the network.",
+                        run_screen_is_upright(screen) ? "tap" : "click",
+                        panel_host(model, (HostId)host));
     }
 }
 
@@ -123,43 +122,74 @@ static void read_note(RunScreen *screen)
     else if (!screen->has_acted && !screen->ui->has_panel &&
              run_screen_episode(screen)->kind == EPISODE_START)
         text_append(note, run_screen_is_upright(screen) ? TOUCH_HINT : FIRST_HINT);
+    else if (screen->ui->is_simplified) append_next_step(screen);
+}
+
+uint32_t run_caption_reading_ms(const RunScreen *screen)
+{
+    const Caption *caption = &screen->step_caption.words;
+    const Text *texts[] = {&caption->event, &caption->effect};
+    uint32_t words = 0;
+    for (size_t i = 0; i < ARRAY_LENGTH(texts); i++) {
+        for (const char *at = text_chars(texts[i]); *at; at++)
+            words += *at != ' ' && (at[1] == ' ' || at[1] == '\0');
+    }
+    return words * WORD_MS;
+}
+
+/* A step that has ended has one caption. While it is still being simulated, a new caption replaces the one that has
+ * been read. */
+static void read_step(RunScreen *screen)
+{
+    const Model *model = screen->source->model;
+    const SlotWalk *slot = run_screen_slot(screen);
+    const WalkStep *step = &screen->steps.items[screen->step];
+    StepCaption *kept = &screen->step_caption;
+    bool is_open = screen->step + 1 == screen->steps.count && !run_screen_is_end(screen);
+    bool is_live = is_open || ((screen->is_endless || screen->ui->is_served) && !screen->is_slide);
+    Moment now = {model->state.seq, model->time};
+    Moment begin = is_live ? episodes_begin_at(screen->episodes, now) : step->begin;
+    bool is_same = !slot && !run_screen_is_end(screen) && begin.seq == kept->begin.seq &&
+                   begin.time == kept->begin.time;
+    if (is_same && kept->is_playing && kept->is_assessed &&
+        (!is_open || kept->shown_ms < run_caption_reading_ms(screen)))
+        return;
+
+    Caption next = {.has_picture = true};
+    if (slot) slot_walk_caption(slot, model, &next.event, &next.effect);
+    else if (is_live) episodes_caption_around(screen->episodes, now, &model->state, &next);
+    else if (step->is_result)
+        episodes_caption_at(screen->episodes, &model->state, model->time, &next);
+    else episodes_caption_of(screen->episodes, step->episode, &model->state, &next);
+    if (strcmp(text_chars(&next.event), text_chars(&kept->words.event)) != 0 ||
+        strcmp(text_chars(&next.effect), text_chars(&kept->words.effect)) != 0)
+        kept->shown_ms = 0;
+    caption_deinit(&kept->words);
+    kept->words = next;
+    kept->begin = begin;
+    kept->is_assessed = !slot && !step->is_result && screen->step > 0 &&
+                        (!is_open || step->end.time > begin.time + EPISODES_DELAY);
 }
 
 void run_caption_read(RunScreen *screen)
 {
     const Model *model = screen->source->model;
-    const Episode *episode = run_screen_episode(screen);
-    const SlotWalk *slot = run_screen_slot(screen);
+    const Caption *words = &screen->step_caption.words;
     Caption *caption = &screen->caption;
-    *caption = (Caption){caption->event, caption->effect, .reason = caption->reason};
-    text_clear(&caption->reason);
-    if (screen->is_loading) {
-        text_clear(&caption->event);
-        text_clear(&caption->effect);
-        text_append(&caption->event, "%s", screen->status);
-    } else if (slot) slot_walk_caption(slot, model, &caption->event, &caption->effect);
-    else if ((screen->is_slide || episode->kind == EPISODE_END) &&
-             model->state.seq == episode->shown.seq && model->time == episode->shown.time)
-        episodes_caption_of(screen->episodes, screen->steps.items[screen->step].episode,
-                            &model->state, caption);
-    else episodes_caption_at(screen->episodes, &model->state, model->time, caption);
-    if (screen->ui->question_open) text_clear(&caption->effect);
+    if (!screen->is_loading) {
+        read_step(screen);
+        episodes_caption_at(screen->episodes, &model->state, model->time, caption);
+    }
+    text_clear(&caption->event);
+    text_clear(&caption->effect);
     text_clear(&screen->note);
-    bool is_preview = read_preview(screen);
-    if (is_preview) text_append(&screen->note, "%s", text_chars(&screen->event));
+    text_append(&caption->event, "%s",
+                screen->is_loading ? screen->status : text_chars(&words->event));
+    if (!screen->is_loading && !screen->ui->question_open)
+        text_append(&caption->effect, "%s", text_chars(&words->effect));
+    caption->is_harmful = words->is_harmful;
+    if (read_preview(screen)) text_append(&screen->note, "%s", text_chars(&screen->event));
     else read_note(screen);
-    if (is_preview || screen->note.size > 0 || screen->ui->question_open)
-        text_clear(&caption->reason);
-}
-
-void run_caption_simplify(RunScreen *screen)
-{
-    bool has_meter = screen->protocol.meter.kind != METER_NONE;
-    if (run_screen_episode(screen)->kind == EPISODE_OUTAGE ||
-        (has_meter && run_screen_is_upright(screen)))
-        text_clear(&screen->caption.reason);
-    screen->caption.is_harmful = false;
-    append_next_step(screen);
 }
 
 static LessonQuestion open_question(const RunScreen *screen)
@@ -177,9 +207,8 @@ void run_caption_content(const RunScreen *screen, Content *content)
                 live_text(&caption->event));
     content_add(content, CONTENT_TEXT, live_text(&caption->effect))->mark =
         caption->is_harmful ? CONTENT_WRONG : CONTENT_UNMARKED;
-    if (caption->reason.size > 0) content_add(content, CONTENT_TEXT, live_text(&caption->reason));
     if (screen->note.size > 0)
-        content_add(content, has_problem ? CONTENT_WARNING : CONTENT_NOTE,
+        content_add(content, has_problem || screen->event.size > 0 ? CONTENT_WARNING : CONTENT_NOTE,
                     live_text(&screen->note));
     for (uint32_t i = 0; i < question.count; i++) {
         ContentItem *item = content_add(content, CONTENT_CHOICE, question.choices[i]);
@@ -196,70 +225,79 @@ static float height_of(RunScreen *screen, Prose prose, const Text *text)
                           : 0;
 }
 
-/* The fonts of a caption's three lines, and the height of all its text. A note replaces the third line. */
-typedef struct CaptionFit {
-    Prose event, effect, reason;
+/* The caption has one size. Its room holds two lines at ease, and one more if they stand close. */
+typedef struct CaptionLayout {
+    Prose prose;
+    Text joined; /* both sentences as one paragraph, if that needs fewer lines; otherwise empty */
+    bool has_effect; /* the second sentence begins a line */
     float height;
-} CaptionFit;
+} CaptionLayout;
 
-static Prose prose_of(float size, Rect room, Color color)
+static CaptionLayout lay_out(RunScreen *screen, Rect room)
 {
-    return (Prose){size, roundf(size * 1.28F), room.w, FONT_SANS_MEDIUM, color};
-}
-
-/* Returns the largest fonts in which the caption fits `room`, or else the largest with which it has the fewest lines. A
- * phone has no third line, because the figure needs the room; the web page shows that line as HTML. */
-static CaptionFit fit(RunScreen *screen, Rect room)
-{
-    /* From 22 px, names are drawn as nodes. From 17.1 px, code has at least 16 px. With the last sizes, four lines fit.
-     * Free play uses them because a higher caption would move the buttons; other runs only to avoid a fifth line. */
-    static const float wide[][3] = {{25, 25, 19}, {23, 23, 19},    {22, 22, 19},
-                                    {22, 20, 18}, {22, 19, 17.1F}, {18.1F, 17.1F, 17.1F}};
-    static const float narrow[][3] = {{18.1F, 18.1F, 0}, {17.1F, 17.1F, 0}};
-    const Theme *colors = &screen->surface->page.colors;
     const Caption *caption = &screen->caption;
     bool is_wide = room.w > WIDE_ROOM;
-    CaptionFit best = {.height = INFINITY};
-    size_t count = is_wide ? ARRAY_LENGTH(wide) : ARRAY_LENGTH(narrow);
-    for (size_t i = 0; i < count && best.height > room.h; i++) {
-        if (i == ARRAY_LENGTH(wide) - 1 && !screen->is_endless &&
-            best.height <= 4 * best.event.line)
-            break;
-        const float *sizes = is_wide ? wide[i] : narrow[i];
-        CaptionFit next = {prose_of(sizes[0], room, colors->text),
-                           prose_of(sizes[1], room, colors->text),
-                           .reason = prose_of(sizes[2], room, colors->text2)};
-        next.height = height_of(screen, next.event, &caption->event) +
-                      height_of(screen, next.effect, &caption->effect) +
-                      height_of(screen, is_wide ? next.reason : next.effect, &screen->note) +
-                      (is_wide ? height_of(screen, next.reason, &caption->reason) : 0);
-        if (next.height <= room.h || !is_wide || next.height < best.height - next.reason.line / 2)
-            best = next;
+    Prose prose = {is_wide ? 28 : RUN_TEXT_MIN, is_wide ? 34 : 23, room.w, FONT_SANS_MEDIUM,
+                   screen->surface->page.colors.text};
+    CaptionLayout layout = {prose, .has_effect = true};
+    float event = height_of(screen, prose, &caption->event);
+    float both = event + height_of(screen, prose, &caption->effect);
+    float note = height_of(screen, prose, &screen->note);
+    if (both + note > room.h - prose.line && both > event) {
+        text_append(&layout.joined, "%s %s", text_chars(&caption->event), caption->effect.chars);
+        float joined = height_of(screen, prose, &layout.joined);
+        layout.has_effect = joined >= both;
+        both = fminf(both, joined);
     }
-    return best;
+    bool is_too_long = both + note > room.h;
+    if (layout.has_effect || is_too_long) text_clear(&layout.joined);
+    layout.has_effect &= !is_too_long;
+    layout.height = (is_too_long ? event : both) + note;
+    if (is_wide && layout.height <= 2 * prose.line) layout.prose.line = 42;
+    return layout;
 }
 
 float run_caption_height(RunScreen *screen, Rect room)
 {
-    return fmaxf(fit(screen, room).height, room.h);
+    CaptionLayout layout = lay_out(screen, room);
+    text_deinit(&layout.joined);
+    return fmaxf(layout.height, room.h);
+}
+
+/* A reply to the user's action stands in a frame, so that it is not taken for a part of the story. */
+static void draw_note(RunScreen *screen, Prose prose, Point at)
+{
+    Diagram *page = &screen->surface->page;
+    TraceText note = live_text(&screen->note);
+    if (screen->event.size > 0) {
+        Rect rect = {at.x, at.y, prose_width(screen->surface, prose, note),
+                     height_of(screen, prose, &screen->note)};
+        diagram_object(page, OBJECT_SHAPE, HOST_NONE, "message");
+        draw_rect(&page->list, rect_inset(rect, -8, 0), 8, page->colors.raised,
+                  stroke_solid(page->colors.text, 2));
+    } else {
+        prose.color = page->colors.text2;
+    }
+    prose_draw(screen->surface, prose, at, note);
 }
 
 void run_caption_draw(RunScreen *screen, Rect room)
 {
     const Caption *caption = &screen->caption;
     const Theme *colors = &screen->surface->page.colors;
-    CaptionFit fonts = fit(screen, room);
-    Point at = {room.x, fmaxf(fminf(room.y, rect_bottom(room) - fonts.height), FIGURE_AREA.y)};
-    prose_draw(screen->surface, fonts.event, at, live_text(&caption->event));
-    at.y += height_of(screen, fonts.event, &caption->event);
-    prose_draw_emphasized(screen->surface, fonts.effect, at, live_text(&caption->effect),
-                          caption->is_harmful ? colors->danger_text : colors->text);
-    at.y += height_of(screen, fonts.effect, &caption->effect);
-    if (fonts.reason.size > 0)
-        prose_draw(screen->surface, fonts.reason, at, live_text(&caption->reason));
-    fonts.effect.color = colors->text2;
-    prose_draw(screen->surface, fonts.reason.size > 0 ? fonts.reason : fonts.effect, at,
-               live_text(&screen->note));
+    CaptionLayout layout = lay_out(screen, room);
+    const Text *first = layout.joined.size > 0 ? &layout.joined : &caption->event;
+    float top = room.y + (room.w > WIDE_ROOM ? 10.0F : 0);
+    Point at = {room.x, fmaxf(fminf(top, rect_bottom(room) - layout.height), FIGURE_AREA.y)};
+    prose_draw(screen->surface, layout.prose, at, live_text(first));
+    at.y += height_of(screen, layout.prose, first);
+    if (layout.has_effect) {
+        prose_draw_emphasized(screen->surface, layout.prose, at, live_text(&caption->effect),
+                              caption->is_harmful ? colors->danger_text : colors->text);
+        at.y += height_of(screen, layout.prose, &caption->effect);
+    }
+    draw_note(screen, layout.prose, at);
+    text_deinit(&layout.joined);
 }
 
 void run_choices_draw(RunScreen *screen, Rect room)
@@ -277,7 +315,10 @@ void run_choices_draw(RunScreen *screen, Rect room)
         if (screen->ui->hands) text_append(&label, " (**%u**)", screen->ui->hands[i]);
         Prose prose = {TEXT_SIZE_LABEL, 24, rect.w - 20, FONT_SANS_MEDIUM, COLOR_NONE};
         bool fits = is_wide && height_of(screen, prose, &label) < rect.h;
-        option_draw(screen->surface, rect, live_text(&label), fits ? prose.size : TEXT_SIZE_DENSE,
+        option_draw(screen->surface, rect, live_text(&label),
+                    fits      ? prose.size
+                    : is_wide ? RUN_TEXT_MIN
+                              : TEXT_SIZE_DENSE,
                     screen->ui->hands_at == (int)i + 1);
         hit_add(&screen->surface->hits, rect, LESSON_CHOOSE, i + 1);
     }

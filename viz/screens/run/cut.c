@@ -2,6 +2,7 @@
 #include "viz/screens/run/cut.h"
 
 #include "sim/analysis/facts/sides.h"
+#include "viz/figures/cluster/figure.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -113,6 +114,19 @@ void cut_toggle_zone(Cut *cut, const Model *model, HostId host)
     }
 }
 
+void cut_toggle_label(Cut *cut, Point at, const Diagram *still, const Model *model)
+{
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *label = &still->objects.items[i];
+        if (strcmp(label->name, CLUSTER_ZONE) != 0 || !rect_contains(label->bounds, at)) continue;
+        for (uint32_t host = 0; host < model->hosts.count; host++) {
+            if (strcmp(model->state.hosts.items[host].zone, label->value) != 0) continue;
+            cut_toggle_zone(cut, model, (HostId)host);
+            return;
+        }
+    }
+}
+
 /* --- the preview --- */
 
 bool cut_is_ready(const Cut *cut, const Model *model)
@@ -161,20 +175,23 @@ void cut_describe(const Cut *cut, const Model *model, Text *who, Text *voters)
 {
     if (!cut_is_ready(cut, model)) {
         text_append(who, cut->is_choosing
-                             ? "Click the nodes of one side, or cut at once by a line or a loop."
+                             ? "Choose one side: click its nodes or its zone, or draw a line."
                              : "Draw a line between the nodes, or a loop around some.");
-        text_append(voters, "Esc cancels the cut.");
+        text_append(voters, cut->is_choosing
+                                ? "Tab and Enter also choose nodes. Esc cancels the cut."
+                                : "Esc cancels the cut.");
         return;
     }
     text_append(who, cut->is_one_way ? "Drop all packets from " : "Cut off ");
     cut_append_names(cut, model, who);
     text_append(who, cut->is_one_way ? " to the others." : ".");
+    if (cut->is_choosing) text_append(who, " Press **X** to cut now.");
     VoterCount counts[2] = {{0}};
     count_voters(cut, model, counts);
     VoterCount own = counts[1], other = counts[0];
     uint32_t all = own.all > 0 ? own.all : other.all;
     if (all == 0) return;
-    text_append(voters, "This side has %u of %u voters, the other side %u. ", own.present, all,
+    text_append(voters, "This side has %u of %u primaries, the other side %u. ", own.present, all,
                 other.present);
     text_append(voters, own.has_quorum     ? "This side has the **majority**."
                         : other.has_quorum ? "This side has **no majority**."

@@ -5,6 +5,8 @@
 
 #include "viz/figures/input/input.h"
 
+#define CUT_CANCEL 1 /* the argument with which RUN_CUT_MODE never carries the cut out */
+
 typedef struct Cut {
     bool is_choosing;     /* clicks add hosts to the side, and remove them */
     bool is_one_way;      /* only the packets that the side sends are dropped */
@@ -22,6 +24,8 @@ void cut_clear(Cut *cut);
 void cut_extend(Cut *cut, Point at, const Diagram *still, const Model *model);
 void cut_toggle(Cut *cut, HostId host);
 void cut_toggle_zone(Cut *cut, const Model *model, HostId host);
+/* Toggles the zone whose label lies at this point of the figure, if there is one. */
+void cut_toggle_label(Cut *cut, Point at, const Diagram *still, const Model *model);
 /* Whether there are hosts on both sides. */
 bool cut_is_ready(const Cut *cut, const Model *model);
 /* Appends the names of the side's hosts, with markup: "*n1* and *n5*", or "*n1*, *n2* and 12 more". */

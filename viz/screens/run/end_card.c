@@ -159,7 +159,7 @@ static ResultTable read_table(const RunScreen *screen)
 /* Draws one line, which shrinks to fit the width of `rect`. */
 static void draw_line_of(Diagram *diagram, Rect rect, TextStyle style, const char *text)
 {
-    while (style.size > TEXT_SIZE_DENSE && diagram_text_width(diagram, style, text) > rect.w)
+    while (style.size > SMALL_TEXT && diagram_text_width(diagram, style, text) > rect.w)
         style.size--;
     style.width = rect.w;
     Point at = {style.align == ALIGN_RIGHT ? rect_right(rect) : rect.x, rect_center(rect).y};
@@ -312,8 +312,7 @@ static void draw_single(Diagram *diagram, const RunScreen *screen, const ResultT
                  "Failed requests over time");
     rect_take_bottom(&room, 8);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "requests");
-    strip_draw(diagram, source, &(StripRow){.client = ALL_CLIENTS, .is_rest = true},
-               (Stretch){0, source->model->time}, room);
+    strip_draw(diagram, source, (Stretch){0, source->model->time}, room);
 }
 
 void run_end_draw(Diagram *diagram, const RunScreen *screen, Rect frame)

@@ -30,7 +30,7 @@ static DetailRow row_of(Rect room, uint32_t index, uint32_t count)
 
 static void draw_axis(Diagram *diagram, Rect room, const char *first, const char *last)
 {
-    TextStyle style = {.size = TEXT_SIZE_DENSE, .color = diagram->colors.text3};
+    TextStyle style = {.size = RUN_TEXT_MIN, .color = diagram->colors.text3};
     diagram_label(diagram, (Point){room.x, rect_bottom(room) - 12}, style, "%s", first);
     style.align = ALIGN_RIGHT;
     diagram_label(diagram, (Point){rect_right(room), rect_bottom(room) - 12}, style, "%s", last);

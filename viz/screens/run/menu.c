@@ -167,7 +167,7 @@ int64_t menu_next_speed(int64_t permille, int direction)
     return speeds[at];
 }
 
-void menu_fill(Menu *menu, const Model *model, const UiState *ui, bool can_undo)
+void menu_fill(Menu *menu, const Model *model, const UiState *ui)
 {
     HostId host = ui->selected;
     content_deinit(&menu->content);
@@ -182,14 +182,9 @@ void menu_fill(Menu *menu, const Model *model, const UiState *ui, bool can_undo)
     case MENU_NODE: add_actions(menu, model, ui, IN_MENU, host); break;
     case MENU_NODE_MORE: add_actions(menu, model, ui, IN_MORE, host); break;
     case MENU_MOVE: add_move_rows(menu, model, ui, host); break;
-    case MENU_CLUSTER: /* It repeats the buttons, because a narrow stage has no room for all of them. */
+    case MENU_CLUSTER:
         add_actions(menu, model, ui, IN_MENU, HOST_NONE);
-        if (can_undo) content_add_button(&menu->content, "Undo", RUN_UNDO, 0);
         add_actions(menu, model, ui, IN_MORE, HOST_NONE);
-        text_append(
-            &content_add_button(&menu->content, "Turn messages off or on", RUN_TOGGLE_MESSAGES, 0)
-                 ->value,
-            "N");
         break;
     case MENU_ZONES: add_zone_rows(menu, model); break;
     case MENU_SPEED: add_speed_rows(menu, ui); break;

@@ -29,7 +29,7 @@ typedef struct Menu {
 } Menu;
 
 /* Replaces the rows by those that are possible now. The setup's rows are added by the caller. */
-void menu_fill(Menu *menu, const Model *model, const UiState *ui, bool can_undo);
+void menu_fill(Menu *menu, const Model *model, const UiState *ui);
 uint32_t menu_move_amount(const UiState *ui);
 /* Returns the speed after or before this one, in permille. */
 int64_t menu_next_speed(int64_t permille, int direction);

@@ -16,21 +16,31 @@ void run_protocol_read(RunScreen *screen);
  * `room`. */
 Rect run_figure_draw(RunScreen *screen, Rect room);
 
-/* Draws the play button, the clock and the speed at their places in a wide window. */
-void run_transport_draw(Surface *surface, const UiState *ui, const char *clock);
+#define RUN_TEXT_MIN 18.0F
+#define RUN_BUTTON   34.0F /* the height of a small button */
+
+/* Draws the play button, the clock and the speed in a wide layout that ends at `bottom`. */
+void run_transport_draw(Surface *surface, const UiState *ui, const char *clock, const char *speed,
+                        float bottom);
 
 /* These functions of controls.c list the buttons of one part of the screen. */
 void controls_add_setup(const RunScreen *screen, Content *content);
 void controls_add_panels(const RunScreen *screen, Content *content);
-void controls_add_views(const RunScreen *screen, Content *content);   /* what the stage shows */
-void controls_add_actions(const RunScreen *screen, Content *content); /* on the whole cluster */
-void controls_add_speed(const UiState *ui, Content *content);
+void controls_add_actions(const RunScreen *screen, Content *content); /* the same at every moment */
+/* Adds the buttons that apply only now, except for those that stand on the stage. */
+void controls_add_context(const RunScreen *screen, Content *content);
+void controls_add_cut(const RunScreen *screen, Content *content);
+void controls_add_speed(const UiState *ui, const char *label, Content *content);
+FigureText controls_speed(const RunScreen *screen); /* the label of the speed's button */
 /* Adds the buttons for the previous and the next step, or that back to a paused lesson. */
 void controls_add_steps(const RunScreen *screen, Content *content);
 FigureText controls_clock(const RunScreen *screen);
-/* Returns the progress of background work, or else the speed of playback if that is not the chosen one. */
-FigureText controls_status(const RunScreen *screen);
 FigureText controls_step_title(const RunScreen *screen); /* the script's current `step`, or "" */
+
+/* Adds Heal, Fix or Rebalance if the cluster needs it, and if the stage does not have its button. */
+void stage_buttons_add(const RunScreen *screen, Content *content);
+/* Draws those buttons at the things on which they act, where there is room. */
+void stage_buttons_draw(RunScreen *screen);
 
 float details_width(const RunScreen *screen); /* of Details, the script or the terminal */
 void details_draw(RunScreen *screen, Rect rect);
@@ -48,31 +58,16 @@ Rect details_draw_slots(const RunScreen *screen, const Ui *draw, Rect rect);
 float run_caption_height(RunScreen *screen, Rect room);
 void run_caption_draw(RunScreen *screen, Rect room);
 void run_choices_draw(RunScreen *screen, Rect room);
-/* For a newcomer, leaves out the counts of requests, which change too fast to read, and the reasons that the meters
- * give more plainly. */
-void run_caption_simplify(RunScreen *screen);
 void run_caption_content(const RunScreen *screen, Content *content);
 
-/* Draws the time bar: a section for each episode, and the requests below. A narrow bar has no labels and no totals. */
-void time_bar_draw(RunScreen *screen, Rect rect);
+/* Draws the time bar: the requests over time, a tick for each step and, unless it is narrow, the actions' names.
+ * Those leave `reserved` px free at the right. */
+void time_bar_draw(RunScreen *screen, Rect rect, float reserved);
 /* Draws the cursor at `x` over a chart of requests, dims what comes after it, and lets the user drag it. */
 void time_bar_draw_cursor(Surface *surface, Rect rect, float x);
-void time_bar_content(const RunScreen *screen, Content *content);
 
-/* The most rows in the chart of the clients' requests over time, which a walkthrough shows in its time bar. */
-#define STRIP_ROWS_MAX 2U
-
-typedef struct StripRow {
-    uint32_t client;
-    bool is_rest; /* the row covers all clients except the one that has a row of its own */
-    char name[OBJECT_TEXT_SIZE];
-} StripRow;
-
-/* Sets up the rows of the chart of requests, and returns their number. With more than two clients, one row shows the
- * client with the most failed or delayed requests, and the second all others. */
-uint32_t strip_rows(const Metrics *metrics, StripRow rows[STRIP_ROWS_MAX]);
-void strip_draw(Diagram *diagram, const MotionSource *source, const StripRow *row, Stretch span,
-                Rect rect);
+/* Draws a chart of all clients' requests during `span`. */
+void strip_draw(Diagram *diagram, const MotionSource *source, Stretch span, Rect rect);
 void strip_draw_bins(Diagram *diagram, const RequestBin *bins, uint32_t count, Rect rect);
 Color strip_served_color(const Diagram *diagram);
 

@@ -7,18 +7,17 @@
 
 #define PHONE           ((Rect){0, 0, 390, 664})
 #define PHONE_WIDTH_MAX 480.0F
-#define ROW             32.0F /* the height of a row of small buttons */
-#define STAGE_TOP       58.0F
-#define STAGE_BOTTOM    520.0F
+#define GRID_WIDTH_MAX  1720.0F
+#define STEP_BUTTON     46.0F /* the height of Back and Next */
+#define NEXT_WIDTH      136.0F
 #define PANEL_GAP       24.0F /* includes the margin of the figure's background */
 
 typedef void ControlList(const RunScreen *screen, Content *content);
 
 typedef struct RunLayout {
     bool is_phone;
-    Rect header, panels, figure, actions, caption, steps, bar;
-    Rect speed; /* this and the play button only in an upright window */
-    Point play;
+    Rect title, buttons; /* one row, except on a phone */
+    Rect figure, caption, bar, steps;
 } RunLayout;
 
 const Episode *run_screen_episode(const RunScreen *screen)
@@ -54,67 +53,37 @@ bool run_screen_has_terminal(const RunScreen *screen)
 
 /* --- layout --- */
 
-static float step_button_width(RunScreen *screen, const ContentItem *item, float height)
-{
-    if (item->action == LESSON_BACK) return height;
-    return button_width(screen->surface, text_chars(&item->text), (ViewAction)item->action);
-}
-
-/* Returns the width that the caption leaves to the buttons for the steps. */
-static float steps_width(RunScreen *screen)
-{
-    Content content = {0};
-    float width = 0;
-    if (!screen->surface->is_export) controls_add_steps(screen, &content);
-    for (uint32_t i = 0; i < content.items.count; i++)
-        width += step_button_width(screen, &content.items.items[i], BUTTON_HEIGHT) + 16;
-    content_deinit(&content);
-    return width;
-}
-
+/* Whatever height the window has beyond 16:9 goes to the stage. */
 static RunLayout wide_layout(RunScreen *screen)
 {
-    bool has_buttons = !screen->surface->is_export;
-    float left = has_buttons ? 244 : MARGIN;
-    Rect stage = {MARGIN, STAGE_TOP, CONTENT_WIDTH, STAGE_BOTTOM - STAGE_TOP};
-    /* The buttons also run below the side panel, so that they keep their places when it opens. */
-    Rect actions = rect_take_bottom(&stage, has_buttons ? ROW : 0);
+    Rect room = rect_inset(screen->grid, 24, 0);
+    RunLayout layout = {.title = rect_inset(rect_take_top(&room, 52), 16, 9)};
+    layout.bar =
+        rect_take_bottom(&room, screen->hides_time_bar && !screen->ui->question_open ? 8 : 68);
+    layout.steps = rect_inset(layout.bar, 0, (layout.bar.h - STEP_BUTTON) / 2);
+    layout.caption = rect_inset(rect_take_bottom(&room, 108), 8, 3);
     if (screen->ui->has_panel) {
-        float width = details_width(screen);
-        screen->panel = (Rect){rect_right(stage) + FIGURE_BLEED - width, stage.y - 8, width,
-                               stage.h + (has_buttons ? 5.0F : 8.0F)};
-        stage.w = screen->panel.x - PANEL_GAP - stage.x;
+        screen->panel = rect_take_right(&room, details_width(screen));
+        rect_take_right(&room, PANEL_GAP - FIGURE_BLEED);
     }
-    stage.h -= 10;
-    return (RunLayout){.header = {MARGIN, 10, CONTENT_WIDTH + 8, ROW + 2},
-                       .figure = stage,
-                       .actions = rect_inset(actions, -8, 0),
-                       .caption = {MARGIN, 525, CONTENT_WIDTH - steps_width(screen), 91},
-                       .steps = {MARGIN, 542, CONTENT_WIDTH, BUTTON_HEIGHT},
-                       .bar = {left, 622, MARGIN + CONTENT_WIDTH + 8 - left, 90}};
+    layout.figure = rect_inset(room, FIGURE_BLEED, 8);
+    return layout;
 }
 
 /* In an upright window, the side panel is a sheet below the stage. */
 static RunLayout phone_layout(RunScreen *screen)
 {
     bool has_buttons = !screen->surface->is_export;
-    Rect room = rect_inset(screen->grid, 16, 6);
-    RunLayout layout = {.is_phone = true, .figure = RUN_PHONE_AREA};
-    layout.header = rect_inset(rect_take_top(&room, screen->setup[0] ? ROW : 28), 12, 0);
-    /* One slot's migration and the end card need the whole height to stay legible. */
-    bool is_tall = (run_screen_slot(screen) || run_screen_is_end(screen)) && !screen->ui->has_panel;
-    layout.panels = rect_take_top(&room, has_buttons && !is_tall ? ROW : 0);
-    layout.steps = layout.speed = rect_take_bottom(&room, 46);
-    layout.bar = rect_take_bottom(&room, screen->ui->question_open ? 170 : 38);
-    layout.caption = rect_inset(rect_take_bottom(&room, 92), 0, 4);
+    Rect room = rect_inset(screen->grid, 8, 4);
+    RunLayout layout = {.is_phone = true};
+    layout.title = rect_inset(rect_take_top(&room, RUN_BUTTON + 2), 20, 1);
+    layout.buttons = rect_inset(rect_take_top(&room, has_buttons ? RUN_BUTTON + 4 : 4), 0, 2);
+    layout.steps = rect_take_bottom(&room, has_buttons ? STEP_BUTTON : 0);
+    layout.bar = rect_inset(rect_take_bottom(&room, screen->ui->question_open ? 170 : 34), 8, 0);
+    layout.caption = rect_inset(rect_take_bottom(&room, 98), 8, 3);
     if (screen->ui->has_panel)
-        screen->panel = rect_inset(rect_take_bottom(&room, room.h * 0.6F), -8, 4);
-    layout.actions =
-        rect_take_bottom(&room, has_buttons && (!is_tall || screen->followed.count > 0) ? ROW : 0);
-    layout.figure.y = room.y + 12;
-    layout.figure.h = rect_bottom(room) - 10 - layout.figure.y;
-    layout.play = (Point){38, rect_center(layout.steps).y};
-    layout.speed = (Rect){68, layout.play.y - ROW / 2, 146, ROW};
+        screen->panel = rect_inset(rect_take_bottom(&room, room.h * 0.6F), 0, 4);
+    layout.figure = rect_inset(room, FIGURE_BLEED, 8);
     return layout;
 }
 
@@ -139,35 +108,36 @@ static void take_label(Diagram *page, Rect *row, TextStyle style, const char *te
     (is_right ? rect_take_right : rect_take_left)(row, width + 16);
 }
 
+/* The buttons take their room first, so that no text can move them. */
 static void draw_header(RunScreen *screen, RunLayout *layout)
 {
-    Surface *surface = screen->surface;
-    Diagram *page = &surface->page;
-    Rect *row = &layout->header, *panels = layout->is_phone ? &layout->panels : row;
-    TextStyle style = {.size = layout->is_phone ? TEXT_SIZE_DENSE : TEXT_SIZE_SMALL,
-                       .align = ALIGN_RIGHT,
-                       .color = page->colors.text3};
+    Diagram *page = &screen->surface->page;
+    Rect *row = &layout->title, *buttons = layout->is_phone ? &layout->buttons : row;
+    TextStyle style = {layout->is_phone ? RUN_TEXT_MIN : TEXT_SIZE_SMALL, .align = ALIGN_RIGHT,
+                       .color = page->colors.text2};
     char beat[32];
     snprintf(beat, sizeof(beat), "Beat %u", screen->step + 1);
-    if (surface->is_export) take_label(page, row, style, beat);
-    if (surface->is_export || (layout->is_phone && panels->h > 0))
-        take_label(page, surface->is_export ? row : panels,
-                   (TextStyle){style.size, .is_mono = true,
-                               .align = surface->is_export ? ALIGN_RIGHT : ALIGN_LEFT},
+    if (screen->surface->is_export) take_label(page, row, style, beat);
+    if (screen->surface->is_export || layout->is_phone)
+        take_label(page, row, (TextStyle){style.size, .is_mono = true, .align = ALIGN_RIGHT},
                    controls_clock(screen).chars);
-    if (surface->is_export && !layout->is_phone)
-        take_label(page, row, style, controls_status(screen).chars);
-    draw_row(screen, controls_add_panels, panels, ALIGN_RIGHT);
+    if (screen->surface->is_export && screen->speed > 0 && screen->speed < 0.8)
+        take_label(page, row, style, "slow motion");
+    draw_row(screen, controls_add_panels, buttons, ALIGN_RIGHT);
+    rect_take_right(buttons, 16);
+    draw_row(screen, controls_add_actions, buttons, layout->is_phone ? ALIGN_LEFT : ALIGN_RIGHT);
+    if (layout->is_phone) draw_row(screen, controls_add_context, row, ALIGN_RIGHT);
+
     style.align = ALIGN_LEFT;
     take_label(page, row, (TextStyle){style.size, .weight = WEIGHT_SEMIBOLD}, screen->title.chars);
     draw_row(screen, controls_add_setup, row, ALIGN_LEFT);
     take_label(page, row, style, screen->is_paused_lesson ? "Lesson paused" : "");
     take_label(page, row, style, screen->file);
-    style.color = page->colors.text2;
     take_label(page, row, style, controls_step_title(screen).chars);
 }
 
-static void draw_play_and_speed(Surface *surface, const UiState *ui, Point at, Rect speed)
+static void draw_play_and_speed(Surface *surface, const UiState *ui, const char *label, Point at,
+                                Rect speed)
 {
     Diagram *page = &surface->page;
     Content content = {0};
@@ -178,50 +148,75 @@ static void draw_play_and_speed(Surface *surface, const UiState *ui, Point at, R
     for (int i = 0; i < 2 && !ui->paused; i++)
         draw_rect(&page->list, (Rect){at.x - 7 + 9 * (float)i, at.y - 8, 5, 16}, 1,
                   page->colors.text, STROKE_NONE);
-    controls_add_speed(ui, &content);
+    controls_add_speed(ui, label, &content);
     content_draw_row(surface, &content, &speed, ALIGN_LEFT);
     content_deinit(&content);
 }
 
-void run_transport_draw(Surface *surface, const UiState *ui, const char *clock)
+void run_transport_draw(Surface *surface, const UiState *ui, const char *clock, const char *speed,
+                        float bottom)
 {
-    draw_play_and_speed(surface, ui, (Point){54, 664}, (Rect){88, 664, 156, ROW});
-    diagram_label(&surface->page, (Point){92, 640}, (TextStyle){.is_mono = true}, "%s", clock);
+    draw_play_and_speed(surface, ui, speed, (Point){48, bottom - 34},
+                        (Rect){78, bottom - 40, 220, RUN_BUTTON});
+    diagram_label(&surface->page, (Point){90, bottom - 54},
+                  (TextStyle){TEXT_SIZE_SMALL, .is_mono = true}, "%s", clock);
 }
 
-/* Draws the buttons for the steps from the right. Where they reach the speed, that is left out. */
-static void draw_steps(RunScreen *screen, RunLayout *layout)
+/* Draws the buttons for the steps at the right of *row, and removes their room from it. */
+static void draw_steps(RunScreen *screen, Rect *row)
 {
     Content content = {0};
-    controls_add_steps(screen, &content);
+    if (!screen->surface->is_export) controls_add_steps(screen, &content);
     for (uint32_t i = content.items.count; i-- > 0;) {
-        ViewAction action = (ViewAction)content.items.items[i].action;
-        const char *label = action == LESSON_BACK ? "" : text_chars(&content.items.items[i].text);
-        float width = step_button_width(screen, &content.items.items[i], layout->steps.h);
-        if (layout->is_phone && action == RUN_REPLAY) continue;
-        if (layout->is_phone && action == LESSON_NEXT) width -= 24;
-        button_draw(screen->surface, rect_take_right(&layout->steps, width),
-                    i + 1 == content.items.count ? BUTTON_FILLED : BUTTON_OUTLINED, label, action);
-        rect_take_right(&layout->steps, layout->is_phone ? 6 : 12);
+        const ContentItem *item = &content.items.items[i];
+        ViewAction action = item->action ? (ViewAction)item->action : RUN_NOTHING;
+        const char *label = action == LESSON_BACK ? "" : text_chars(&item->text);
+        float width = fmaxf(button_width(screen->surface, label, action) - 24, NEXT_WIDTH);
+        Rect rect = rect_take_right(row, action == LESSON_BACK ? row->h : width);
+        if (item->kind == CONTENT_BUTTON)
+            content_draw_button(screen->surface, item, rect_inset(rect, 8, 6));
+        else
+            button_draw(screen->surface, rect,
+                        item->kind == CONTENT_NEXT ? BUTTON_FILLED : BUTTON_OUTLINED, label,
+                        action);
+        rect_take_right(row, 8);
     }
-    layout->speed.w = fminf(layout->speed.w, rect_right(layout->steps) - layout->speed.x);
     content_deinit(&content);
 }
 
+/* The clock waits while the user chooses a cut or an answer, so the buttons for that replace the time bar. */
 static void draw_transport(RunScreen *screen, RunLayout *layout)
 {
-    draw_steps(screen, layout);
-    if (screen->ui->question_open) {
-        run_choices_draw(screen, layout->is_phone
-                                     ? layout->bar
-                                     : (Rect){MARGIN, layout->bar.y, CONTENT_WIDTH, 80});
+    Surface *surface = screen->surface;
+    Rect *row = &layout->steps, bar = layout->bar;
+    if (screen->cut.is_choosing) {
+        Content content = {0};
+        controls_add_cut(screen, &content);
+        content_draw_column(surface, &content, 0,
+                            layout->is_phone ? (Rect){bar.x, bar.y, bar.w, bar.h + row->h}
+                                             : rect_inset(*row, 8, 0));
+        content_deinit(&content);
         return;
     }
-    time_bar_draw(screen, layout->bar);
-    if (screen->surface->is_export) return;
-    if (layout->is_phone)
-        draw_play_and_speed(screen->surface, screen->ui, layout->play, layout->speed);
-    else run_transport_draw(screen->surface, screen->ui, controls_clock(screen).chars);
+    draw_steps(screen, row);
+    if (!layout->is_phone) bar.w = row->w - 8;
+    if (screen->ui->question_open) {
+        run_choices_draw(screen, rect_inset(bar, 0, 2));
+        return;
+    }
+    if (!layout->is_phone) rect_take_left(&bar, surface->is_export ? 8 : 240);
+    Rect context = {bar.x, bar.y - 4, bar.w, 30};
+    if (!layout->is_phone) draw_row(screen, controls_add_context, &context, ALIGN_RIGHT);
+    if (!screen->hides_time_bar) time_bar_draw(screen, bar, bar.w - context.w);
+    if (surface->is_export) return;
+    if (layout->is_phone) {
+        Point play = rect_center(rect_take_left(row, 48));
+        draw_play_and_speed(surface, screen->ui, controls_speed(screen).chars, play,
+                            rect_inset(*row, 0, 6));
+    } else {
+        run_transport_draw(surface, screen->ui, controls_clock(screen).chars,
+                           controls_speed(screen).chars, screen->grid.h);
+    }
 }
 
 /* --- the screen --- */
@@ -242,23 +237,15 @@ static void draw_stage(RunScreen *screen, Rect room)
 
 static void draw_parts(RunScreen *screen, RunLayout layout)
 {
-    Diagram *page = &screen->surface->page;
     float more = run_caption_height(screen, layout.caption) - layout.caption.h;
     layout.figure.h = fmaxf(layout.figure.h - more, 0);
-    layout.actions.y -= more;
     screen->panel.h = fmaxf(screen->panel.h - more, 0);
     Rect above = rect_inset(layout.figure, -8, -4);
     rect_take_top(&layout.figure, fminf(banner_height(screen->surface, above.w), layout.figure.h));
     draw_stage(screen, layout.figure);
     banner_draw(screen->surface, above);
+    stage_buttons_draw(screen);
     draw_header(screen, &layout);
-    draw_row(screen, controls_add_views, &layout.actions, ALIGN_LEFT);
-    draw_row(screen, controls_add_actions, &layout.actions, ALIGN_RIGHT);
-    TextStyle style = {TEXT_SIZE_DENSE, .color = page->colors.text2};
-    FigureText status = controls_status(screen);
-    if (layout.actions.h > 0 && !screen->is_loading &&
-        diagram_text_width(page, style, status.chars) <= layout.actions.w)
-        take_label(page, &layout.actions, style, status.chars);
     run_caption_draw(screen, layout.caption);
     draw_transport(screen, &layout);
 }
@@ -313,8 +300,25 @@ static void mark_messages(DrawList *list, RunScreen *screen, Transform to_window
 static Rect grid_of(const RunScreen *screen, Rect window)
 {
     if (surface_is_bare(screen->surface)) return window;
-    if (window.h <= window.w || screen->lab) return LESSON_GRID;
-    return (Rect){0, 0, PHONE.w, fmaxf(PHONE.h, PHONE.w * window.h / window.w)};
+    if (screen->lab) return LESSON_GRID;
+    Rect least = window.h > window.w ? PHONE : LESSON_GRID;
+    float scale = transform_fit(least, window).scale;
+    return (Rect){0, 0, fminf(roundf(window.w / scale), GRID_WIDTH_MAX), roundf(window.h / scale)};
+}
+
+static void copy_page(DrawList *list, const RunScreen *screen)
+{
+    const Diagram *page = &screen->surface->page;
+    uint32_t copied = 0;
+    for (uint32_t i = 0; i < page->objects.count && screen->fading > 0; i++) {
+        const DiagramObject *button = &page->objects.items[i];
+        if (button->kind != OBJECT_SHAPE || button->state != SHAPE_BUTTON) continue;
+        draw_copy(list, &page->list, copied, button->first - copied, screen->to_window, 1);
+        draw_copy(list, &page->list, button->first, button->count, screen->to_window,
+                  1 - screen->fading);
+        copied = button->first + button->count;
+    }
+    draw_copy(list, &page->list, copied, page->list.items.count - copied, screen->to_window, 1);
 }
 
 void run_screen_frame(DrawList *list, RunScreen *screen, float width, float height)
@@ -338,7 +342,7 @@ void run_screen_frame(DrawList *list, RunScreen *screen, float width, float heig
     if (!screen->is_frozen && screen->ui->paused && !surface->is_export &&
         !cut_is_active(&screen->cut))
         mark_messages(list, screen, figure);
-    draw_copy(list, &surface->page.list, 0, surface->page.list.items.count, screen->to_window, 1);
+    copy_page(list, screen);
     if (screen->is_frozen && screen->status[0]) draw_progress(list, screen);
 }
 
@@ -358,18 +362,17 @@ void run_screen_content(RunScreen *screen, Content *content)
         if (!lab_state_is_concealed(&screen->lab->state)) controls_add_panels(screen, content);
         return;
     }
-    FigureText status = controls_status(screen);
-    snprintf(content->clock, sizeof(content->clock), "%.60s%s%.20s", status.chars,
-             status.chars[0] ? " · " : "", controls_clock(screen).chars);
+    snprintf(content->clock, sizeof(content->clock), "%.60s%s%.20s", screen->status,
+             screen->status[0] ? " · " : "", controls_clock(screen).chars);
     content->state = screen->is_paused_lesson ? figure_text(trace_text("Lesson paused"))
                                               : controls_step_title(screen);
     run_caption_content(screen, content);
     protocol_content(&screen->protocol, content);
     if (run_screen_is_end(screen)) run_end_content(screen, content);
-    else time_bar_content(screen, content);
-    controls_add_views(screen, content);
     controls_add_actions(screen, content);
-    controls_add_speed(screen->ui, content);
+    controls_add_context(screen, content);
+    if (screen->cut.is_choosing) controls_add_cut(screen, content);
+    controls_add_speed(screen->ui, controls_speed(screen).chars, content);
     controls_add_setup(screen, content);
     controls_add_panels(screen, content);
     controls_add_steps(screen, content);
@@ -379,7 +382,7 @@ void run_screen_deinit(RunScreen *screen)
 {
     episodes_destroy(screen->episodes);
     array_deinit(NULL, &screen->steps);
-    array_deinit(NULL, &screen->chapters);
+    caption_deinit(&screen->step_caption.words);
     caption_deinit(&screen->caption);
     live_figure_deinit(&screen->figure);
     protocol_deinit(&screen->protocol);

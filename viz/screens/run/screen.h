@@ -16,12 +16,16 @@
 #define RUN_PHONE_AREA ((Rect){24, 46, 342, 424})
 
 /* The most virtual time by which the picture of free play stays behind its simulation, to show something slowly. */
-#define RUN_TRAIL_MAX ((SimSpan)200 * SIM_MS)
+#define RUN_TRAIL_MAX ((SimSpan)200 * SIM_MS + EPISODES_DELAY)
 
-typedef struct Chapter {
-    float x, width;
-    Stretch span;
-} Chapter;
+/* The caption of the step that is shown. During playback, its words stay until they have been read. */
+typedef struct StepCaption {
+    Caption words;
+    Moment begin;      /* of its episode */
+    uint32_t shown_ms; /* the wall time for which these words have been shown */
+    bool is_playing;   /* the moment was reached by playback, and not by a jump or an action */
+    bool is_assessed;  /* the harm of its event was known when it was written */
+} StepCaption;
 
 /* The tab of the side panel that is drawn with the widgets of viz/ui, at a scale of its own. */
 typedef struct PanelCanvas {
@@ -73,8 +77,10 @@ typedef struct RunScreen {
     uint64_t hidden_after;
     /* The slot whose migration is shown after the user clicked on moving slots; followed.count is 0 if none. */
     SlotWalk followed;
-    double speed;    /* virtual time per wall time; 0 while time is stopped */
-    bool is_lagging; /* that speed is as fast as the machine can simulate */
+    double speed;     /* virtual time per wall time; 0 while time is stopped */
+    double cpu_limit; /* the speed that the machine reaches, if that is too low; otherwise 0 */
+    float fading;     /* how far the buttons have faded, from 0 to 1 */
+    bool hides_time_bar;
     char status[96]; /* the progress of work that the user waits for, or "" */
     Error problem;   /* the limit that has ended the run early, or "" */
     /* The records of time 0 are still being read, so the state is incomplete, and is neither drawn nor described. */
@@ -84,9 +90,11 @@ typedef struct RunScreen {
     /* Results of the last frame. Rectangles are in the px of the layout, before it is scaled to the window. */
     Rect grid, stage, panel;
     Transform to_window;
-    ARRAY_OF(Chapter) chapters;
-    Caption caption;
-    Text note; /* a text that replaces the caption's third line */
+    Rect axis;    /* the time bar, without its labels */
+    Stretch span; /* the time that it covers */
+    StepCaption step_caption;
+    Caption caption; /* the words that are shown, with the hosts and the cause of this moment */
+    Text note;       /* a message or a hint below the caption */
     PanelCanvas canvas;
 } RunScreen;
 
@@ -110,6 +118,10 @@ int run_screen_slot_at(const RunScreen *screen, Point at);
 
 /* Updates the texts below the figure (screen->caption and screen->note) for the moment that is shown. */
 void run_caption_read(RunScreen *screen);
+/* Returns the wall time in which the step's caption can be read. */
+uint32_t run_caption_reading_ms(const RunScreen *screen);
+/* Adds the rows of the menu More that choose what the screen shows. */
+void run_screen_add_views(const RunScreen *screen, Content *content);
 /* Returns the question whose correct answer the caption shows, or NULL. */
 const IndexQuestion *run_caption_answered(const RunScreen *screen);
 /* Writes the name of a playback speed in permille, such as "Auto", "Real time", "×10" or "1/10". */

@@ -30,10 +30,12 @@ static void split_migration(WalkSteps *steps, const Episode *episode, const RunI
         step->slot = *slot;
         reached = slot->steps[slot->count - 1].at;
     }
-    if (split(steps, reached, slides.middle)) reached = slides.middle;
+    split(steps, reached, slides.middle);
     /* If the episode covers several migrations, its last step shows the episode's moment, after all of them. */
     bool is_late = migration->end.seq > 0 && moment_is_after(episode->shown, migration->end);
-    split(steps, reached, is_late ? episode->shown : slides.result);
+    Moment result = is_late ? episode->shown : slides.result;
+    step = split(steps, result, result);
+    if (step) step->is_result = true;
 }
 
 void walk_steps_read(WalkSteps *steps, const Episodes *episodes, const RunIndex *index)

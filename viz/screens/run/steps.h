@@ -9,7 +9,8 @@
 typedef struct WalkStep {
     uint32_t episode; /* an index in the list of episodes */
     Moment begin, shown, end;
-    SlotWalk slot; /* the slot whose migration this step shows; slot.count is 0 if none */
+    bool is_result; /* the step shows the cluster after a migration */
+    SlotWalk slot;  /* the slot whose migration this step shows; slot.count is 0 if none */
 } WalkStep;
 
 typedef ARRAY_OF(WalkStep) WalkSteps;

@@ -7,37 +7,9 @@
 #define BIN_REQUESTS 40U /* requests per column, on average; with fewer, the shares are too noisy */
 #define SHARE_MIN    2.0F /* the least height in px of a column's failed or delayed part */
 
-uint32_t strip_rows(const Metrics *metrics, StripRow rows[STRIP_ROWS_MAX])
-{
-    uint32_t count = requests_client_count(metrics);
-    uint32_t worst = 0;
-    if (count == 0) return 0;
-    for (uint32_t i = 1; count > STRIP_ROWS_MAX && i < count; i++) {
-        if (requests_client(metrics, i).affected > requests_client(metrics, worst).affected)
-            worst = i;
-    }
-    rows[0] = (StripRow){.client = worst};
-    snprintf(rows[0].name, sizeof(rows[0].name), "%s", requests_client(metrics, worst).name);
-    if (count == 1) return 1;
-    rows[1] = (StripRow){.client = count > 2 ? worst : 1, .is_rest = count > 2};
-    if (count > 2) snprintf(rows[1].name, sizeof(rows[1].name), "%u others", count - 1);
-    else snprintf(rows[1].name, sizeof(rows[1].name), "%s", requests_client(metrics, 1).name);
-    return 2;
-}
-
 Color strip_served_color(const Diagram *diagram)
 {
     return color_mix(diagram->colors.ghost, diagram->colors.shard[HUE_PLAIN], 0.18F);
-}
-
-static void fill_bins(const MotionSource *source, const StripRow *row, Stretch span,
-                      RequestBin *bins, uint32_t count)
-{
-    const Metrics *metrics = source->index->measure;
-    for (uint32_t i = 0; i < requests_client_count(metrics); i++) {
-        if ((i == row->client) != row->is_rest)
-            requests_add_bins(metrics, i, span, source->model->time, bins, count);
-    }
 }
 
 static float sum_of(const RequestBin *bin)
@@ -63,18 +35,17 @@ static void draw_bin(Diagram *diagram, const RequestBin *bin, Rect rect)
     }
 }
 
-void strip_draw(Diagram *diagram, const MotionSource *source, const StripRow *row, Stretch span,
-                Rect rect)
+void strip_draw(Diagram *diagram, const MotionSource *source, Stretch span, Rect rect)
 {
     RequestBin all = {{0}};
     RequestBin bins[BINS_MAX] = {{{0}}};
-    fill_bins(source, row, span, &all, 1);
+    requests_add_bins(source->index->measure, ALL_CLIENTS, span, source->model->time, &all, 1);
     float wanted = fminf(fminf(rect.w / BIN_WIDTH, BINS_MAX), sum_of(&all) / BIN_REQUESTS);
     /* Real clients' requests are recorded only once a second, so a column must span more than that. */
     if (metrics_program_count(source->index->measure) > 0)
         wanted = fminf(wanted, (float)(span.to - span.from) / 1.2e9F);
     uint32_t count = (uint32_t)fmaxf(wanted, 1);
-    fill_bins(source, row, span, bins, count);
+    requests_add_bins(source->index->measure, ALL_CLIENTS, span, source->model->time, bins, count);
     strip_draw_bins(diagram, bins, count, rect);
 }
 

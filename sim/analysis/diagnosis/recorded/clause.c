@@ -19,6 +19,7 @@ typedef struct Subject {
     const char *noun;
     uint32_t total; /* from Clause.totals */
     uint32_t rest;  /* the number of nodes in the run besides those to be named */
+    bool omits_count;
 } Subject;
 
 static bool is_node(uint8_t role)
@@ -56,7 +57,9 @@ static Subject subject_of(const TraceState *state, const uint8_t *roles, const C
                           uint32_t side)
 {
     const HostBits *hosts = side == 0 ? &clause->who : &clause->other;
-    Subject subject = {.noun = side == 0 ? clause->noun : NULL, .total = clause->totals[side]};
+    Subject subject = {.noun = side == 0 ? clause->noun : NULL,
+                       .total = clause->totals[side],
+                       .omits_count = clause->omits_counts};
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         if (!bitset_has(hosts->words, i)) {
             subject.rest += is_node(roles[i]);
@@ -131,6 +134,9 @@ static void append_subject(const TraceState *state, const Subject *subject, uint
         if (form == '+' && noun && items > 0 && subject->client_count == 0)
             text_append(out, "%s ", noun);
         list_names(&list, subject->nodes, items);
+    } else if (subject->omits_count && subject->zone_count == 0) {
+        text_append(out, "several %s", noun ? noun : "nodes");
+        end_item(&list);
     } else if (subject->node_count < subject->total) {
         text_append(out, "%s of %s %s %s", count_text(subject->node_count).chars,
                     form == '^' ? "these" : "the", count_text(subject->total).chars,

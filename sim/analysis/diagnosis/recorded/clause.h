@@ -42,6 +42,8 @@ typedef struct Clause {
     /* The number of hosts of which `who` and `other` are a part, as in "7 of the 500 primaries"; or 0. */
     uint32_t totals[2];
     bool is_paired, names_zones;
+    bool
+        omits_counts; /* nodes that are not named are "several", because their number still grows */
     uint32_t names_max; /* the most hosts to list by name; 0 means CLAUSE_NAMES_MAX */
 } Clause;
 

@@ -29,7 +29,8 @@ static const Surface *surface_of(const App *app)
 
 static void fill(App *app)
 {
-    menu_fill(&app->menu, &app->model, &app->ui, app->run.screen.can_undo);
+    menu_fill(&app->menu, &app->model, &app->ui);
+    if (app->menu.kind == MENU_CLUSTER) run_screen_add_views(&app->run.screen, &app->menu.content);
     if (app->menu.kind == MENU_CLUSTER && learner_has_backup(app))
         content_add_button(&app->menu.content, "Return to the previous run", RUN_UNDO,
                            UNDO_TO_BACKUP);

@@ -141,7 +141,9 @@ static bool release(App *app, const Input *input)
     if (!input->is_drag) { /* A node that is only a small mark is enlarged first. */
         if (host != HOST_NONE && (!node || node->zoom == 0 || screen->cut.is_choosing))
             return false;
-        if (!screen->cut.is_choosing) run_click_figure(app, input->at);
+        if (screen->cut.is_choosing)
+            cut_toggle_label(&screen->cut, in_figure(app, input->at), app_still(app), &app->model);
+        else run_click_figure(app, input->at);
     } else if (gesture == GESTURE_CUT) {
         release_cut(app, input);
     } else if (host != HOST_NONE && app->ui.has_choice) {

@@ -131,7 +131,6 @@ static HostId running_in_shard(const Model *model, HostId host)
 void run_show_panel(App *app, DockTab tab)
 {
     UiState *ui = &app->ui;
-    ui->is_simplified = false;
     if (ui->dock != tab) ui->dock_first = 0;
     if (details_is_tab(tab)) app->run.details_tab = tab;
     /* These tabs are about one node, so they begin with the one that the user has changed last. */
@@ -208,10 +207,16 @@ static void select_host(App *app, HostId host, bool is_click)
     else menu_open_host(app, host);
 }
 
-static void toggle_cut(App *app)
+/* The key that begins a cut also carries it out, once a side is chosen. */
+static void toggle_cut(App *app, bool cancels)
 {
     Cut *cut = &app->run.screen.cut;
     bool was_choosing = cut->is_choosing;
+    if (was_choosing && !cancels && cut_is_ready(cut, &app->model)) {
+        run_command(app, (RunCommand){RUN_CUT, HOST_NONE, 0});
+        return;
+    }
+    run_leave_end_card(app);
     cut_clear(cut);
     cut->is_choosing = !was_choosing;
     app->ui.has_choice = false;
@@ -254,14 +259,13 @@ static bool use_stage(App *app, Hit hit)
     case RUN_SELECT: select_host(app, (HostId)hit.argument, true); break;
     case RUN_SELECT_NEXT: select_host(app, menu_next_host(app, (int)hit.argument), false); break;
     case RUN_MENU: menu_open(app, (MenuKind)hit.argument); break;
-    case RUN_CUT_MODE: toggle_cut(app); break;
+    case RUN_CUT_MODE: toggle_cut(app, hit.argument == CUT_CANCEL); break;
     case RUN_CUT_ONE_WAY: screen->cut.is_one_way = !screen->cut.is_one_way; break;
     case RUN_CUT_ZONE: cut_toggle_zone(&screen->cut, &app->model, (HostId)hit.argument); break;
     case RUN_CONFIRM: confirm(app); break;
     case RUN_ZOOM: toggle_zoom(app); break;
     case RUN_VIEW: show_view(app); break;
     case RUN_TRUTH: app->ui.lens = LENS_TRUTH; break;
-    case RUN_SHOW_ALL: app->ui.is_simplified = false; break;
     case RUN_LEAVE:
         app->lesson.request =
             app->lesson.screen.course.next_title[0] ? REQUEST_NEXT_LESSON : REQUEST_ALL_LESSONS;
@@ -356,7 +360,7 @@ void run_screen_draw(void *self, Shell *shell)
     Transform to_window = app->run.screen.to_window;
     bool is_phone = run_screen_is_upright(&app->run.screen);
     Rect margin =
-        lab_is_shown(app) ? LESSON_MARGIN : (Rect){0, is_phone ? 6 : 11, is_phone ? 28 : 32, 32};
+        lab_is_shown(app) ? LESSON_MARGIN : (Rect){0, is_phone ? 6 : 10, is_phone ? 28 : 32, 32};
     shell->drawn = (ScreenFrame){&app->list, &app->lesson.screen.surface.hits,
                                  transform_rect(to_window, margin)};
 }

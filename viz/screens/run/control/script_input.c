@@ -11,10 +11,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define UNSAVED   "Your actions are not saved. %s, %s"
-#define BY_ESCAPE "and another Esc discards them."
-#define BY_REPEAT "leaving again discards them, and Esc cancels."
-
 static void begin_naming(App *app)
 {
     ScriptPanel *panel = &app->run.screen.script;
@@ -73,35 +69,39 @@ static void save(App *app)
     text_deinit(&path);
 }
 
-static bool shows_warning(const App *app, const char *choices)
+static bool shows_warning(const App *app, LeaveWarning warning)
 {
-    return strstr(text_chars(&app->run.screen.event), choices) != NULL;
+    return app->run.screen.event.size > 0 && app->run.leave_warning == warning;
 }
 
 /* The user confirms by leaving again while the warning is shown. */
-static bool confirm_leaving(App *app, const char *choices)
+static bool confirm_leaving(App *app, LeaveWarning warning)
 {
     const ScriptPanel *panel = &app->run.screen.script;
     uint32_t count = app->source.by_hand.count;
     bool is_saved = count == 0 || (panel->saved.size > 0 && count == panel->saved_entries) ||
                     learner_has_saved_actions(app);
-    if (!panel->can_save || (is_saved && !run_follows_reload(app)) || shows_warning(app, choices))
+    if (!panel->can_save || (is_saved && !run_follows_reload(app)) || shows_warning(app, warning))
         return true;
     while (shell_top(app->shell).kind->is_overlay) shell_pop(app->shell);
     if (app->branches) branch_close(app);
-    app_message(app, UNSAVED, count > 0 ? "Ctrl+S saves them" : "Undo restores them", choices);
+    app_message(app, "Your actions are not saved. %s, %s",
+                count > 0 ? "Ctrl+S saves them" : "Undo restores them",
+                warning == LEAVE_BY_ESCAPE ? "and another Esc discards them."
+                                           : "leaving again discards them, and Esc cancels.");
+    app->run.leave_warning = warning;
     return false;
 }
 
 bool script_input_may_leave(void *app)
 {
-    return confirm_leaving(app, BY_REPEAT);
+    return confirm_leaving(app, LEAVE_BY_REPEAT);
 }
 
 bool script_input_takes_escape(App *app)
 {
-    if (!shows_warning(app, BY_REPEAT))
-        return shell_leads_back(app->shell) && !confirm_leaving(app, BY_ESCAPE);
+    if (!shows_warning(app, LEAVE_BY_REPEAT))
+        return shell_leads_back(app->shell) && !confirm_leaving(app, LEAVE_BY_ESCAPE);
     text_clear(&app->run.screen.event);
     return true;
 }

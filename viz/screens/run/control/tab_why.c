@@ -112,7 +112,7 @@ static void diagnose(App *app)
     Why *why = tabs->why;
     why->moment = (Moment){app->model.state.seq, app->time};
     why->subject = subject_of(app);
-    why->caption = app->run.caption_begin;
+    why->caption = app->run.episode_begin;
     why->actions = app->source.by_hand.count;
     tab_why_scope(app, scope);
     read_diagnosis(app, &why->diagnosis, present_sim(app), scope);
@@ -161,7 +161,7 @@ bool tab_why_has_work(const App *app)
      * that. */
     if (!is_current(app))
         return app->ui.paused || !why || !app->tabs.ui.why.is_slow ||
-               why->caption != app->run.caption_begin;
+               why->caption != app->run.episode_begin;
     return app->tabs.ui.why.repairs == REPAIRS_PENDING || wants_test(app);
 }
 

@@ -1,0 +1,213 @@
+/* test_run_screen.c -- the caption's pace, the places of the buttons, and the shapes of the run screen. */
+#include "tests/viz/live_bench.h"
+
+#include "viz/ui/rect.h"
+
+#include <CUnit/CUnit.h>
+
+#include <string.h>
+
+void test_run_screen_suite(void);
+
+enum { N1, N2, N3, N7 = 7 };
+
+static Bench bench;
+static App *const app = &bench.app;
+static RunScreen *const screen = &bench.app.run.screen;
+
+static void open_free_play(void)
+{
+    live_bench_open(&bench, "scenarios/drills/free-play.lua");
+    app_present(app, 0);
+    app_resize(app, 1280, 720, 1);
+    bench_play(&bench, 1000);
+}
+
+/* Returns the size of a drawn text that contains these words, or 0. */
+static float size_of(const char *words)
+{
+    for (uint32_t i = 0; i < app->list.items.count; i++) {
+        const DrawItem *item = &app->list.items.items[i];
+        if (item->kind == DRAW_TEXT && strstr(app->list.chars.items + item->first, words))
+            return (item->fill & 0xFF) > 0 ? item->size : 0;
+    }
+    return 0;
+}
+
+/* Plays for a minute, checks that each caption stays for 250 ms a word, and returns the number of captions. */
+static uint32_t check_reading_times(void)
+{
+    char shown[512] = "", next[512];
+    uint32_t count = 0, needed = 0, stood = 0;
+    for (uint32_t ms = 0; ms < 60000; ms += 100) {
+        bench_play(&bench, 100);
+        stood += 100;
+        snprintf(next, sizeof(next), " %s %s", text_chars(&screen->caption.event),
+                 text_chars(&screen->caption.effect));
+        if (strcmp(shown, next) == 0) continue;
+        CU_assertImplementation(stood + 100 >= needed, __LINE__, shown, __FILE__, "", CU_FALSE);
+        memcpy(shown, next, sizeof(shown));
+        needed = stood = 0;
+        count++;
+        for (const char *at = shown; *at; at++) needed += at[0] == ' ' && at[1] != '\0' ? 250 : 0;
+    }
+    return count;
+}
+
+static void a_caption_stays_until_it_can_be_read(void)
+{
+    static const uint32_t faults[] = {RUN_CRASH, RUN_ISOLATE, RUN_FREEZE};
+    for (size_t i = 0; i < ARRAY_LENGTH(faults); i++) {
+        open_free_play();
+        bench_command(&bench, faults[i], N1);
+        CU_ASSERT(check_reading_times() >= 4);
+        bench_close(&bench);
+    }
+    bench_open(&bench, "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', "
+                       "formed = true } c:client { rate = 20 } wait '1s' c.n1:kill() wait '5s'");
+    run_complete(app);
+    CU_ASSERT(check_reading_times() >= 5);
+    bench_close(&bench);
+}
+
+static void a_growing_count_is_left_to_the_meter(void)
+{
+    bench_open(&bench, "local c = cluster { primaries = 15, replicas = 1, node_timeout = '1s', "
+                       "formed = true } for i = 1, 6 do c[i]:kill() end wait '9s'");
+    for (SimTime time = 0; app->index.facts->failovers.failures.count < 6; time += 10 * SIM_MS) {
+        source_run(&app->source, time);
+        play_jump(app, time);
+        frame(&bench);
+    }
+    CU_ASSERT(bench_says(&bench, "Several primaries"));
+    run_complete(app);
+    CU_ASSERT(bench_says(&bench, "6 primaries") && !bench_says(&bench, "Several"));
+    bench_close(&bench);
+}
+
+static void a_refusal_is_as_large_as_the_caption(void)
+{
+    open_free_play();
+    bench_command(&bench, RUN_ISOLATE, N1);
+    click_on(&bench, RUN_ADD_NODE, 0);
+    finish_command(&bench);
+    frame(&bench);
+    CU_ASSERT(size_of("before") == 28);
+    CU_ASSERT(bench_says(&bench, "Heal the network before you add a node."));
+    bench_close(&bench);
+}
+
+static void an_action_stands_on_its_object(void)
+{
+    open_free_play();
+    CU_ASSERT(!find_hit(&bench, RUN_HEAL, 0) && !find_hit(&bench, RUN_REBALANCE, 0));
+    bench_command(&bench, RUN_ISOLATE, N1);
+    bench_play(&bench, 1000);
+    const DiagramObject *wall = diagram_find(app_still(app), OBJECT_PARTITION, HOST_NONE, NULL);
+    const Hit *button = find_hit(&bench, RUN_HEAL, 0);
+    CU_ASSERT(wall && button && rect_contains(wall->bounds, rect_center(button->rect)));
+    click_on(&bench, RUN_HEAL, 0);
+    finish_command(&bench);
+    CU_ASSERT_EQUAL(app->model.state.rules.count, 0);
+
+    click_on(&bench, RUN_ADD_NODE, 0);
+    bench_play(&bench, 12000);
+    button = find_hit(&bench, RUN_REBALANCE, 0);
+    CU_ASSERT(button && point_distance(rect_center(button->rect), place(&bench, N7)) < 130);
+    bench_close(&bench);
+}
+
+static void a_cut_by_keyboard_names_the_key_that_ends_it(void)
+{
+    open_free_play();
+    press(&bench, 'x');
+    press(&bench, KEY_TAB);
+    press(&bench, KEY_RETURN);
+    CU_ASSERT(bench_says(&bench, "Press X to cut now."));
+    press(&bench, 'x');
+    finish_command(&bench);
+    CU_ASSERT_FALSE(state_reachable(&app->model.state, N1, N2));
+
+    press(&bench, 'x');
+    click_on(&bench, RUN_SELECT, N2);
+    click_on(&bench, RUN_CUT_MODE, CUT_CANCEL);
+    finish_command(&bench);
+    CU_ASSERT(!cut_is_active(&screen->cut) && state_reachable(&app->model.state, N2, N3));
+    bench_close(&bench);
+}
+
+static void the_label_of_a_zone_chooses_it(void)
+{
+    static const char *const scripts[] = {
+        "cluster { primaries = 3, replicas = 1, formed = true, zones = 3 } wait '1s'",
+        "cluster { primaries = 30, replicas = 1, formed = true, zones = { 'a', 'b' } } wait '1s'"};
+    for (size_t i = 0; i < ARRAY_LENGTH(scripts); i++) {
+        bench_open_at(&bench, scripts[i], 10 * SIM_MS);
+        press(&bench, 'x');
+        const DiagramObject *label = diagram_find(app_still(app), OBJECT_LABEL, HOST_NONE, "zone");
+        Point at = label ? rect_center(label->bounds) : (Point){0};
+        click(&bench, transform_point(run_screen_figure_transform(screen), at), BUTTON_LEFT);
+        const HostState *hosts = app->model.state.hosts.items;
+        for (uint32_t host = 0; host < app->model.hosts.count; host++)
+            CU_ASSERT_EQUAL(bitset_has(screen->cut.side, host),
+                            strcmp(hosts[host].zone, hosts[N1].zone) == 0);
+        bench_close(&bench);
+    }
+}
+
+static void every_shape_of_window_is_filled(void)
+{
+    static const int sizes[][2] = {{1024, 768}, {640, 400}, {2560, 1080}, {390, 844}, {768, 1024}};
+    open_free_play();
+    for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
+        float width = (float)sizes[i][0], height = (float)sizes[i][1];
+        app_resize(app, sizes[i][0], sizes[i][1], 1);
+        frame(&bench);
+        const Hit *play = find_hit(&bench, RUN_TOGGLE_PAUSE, 0);
+        Rect stage = transform_rect(screen->to_window, screen->stage);
+        CU_ASSERT(stage.w > 0.94F * width && stage.h > 0.6F * height && stage.y < 0.12F * height);
+        CU_ASSERT(play && rect_bottom(play->rect) > 0.97F * height);
+    }
+    bench_close(&bench);
+}
+
+/* Without a wall clock, a frame does a fixed amount of work. */
+static void the_speed_button_says_that_the_machine_is_too_slow(void)
+{
+    open_free_play();
+    for (int i = 0; i < 20; i++) run_pass_time(app, 100, NULL);
+    CU_ASSERT_FALSE(bench_says(&bench, "CPU limit"));
+    act(&bench, RUN_SPEED, 1000000);
+    for (int i = 0; i < 20; i++) run_pass_time(app, 100, NULL);
+    CU_ASSERT(bench_says(&bench, "CPU limit"));
+    bench_close(&bench);
+
+    bench_open(&bench, "cluster { primaries = 30, replicas = 1, formed = true } wait '20s'");
+    for (int i = 0; i < 20; i++) run_pass_time(app, 100, NULL);
+    CU_ASSERT(app->time < SIM_SEC && bench_says(&bench, "CPU limit: 1/"));
+    bench_close(&bench);
+}
+
+static void only_the_buttons_fade(void)
+{
+    open_free_play();
+    CU_ASSERT(size_of("Add a node") > 0);
+    app->shell->fading = 1;
+    frame(&bench);
+    CU_ASSERT(size_of("Add a node") == 0 && size_of("Free play") > 0 && size_of("share") > 0);
+    bench_close(&bench);
+}
+
+void test_run_screen_suite(void)
+{
+    CU_pSuite suite = CU_add_suite("the run screen", NULL, NULL);
+    CU_ADD_TEST(suite, a_caption_stays_until_it_can_be_read);
+    CU_ADD_TEST(suite, a_growing_count_is_left_to_the_meter);
+    CU_ADD_TEST(suite, a_refusal_is_as_large_as_the_caption);
+    CU_ADD_TEST(suite, an_action_stands_on_its_object);
+    CU_ADD_TEST(suite, a_cut_by_keyboard_names_the_key_that_ends_it);
+    CU_ADD_TEST(suite, the_label_of_a_zone_chooses_it);
+    CU_ADD_TEST(suite, every_shape_of_window_is_filled);
+    CU_ADD_TEST(suite, the_speed_button_says_that_the_machine_is_too_slow);
+    CU_ADD_TEST(suite, only_the_buttons_fade);
+}
