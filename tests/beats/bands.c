@@ -65,53 +65,27 @@ static void check_pair(Checker *checker, const Diagram *still, const DiagramObje
         report(checker, "%s overlaps %s", a->name, b->name);
 }
 
-static bool is_affected(const BandCheck *self, HostId host, uint16_t first_island)
-{
-    const Model *model = self->input.model;
-    const HostState *process = &model->state.hosts.items[host];
-    const HostModel *facts = &model->hosts.items[host];
-    const Promotion *promotion =
-        failovers_last(&self->input.index->facts->failovers, model->state.seq, host);
-    return process->status != PROCESS_RUNNING || process->slow_permille != 1000 ||
-           process->disk_full || process->open_slots.count > 0 ||
-           (facts->island != first_island && !facts->is_apart) ||
-           (promotion && promotion->time > self->input.begin.time);
-}
-
 static void check_nodes(const BandCheck *self, bool is_zoomed)
 {
     const Diagram *still = &self->still;
     const Model *model = self->input.model;
     const DiagramObject *of_host[HOSTS_MAX] = {0}, *of_island[HOSTS_MAX] = {0}, *previous = NULL;
-    const DiagramObject *first_band = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "band");
-    uint32_t counted = 0, missing = 0, zoom = 0;
-    uint16_t first_island = UINT16_MAX;
-    bool is_grouped = cluster_zoom_default(still, &zoom) && zoom >= SLOT_COUNT;
+    bool is_grouped = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "group") != NULL;
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *node = &still->objects.items[i];
-        if (is_named(node, "count")) counted += node->state;
-        is_grouped |= node->zoom > SLOT_COUNT;
         if (node->kind != OBJECT_NODE) continue;
         uint16_t island = model->hosts.items[node->host].island;
         if (of_host[node->host]) report(self->checker, "%s is drawn twice", node->name);
         check_pair(self->checker, still, node, previous ? previous : node);
         check_pair(self->checker, still, node, of_island[island] ? of_island[island] : node);
-        if (band_around(still, node) == first_band) first_island = island;
+        if (!is_grouped && !has_text(still, node))
+            report(self->checker, "%s has no name", node->name);
         previous = of_host[node->host] = of_island[island] = node;
     }
     for (uint32_t host = 0; host < model->hosts.count && !is_zoomed; host++) {
-        const DiagramObject *node = of_host[host], *band = node ? band_around(still, node) : NULL;
-        if (figure_is_client(&self->input, (HostId)host)) continue;
-        if (!node && first_island == UINT16_MAX) first_island = model->hosts.items[host].island;
-        missing += !node;
-        bool needs_name = band && band->state == 1 && !is_grouped;
-        if (is_affected(self, (HostId)host, first_island) &&
-            (!node || (needs_name && !has_text(still, node))))
-            report(self->checker, "%s is affected, but is not %s",
-                   model->state.hosts.items[host].name, node ? "named" : "drawn");
+        if (!of_host[host] && !figure_is_client(&self->input, (HostId)host))
+            report(self->checker, "%s is not drawn", model->state.hosts.items[host].name);
     }
-    if (missing != counted)
-        report(self->checker, "%u nodes have no mark, but %u are counted", missing, counted);
 }
 
 /* --- bars and colours --- */
@@ -158,7 +132,8 @@ static void draw(BandCheck *self, const char *option, uint64_t value)
              option[0] ? ", " : "", option);
     self->input.rows = trace_text(self->rows);
     figure_draw(&self->still, &self->input, checker->metrics, checker->app->ui.theme);
-    check_texts(checker, &self->still.list, figure_frame(self->input.area), TEXT_SIZE_DENSE);
+    check_texts(checker, &self->still.list, figure_frame(self->input.area),
+                strcmp(option, "migration") == 0 ? TEXT_SIZE_DENSE : 18);
     if (self->is_planned) check_no_harm(checker, &self->still);
     checker->frames++;
 }

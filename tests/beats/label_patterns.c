@@ -11,7 +11,7 @@
 /* --- the table --- */
 
 typedef enum Quantifier {
-    EACH, /* the predicate holds for each node of the label; in a header, for each voter that refuses */
+    EACH,    /* the predicate holds for each node of the label */
     SOME,    /* for at least one */
     EXACTLY, /* for as many as the first number says */
     AT_LEAST, /* for at least as many: a caption counts a node only for the first of its roles or faults */
@@ -31,10 +31,6 @@ typedef struct LabelPattern {
     {                                                                                              \
         texts, PLACE_NODE | PLACE_BLOCK | PLACE_ZONE, EACH, holds, argument, NULL                  \
     }
-#define REASON(texts, holds, argument)                                                             \
-    {                                                                                              \
-        texts, PLACE_NODE | PLACE_HEADER, EACH, holds, argument, NULL                              \
-    }
 #define ARROW(texts, holds, argument)                                                              \
     {                                                                                              \
         texts, PLACE_ARROW, EACH, holds, argument, NULL                                            \
@@ -49,18 +45,14 @@ typedef struct LabelPattern {
     }
 
 static const LabelPattern patterns[] = {
-    NODE("down|all down", is_down, 0),
-    NODE("crashed|crashed at # s|exited|exited at # s|"
-         "stopped|stopped at # s|failed to start|failed to start at # "
-         "s|restarts",
-         has_exited, false),
-    NODE("lost power|lost power at # s", has_exited, true),
-    NODE("no power", has_condition, CONDITION_NO_POWER),
+    NODE("down", is_down, 0),
+    NODE("crashed|exited|stopped|failed to start|restarts", has_exited, false),
+    NODE("lost power", has_exited, true),
     NODE("removed", is_removed, 0),
-    NODE("frozen|all frozen", is_frozen, 0),
+    NODE("frozen", is_frozen, 0),
     NODE("restarted", has_restarted, 0),
     NODE("disk full", has_full_disk, 0),
-    NODE("slowed \xC3\x97#", is_slowed, 0),
+    NODE("slowed ×#|×#", is_slowed, 0),
     NODE("blocked", has_condition, CONDITION_BLOCKED),
     NODE("blocked in MIGRATE", is_blocked_by, REASON_MIGRATE),
     NODE("blocked by its disk", is_blocked_by, REASON_DISK_WAIT),
@@ -71,45 +63,29 @@ static const LabelPattern patterns[] = {
     NODE("busy with a script", has_condition, CONDITION_BUSY),
     NODE("paused|pauses writes", has_condition, CONDITION_WRITES_PAUSED | CONDITION_ALL_PAUSED),
     NODE("pauses all requests", has_condition, CONDITION_ALL_PAUSED),
-    NODE("still serves reads", serves_reads, 0),
     NODE("still accepts writes", accepts_writes, 0),
-    NODE("refuses|refusing|refuses writes", refuses, 0),
-    NODE("refuses requests", refuses_reads, 0),
-    NODE("replaced @", has_replaced, 0),
-    NODE("replaced by @", is_replaced_by, 0),
-    NODE("replaced|replaced earlier", is_replaced, 0),
-    NODE("without a vote|no vote", is_promoted, 0),
+    NODE("replaced", is_replaced, 0),
+    NODE("new primary", is_promoted, 0),
     NODE("claims the slots of @", is_rival, 0),
-    NODE("now replicates @", replicates, 0),
-    NODE("has epoch #", has_epoch, 0),
+    NODE("now replicates @|replica of @", replicates, 0),
     NODE("epoch # beats #|epoch # > #", compares_epochs, true),
     NODE("epoch # loses to #|epoch # < #", compares_epochs, false),
     NODE("synchronizing|syncing", has_link_state, REPL_SYNC),
-    NODE("not in sync", has_link_state, REPL_CONNECTING),
-    NODE("restarted with a new ID|new ID", has_new_id, 0),
+    NODE("has a new ID|new ID", has_new_id, 0),
     NODE("has no replica", has_no_replica, 0),
     NODE("cannot vote", is_silent, 0),
     NODE("cannot replace @", cannot_replace, 0),
-    NODE("its primary is down|their primaries are down|primary down", has_primary_down, 0),
-    NODE("its primary is cut off|their primaries are cut off|primary cut off", has_primary_cut_off,
-         0),
-    NODE("F|FAIL|marked FAIL", is_flagged, FLAG_FAIL),
-    NODE("?|PFAIL|suspected", is_flagged, FLAG_PFAIL),
-    NODE("reaches # of #|reaches # of # voters", reaches, 0),
-    NODE("candidate|has # of # votes needed", is_candidate, 0),
-    NODE("asks in # s|asks for votes in # s", waits_for_election, REASON_ELECTION_DELAY),
-    NODE("retry in # s|next election in # s", waits_for_election, REASON_ELECTION_MISSED),
-    NODE("election lost|lost the election, next in # s", waits_for_election, REASON_ELECTION_LOST),
-    NODE("data too old|its data is too old", waits_for_election, REASON_STALE_DATA),
-    NODE("never synced|never synchronized", waits_for_election, REASON_NEVER_SYNCED),
-    NODE("no failover|failover is disabled", waits_for_election, REASON_NO_FAILOVER),
-    NODE("voted for @", has_voted, 0),
-    NODE("no vote for @", has_decided, DECISION_VOTE),
-    NODE("# vote refused|# votes refused", was_refused, 0),
+    NODE("FAIL|marked FAIL", is_flagged, FLAG_FAIL),
+    NODE("suspected", is_flagged, FLAG_PFAIL),
+    NODE("reaches no majority", reaches_no_majority, 0),
+    NODE("candidate", is_candidate, 0),
+    NODE("asked to take over", is_replica, 0),
+    NODE("lost the election", waits_for_election, 1U << REASON_ELECTION_LOST),
+    NODE("cannot take over", waits_for_election,
+         1U << REASON_STALE_DATA | 1U << REASON_NEVER_SYNCED | 1U << REASON_NO_FAILOVER),
     NODE("waits for @", has_decided, DECISION_BLOCK),
-    NODE("migrates slot #|migrates slot # to @", has_open_slot, false),
-    NODE("imports slot #|imports slot # from @", has_open_slot, true),
-    NODE("@ asks @|@ still asks @", is_bypassed, 0),
+    NODE("migrates slot #", has_open_slot, false),
+    NODE("imports slot #", has_open_slot, true),
     NODE("still has # key|still has # keys|# key at risk|# keys at risk", stores_keys, 0),
     NODE("kept 0 of # key|kept 0 of # keys|lost # key|lost # keys", had_keys, 0),
     NODE("cut", has_link_fault, LINK_CUT),
@@ -119,65 +95,50 @@ static const LabelPattern patterns[] = {
     NODE("loss #%", has_link_fault, LINK_LOSS),
     NODE("latency +# ms", has_link_fault, LINK_LATENCY),
     NODE("at most # B/s", has_link_fault, LINK_BANDWIDTH),
-    {"# at risk|# write at risk|# writes at risk|# acknowledged write at risk|"
-     "# acknowledged writes at risk|#* only here|#* not replicated|lacks # of its "
-     "writes",
-     ~0U, SOME, has_writes_at_risk, 0, NULL},
-    {"# lost|#* write lost|#* writes lost", ~0U, SOME, has_lost_writes, 0, NULL},
+    {"# write at risk|# writes at risk|#* only here", ~0U, SOME, has_writes_at_risk, 0, NULL},
+    {"# write lost|# writes lost", ~0U, SOME, has_lost_writes, 0, NULL},
     ARROW("MIGRATE", has_decided, DECISION_BLOCK),
     ARROW("vote refused", has_decided, DECISION_VOTE),
-    ARROW("suspects", suspects_peer, 0),
     ARROW("ASK", has_open_slot, false),
-    HEADER("a majority|# of # voters: a majority|# of #: a majority|a majority by its own table",
-           counts_voters, true),
-    HEADER("no majority|# of # voters: no majority|# of #: no majority", counts_voters, false),
-    HEADER("majority regained|# of # voters: majority regained", has_regained_majority, true),
-    HEADER("# of # voters up", counts_voters, true),
-    SET("# reach no majority|# reaches no majority|but # reach no majority|but # reaches no "
-        "majority",
-        EXACTLY, reaches_no_majority, 0),
+    HEADER("Majority|by its own table", counts_voters, true),
+    HEADER("Minority|No majority", counts_voters, false),
+    HEADER("# of # primaries", counts_voters, 0),
     HEADER("no progress for # s", has_stalled, 0),
-    SET("# voter|# voters", EXACTLY, is_voter, 0),
-    SET("# see no majority|# sees no majority|but # see no majority|but # sees no majority",
-        AT_LEAST, counts_no_majority, 0),
-    SET("# voters refuse", EXACTLY, is_refusing_voter, 0),
-    HEADER("all refuse", all_refuse, 0),
-    {"no majority", PLACE_NODE, EACH, fails_because, REASON_MINORITY, NULL},
-    REASON("@ is FAIL|old @ is FAIL|a primary is FAIL", fails_because, REASON_FAILED_OWNER),
-    HEADER("# primaries are FAIL", has_failed_owners, 0),
-    REASON("unassigned slots", fails_because, REASON_UNCOVERED),
-    REASON("waits # s|the last waits # s", waits, 0),
-    {"# node|# nodes|# nodes on # more sides", PLACE_HEADER, EXACTLY, is_member, 0, NULL},
-    SET("# node|# nodes", AT_LEAST, is_any, 0),
-    SET("# down", EXACTLY, is_failed, 0),
-    SET("# down, FAIL", EXACTLY, is_down_and_flagged, FLAG_FAIL),
-    SET("# down, PFAIL", EXACTLY, is_down_and_flagged, FLAG_PFAIL),
-    SET("# removed", EXACTLY, is_removed, 0),
-    SET("# frozen", EXACTLY, is_frozen, 0),
-    SET("# refusing", EXACTLY, refuses, 0),
-    SET("# FAIL", EXACTLY, is_flagged, FLAG_FAIL),
-    {"# PFAIL", PLACE_HEADER | PLACE_BLOCK | PLACE_ZONE, WHOLE, NULL, FLAG_PFAIL, counts_suspected},
-    SET("# primary replaced|# primaries replaced", EXACTLY, is_replaced_claimant, 0),
-    SET("# primary|# primaries", AT_LEAST, is_primary, 0),
+    SET("# node|# nodes", EXACTLY, is_member, 0),
+    SET("# node restarted|# nodes restarted", AT_LEAST, has_restarted, 0),
+    SET("# primary is down|# primaries are down|# primaries down", AT_LEAST, is_down_as,
+        NODE_OWNS_SLOTS),
+    SET("# replica is down|# replicas are down|# replicas down", AT_LEAST, is_down_as,
+        NODE_REPLICATES),
+    SET("# primary is frozen|# primaries are frozen|# primaries frozen", AT_LEAST, is_frozen, 0),
+    SET("# primary is suspected|# primaries are suspected", AT_LEAST, is_flagged,
+        FLAG_PFAIL | FLAG_FAIL),
+    SET("# primary is marked FAIL|# primaries are marked FAIL", AT_LEAST, is_flagged, FLAG_FAIL),
+    SET("# primary is cut off|# primaries are cut off|# primaries", AT_LEAST, is_primary, 0),
+    SET("# replica is cut off|# replicas are cut off|# replicas", AT_LEAST, is_replica, 0),
+    SET("# replica waits|# replicas wait|# replica is not elected|# replicas are not elected|# not "
+        "elected",
+        AT_LEAST, lacks_primary, 0),
     SET("# new primary|# new primaries", AT_LEAST, is_promoted, 0),
-    SET("# old primary|# old primaries", AT_LEAST, is_replaced, 0),
-    SET("# demoted primary|# demoted primaries", AT_LEAST, is_demoted, 0),
-    SET("# replica|# replicas", AT_LEAST, is_replica, 0),
-    SET("one way only|one-way cut: packets pass only *", SOME, has_link_fault, LINK_ONE_WAY),
-    HEADER("cut off|cut off from each other|# more sides", are_cut_off, 0),
-    HEADER("Cut off|Cut off from every node", has_isolated_client, 0),
+    SET("# old primary|# old primaries|# replaced", AT_LEAST, is_replaced, 0),
+    SET("# primary is now a replica|# primaries are now replicas|# demoted", AT_LEAST, is_demoted,
+        0),
+    {"#* shard|#* shards", PLACE_BLOCK, WHOLE, NULL, 0, counts_shards},
+    {"new nodes|no slots|standalone", PLACE_BLOCK, EXACTLY, is_voter, 0, NULL},
+    SET("one way only|packets pass only *", SOME, has_link_fault, LINK_ONE_WAY),
+    HEADER("Cut off|# more sides", are_cut_off, 0),
+    HEADER("from every node", has_isolated_client, 0),
     HEADER("@ reaches both sides", reaches_two_sides, 0),
     HEADER("# zones", has_zones, 0),
-    HEADER("#* served", matches_bar, RANGE_SERVED),
-    HEADER("#* slow", matches_bar, RANGE_DEGRADED),
-    HEADER("#* paused", matches_bar, RANGE_PAUSED),
-    HEADER("#* waiting", matches_bar, RANGE_WAITING),
-    HEADER("#* refused", matches_bar, RANGE_REFUSED),
-    HEADER("earlier requests still wait", has_waiting_requests, 0),
-    {"@|@ and # more", PLACE_BLOCK, WHOLE, NULL, 0, lists_members}};
-
-/* In a header, these words introduce the shares of the slots, and claim nothing themselves. */
-static const char connectives[] = "in *:|From here:|A client here would get:|worst of #:|+#";
+    HEADER("#* served|all #* served|served|served by @", matches_bar, RANGE_SERVED),
+    HEADER("#* at risk|all #* at risk|at risk|at risk for @|served by @, at risk", matches_bar,
+           RANGE_AT_RISK),
+    HEADER("#* slow|all #* slow|slow|slow for @", matches_bar, RANGE_DEGRADED),
+    HEADER("#* paused|all #* paused|paused|paused for @|paused by @", matches_bar, RANGE_PAUSED),
+    HEADER("#* no reply|#* new keys wait|no reply|no reply for @", matches_bar, RANGE_WAITING),
+    HEADER("#* refused|all #* refused|refused|refused for @|refused by @|no owner", matches_bar,
+           RANGE_REFUSED),
+    HEADER("earlier requests still wait", has_waiting_requests, 0)};
 
 /* --- matching --- */
 
@@ -238,32 +199,17 @@ static bool match(Claim *claim, const char *alternatives, const char *text)
 
 static bool evaluate(Claim *claim, const LabelPattern *pattern)
 {
-    Label refusing = {.place = PLACE_HEADER};
     claim->argument = pattern->argument;
     if (pattern->quantifier == WHOLE) return pattern->whole(claim);
-    if (pattern->quantifier == EACH && claim->label->place == PLACE_HEADER) {
-        for (uint32_t i = 0; i < claim->state->hosts.count; i++)
-            if (hosts_has(&claim->label->hosts, i) && is_refusing_voter(claim, (HostId)i))
-                bitset_add(refusing.hosts.words, i);
-    }
-    Claim own = *claim;
-    if (hosts_count(&refusing.hosts) > 0) own.label = &refusing;
-    uint32_t count = count_hosts(&own, pattern->holds);
+    uint32_t count = count_hosts(claim, pattern->holds);
     if (pattern->quantifier == EXACTLY) return is_number(claim, 0, count);
     if (pattern->quantifier == AT_LEAST) return claim->numbers[0] <= count;
-    return count > 0 && (pattern->quantifier == SOME || count == hosts_count(&own.label->hosts));
+    return count > 0 && (pattern->quantifier == SOME || count == hosts_count(&claim->label->hosts));
 }
 
 static LabelVerdict judge_whole(SimTruth *truth, const Label *label, const char *text)
 {
     Claim claim = {truth, &truth->state, .label = label};
-    if (label->place == PLACE_HEADER && match(&claim, connectives, text)) return LABEL_TRUE;
-    /* A share of the slots has the same ending as a count of writes. */
-    if (label->place == PLACE_HEADER && match(&claim, "#* at risk", text) && claim.words[0] &&
-        !strstr(text, "write")) {
-        claim.argument = RANGE_AT_RISK;
-        return matches_bar(&claim) ? LABEL_TRUE : LABEL_FALSE;
-    }
     for (const LabelPattern *pattern = patterns; pattern < patterns + ARRAY_LENGTH(patterns);
          pattern++)
         if (pattern->places & label->place && match(&claim, pattern->texts, text))

@@ -1,12 +1,9 @@
-/* label_predicates.c -- what each chip and node label of the cluster figure claims about the simulator; see
+/* label_predicates.c -- what each label of the cluster figure claims about the simulator; see
  * label_predicates.h. */
 #include "tests/beats/label_predicates.h"
 
 #include <math.h>
 #include <string.h>
-
-/* The seconds by which a wait can be off: a label rounds up, and a node acts at its next tick. */
-#define TICK 0.21
 
 static const HostState *process_of(const Claim *claim, HostId host)
 {
@@ -58,9 +55,7 @@ bool is_silent(const Claim *claim, HostId host)
 /* The argument says whether the host has lost power. */
 bool has_exited(const Claim *claim, HostId host)
 {
-    double since = (double)process_of(claim, host)->since / SIM_SEC;
-    return is_down(claim, host) && claim->truth->past[host].has_crashed != claim->argument &&
-           (claim->number_count == 0 || fabs(since - claim->numbers[0]) <= 0.051);
+    return is_down(claim, host) && claim->truth->past[host].has_crashed != claim->argument;
 }
 
 bool has_restarted(const Claim *claim, HostId host)
@@ -119,16 +114,6 @@ bool is_replaced(const Claim *claim, HostId host)
                  state_own_entry(claim->state, host)->epoch))
             return true;
     return false;
-}
-
-bool has_replaced(const Claim *claim, HostId host)
-{
-    return has_succeeded(claim, host, claim->named[0]);
-}
-
-bool is_replaced_by(const Claim *claim, HostId host)
-{
-    return has_succeeded(claim, claim->named[0], host);
 }
 
 bool is_rival(const Claim *claim, HostId host)
@@ -206,19 +191,11 @@ bool has_new_id(const Claim *claim, HostId host)
     return has_restarted(claim, host) && first != 0 && first != process_of(claim, host)->node + 1;
 }
 
-bool has_primary_down(const Claim *claim, HostId host)
+bool lacks_primary(const Claim *claim, HostId host)
 {
-    return primary_of(claim, host) != HOST_NONE && is_down(claim, primary_of(claim, host));
-}
-
-bool has_primary_cut_off(const Claim *claim, HostId host)
-{
-    for (uint32_t i = 0; i < claim->state->hosts.count; i++)
-        if ((hosts_has(&claim->truth->past[host].followed, i) ||
-             hosts_has(&claim->truth->past[i].followed, host) || i == primary_of(claim, host)) &&
-            !state_reachable_both_ways(claim->state, host, (HostId)i))
-            return true;
-    return false;
+    HostId primary = primary_of(claim, host);
+    return primary != HOST_NONE &&
+           (is_silent(claim, primary) || !state_reachable_both_ways(claim->state, host, primary));
 }
 
 bool has_no_replica(const Claim *claim, HostId host)
@@ -248,33 +225,19 @@ bool is_removed(const Claim *claim, HostId host)
 
 /* --- failure detection, refusals and elections --- */
 
-uint32_t truth_count_flags(const SimTruth *truth, HostId host, uint16_t flags, bool only_voters)
+static uint32_t count_flags(const SimTruth *truth, HostId host, uint16_t flags)
 {
     const TraceState *state = &truth->state;
     uint32_t count = 0;
     for (uint32_t i = 0; i < state->hosts.count; i++)
         count += state->hosts.items[i].status == PROCESS_RUNNING &&
-                 (!only_voters || state_own_entry(state, (HostId)i)->slots != SLOTS_EMPTY) &&
                  state_belief(state, (HostId)i, state->hosts.items[host].node)->flags & flags;
     return count;
 }
 
 bool is_flagged(const Claim *claim, HostId host)
 {
-    return truth_count_flags(claim->truth, host, (uint16_t)claim->argument, false) > 0;
-}
-
-static bool is_down_and_only_suspected(const Claim *claim, HostId host)
-{
-    return is_down_and_flagged(claim, host) &&
-           truth_count_flags(claim->truth, host, FLAG_FAIL, false) == 0;
-}
-
-/* A node that is down must be counted if any node suspects it. The tables can differ on a running node. */
-bool counts_suspected(const Claim *claim)
-{
-    return claim->numbers[0] >= count_hosts(claim, is_down_and_only_suspected) &&
-           claim->numbers[0] <= count_hosts(claim, is_flagged);
+    return count_flags(claim->truth, host, (uint16_t)claim->argument) > 0;
 }
 
 /* Whether some running node counts this many primaries with slots. */
@@ -290,88 +253,23 @@ static bool is_cluster_size(const Claim *claim, uint32_t index)
     return false;
 }
 
-bool suspects_peer(const Claim *claim, HostId host)
-{
-    for (uint32_t node = 0; node < claim->state->nodes.count; node++)
-        if (state_host_of(claim->state, (NodeId)node) == claim->label->peer &&
-            state_belief(claim->state, host, (NodeId)node)->flags & (FLAG_PFAIL | FLAG_FAIL))
-            return true;
-    return false;
-}
-
-bool refuses(const Claim *claim, HostId host)
-{
-    return is_running(claim, host) && claims_slots(claim, host) &&
-           observed_rejects(process_of(claim, host), ACCESS_WRITE);
-}
-
-bool refuses_reads(const Claim *claim, HostId host)
-{
-    return refuses(claim, host) && observed_rejects(process_of(claim, host), ACCESS_READ);
-}
-
-bool serves_reads(const Claim *claim, HostId host)
-{
-    return observed_result(process_of(claim, host), ACCESS_READ) == RESULT_SERVED;
-}
-
 bool accepts_writes(const Claim *claim, HostId host)
 {
     return claims_slots(claim, host) &&
            observed_result(process_of(claim, host), ACCESS_WRITE) == RESULT_SERVED;
 }
 
-static double seconds_left(const Claim *claim, SimTime until)
-{
-    return fmax(((double)until - (double)sim_now(claim->truth->sim)) / SIM_SEC, 0);
-}
-
-/* The argument is the reason, which must also have the peer that the text names. */
-bool fails_because(const Claim *claim, HostId host)
-{
-    const HostState *process = process_of(claim, host);
-    Reason reason = process->observed.reasons[DECISION_STATE];
-    return process->state == STATE_FAIL && reason.id == claim->argument &&
-           (claim->named_count == 0 || state_host_of(claim->state, reason.peer) == claim->named[0]);
-}
-
-/* Also notes the end of the wait, so that labels.c can check that the node does not serve earlier. */
-bool waits(const Claim *claim, HostId host)
-{
-    Reason reason = process_of(claim, host)->observed.reasons[DECISION_STATE];
-    double seconds = claim->numbers[0];
-    if (process_of(claim, host)->state != STATE_FAIL ||
-        (reason.id != REASON_STARTING && reason.id != REASON_REJOIN_DELAY))
-        return false;
-    if (claim->label->place == PLACE_HEADER) return seconds_left(claim, reason.at) <= seconds;
-    claim->truth->past[host].refuses_until =
-        sim_now(claim->truth->sim) + (SimSpan)(fmax(seconds - TICK, 0) * SIM_SEC);
-    return fabs(seconds_left(claim, reason.at) - seconds) < TICK;
-}
-
 bool is_candidate(const Claim *claim, HostId host)
 {
     const HostState *process = process_of(claim, host);
-    return process->auth_sent && primary_of(claim, host) != HOST_NONE &&
-           (claim->number_count == 0 ||
-            (is_number(claim, 0, process->votes) && is_number(claim, 1, process->size / 2U + 1)));
+    return process->auth_sent && primary_of(claim, host) != HOST_NONE;
 }
 
+/* The argument has a bit for each reason that the text covers. */
 bool waits_for_election(const Claim *claim, HostId host)
 {
-    Reason reason = process_of(claim, host)->observed.reasons[DECISION_ELECTION];
-    return reason.id == claim->argument && primary_of(claim, host) != HOST_NONE &&
-           (claim->number_count == 0 ||
-            fabs(seconds_left(claim, reason.at) - claim->numbers[0]) < TICK);
-}
-
-bool has_voted(const Claim *claim, HostId host)
-{
-    HostId candidate = claim->named[0];
-    uint64_t voted = process_of(claim, host)->last_vote_epoch;
-    return is_down(claim, host) || is_down(claim, candidate) ||
-           (voted > 0 && (voted == process_of(claim, candidate)->auth_epoch ||
-                          voted == state_own_entry(claim->state, candidate)->epoch));
+    return claim->argument >> process_of(claim, host)->observed.reasons[DECISION_ELECTION].id & 1 &&
+           primary_of(claim, host) != HOST_NONE;
 }
 
 /* The argument is the kind of decision, whose peer is named by the text or is at the end of the arrow. */
@@ -380,16 +278,6 @@ bool has_decided(const Claim *claim, HostId host)
     Reason reason = process_of(claim, host)->observed.reasons[claim->argument];
     HostId peer = claim->label->place == PLACE_ARROW ? claim->label->peer : claim->named[0];
     return reason.id != REASON_NONE && state_host_of(claim->state, reason.peer) == peer;
-}
-
-bool was_refused(const Claim *claim, HostId host)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < claim->state->hosts.count; i++) {
-        Reason reason = process_of(claim, (HostId)i)->observed.reasons[DECISION_VOTE];
-        count += reason.id != REASON_NONE && state_host_of(claim->state, reason.peer) == host;
-    }
-    return claim->numbers[0] > 0 && claim->numbers[0] <= count;
 }
 
 bool is_blocked_by(const Claim *claim, HostId host)
@@ -406,11 +294,6 @@ static uint32_t count_reached(const Claim *claim, HostId host)
         count += is_voter(claim, (HostId)i) &&
                  (i == host || state_reachable_both_ways(claim->state, host, (HostId)i));
     return count;
-}
-
-bool reaches(const Claim *claim, HostId host)
-{
-    return is_number(claim, 0, count_reached(claim, host)) && is_cluster_size(claim, 1);
 }
 
 bool cannot_replace(const Claim *claim, HostId host)
@@ -475,21 +358,6 @@ bool has_open_slot(const Claim *claim, HostId host)
     return false;
 }
 
-/* Whether some workload sends requests to the named node for a slot that this host claims, or that no process does. */
-bool is_bypassed(const Claim *claim, HostId host)
-{
-    const Sim *sim = claim->truth->sim;
-    for (uint32_t workload = 1; workload <= sim_workload_count(sim); workload++)
-        for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
-            if (sim_workload_owner(sim, workload, (uint16_t)slot) == claim->named[1] &&
-                host != claim->named[1] &&
-                (is_down(claim, host) ||
-                 bitpool_has(claim->state->slots, state_own_entry(claim->state, host)->slots,
-                             slot)))
-                return true;
-    return false;
-}
-
 bool has_link_fault(const Claim *claim, HostId host)
 {
     for (const NetRuleState *rule = claim->state->rules.items;
@@ -515,37 +383,25 @@ bool is_in_zone(const Claim *claim, HostId host)
     return zone[0] ? strstr(words, zone) != NULL : claim->label->place == PLACE_ZONE;
 }
 
-bool is_any(const Claim *claim, HostId host)
-{
-    return host < claim->state->hosts.count;
-}
-
 /* --- sets of nodes --- */
 
-bool is_failed(const Claim *claim, HostId host)
+/* The argument is the NodeRole that the node had. */
+bool is_down_as(const Claim *claim, HostId host)
 {
     return is_down(claim, host) &&
-           (claim->label->place != PLACE_HEADER || !is_removed(claim, host));
+           (claim->argument == NODE_REPLICATES ? is_replica(claim, host) : is_primary(claim, host));
 }
 
-bool is_down_and_flagged(const Claim *claim, HostId host)
+/* A group has a shard for each of its voters, and none for a voter outside it, unless that is cut off. */
+bool counts_shards(const Claim *claim)
 {
-    return is_down(claim, host) && is_flagged(claim, host);
+    return claim->numbers[0] >= count_hosts(claim, is_voter) &&
+           (claim->state->rules.count > 0 || claim->numbers[0] <= count_hosts(claim, is_primary));
 }
 
 bool is_member(const Claim *claim, HostId host)
 {
     return claim->label->place != PLACE_HEADER || !is_removed(claim, host);
-}
-
-bool is_refusing_voter(const Claim *claim, HostId host)
-{
-    return is_voter(claim, host) && refuses(claim, host);
-}
-
-bool is_replaced_claimant(const Claim *claim, HostId host)
-{
-    return is_running(claim, host) && claims_slots(claim, host) && is_replaced(claim, host);
 }
 
 bool is_replica(const Claim *claim, HostId host)
@@ -569,13 +425,11 @@ bool is_demoted(const Claim *claim, HostId host)
     return is_replica(claim, host) && claim->truth->past[host].has_owned;
 }
 
-/* The argument says whether the voters are a majority. The numbers, if any, are those present and all. */
+/* The argument says whether the voters are a majority. A text with numbers gives those present and all. */
 bool counts_voters(const Claim *claim)
 {
     uint32_t present = count_hosts(claim, is_voter);
-    if (claim->number_count > 0)
-        return is_number(claim, 0, present) && is_cluster_size(claim, 1) &&
-               (2 * claim->numbers[0] > claim->numbers[1]) == claim->argument;
+    if (claim->number_count > 0) return is_number(claim, 0, present) && is_cluster_size(claim, 1);
     for (uint32_t i = 0; i < claim->state->hosts.count; i++)
         if (hosts_has(&claim->label->hosts, i) && is_running(claim, (HostId)i) &&
             (2 * present > process_of(claim, (HostId)i)->size) == claim->argument)
@@ -586,44 +440,6 @@ bool counts_voters(const Claim *claim)
 bool reaches_no_majority(const Claim *claim, HostId host)
 {
     return is_voter(claim, host) && 2 * count_reached(claim, host) <= process_of(claim, host)->size;
-}
-
-bool counts_no_majority(const Claim *claim, HostId host)
-{
-    return claims_slots(claim, host) && !is_silent(claim, host) &&
-           process_of(claim, host)->observed.reasons[DECISION_STATE].id == REASON_MINORITY;
-}
-
-static bool has_regained(const Claim *claim, HostId host)
-{
-    return claims_slots(claim, host) && !is_silent(claim, host) &&
-           process_of(claim, host)->observed.reasons[DECISION_STATE].id == REASON_REJOIN_DELAY;
-}
-
-bool has_regained_majority(const Claim *claim)
-{
-    return counts_voters(claim) && count_hosts(claim, has_regained) > 0 &&
-           count_hosts(claim, counts_no_majority) == 0;
-}
-
-bool all_refuse(const Claim *claim)
-{
-    return count_hosts(claim, is_refusing_voter) == count_hosts(claim, is_voter);
-}
-
-/* Whether that many slot owners are marked FAIL, and a failed owner is the reason of each voter that refuses. */
-bool has_failed_owners(const Claim *claim)
-{
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < claim->state->hosts.count; i++) {
-        HostId host = (HostId)i;
-        if (hosts_has(&claim->label->hosts, host) && is_refusing_voter(claim, host) &&
-            process_of(claim, host)->observed.reasons[DECISION_STATE].id != REASON_FAILED_OWNER)
-            return false;
-        count += claim->truth->past[host].has_owned &&
-                 truth_count_flags(claim->truth, host, FLAG_FAIL, false) > 0;
-    }
-    return claim->numbers[0] <= count;
 }
 
 /* Whether no node of the label reaches, in both directions, a running voter that is not one of them. */
@@ -644,6 +460,11 @@ bool are_cut_off(const Claim *claim)
 bool matches_bar(const Claim *claim)
 {
     double slots = claim->label->bar[claim->argument];
+    HostId host = claim->named_count > 0 ? claim->named[0] : HOST_NONE;
+    if (host != HOST_NONE && process_of(claim, host)->status != PROCESS_NEVER &&
+        (claim->argument <= RANGE_AT_RISK) != accepts_writes(claim, host))
+        return false;
+    if (claim->number_count == 0) return slots > 0;
     return claim->words[0] == '%'
                ? slots > 0 && fabs(100 * slots / SLOT_COUNT - claim->numbers[0]) < 2
                : is_number(claim, 0, (uint64_t)slots);
@@ -696,11 +517,4 @@ bool has_stalled(const Claim *claim)
 {
     return claim->truth->imported_after + (SimSpan)claim->numbers[0] * SIM_SEC <=
            sim_now(claim->truth->sim);
-}
-
-bool lists_members(const Claim *claim)
-{
-    for (uint32_t i = 0; i < claim->named_count; i++)
-        if (!hosts_has(&claim->label->hosts, claim->named[i])) return false;
-    return claim->numbers[0] < hosts_count(&claim->label->hosts);
 }

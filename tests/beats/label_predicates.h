@@ -37,18 +37,14 @@ uint32_t count_hosts(const Claim *claim, HostPredicate *holds);
 bool is_number(const Claim *claim, uint32_t index, uint64_t count);
 
 HostPredicate is_down, is_frozen, has_condition, is_silent, has_exited, has_restarted,
-    has_full_disk, is_slowed, is_replaced, has_replaced, is_replaced_by, is_rival, replicates,
-    is_voter, has_epoch, compares_epochs, has_link_state, has_new_id, has_primary_down,
-    has_primary_cut_off, has_no_replica, is_removed, is_flagged, suspects_peer, refuses,
-    refuses_reads, serves_reads, accepts_writes, fails_because, waits, is_candidate,
-    waits_for_election, has_voted, has_decided, was_refused, is_blocked_by, reaches, cannot_replace,
-    has_writes_at_risk, has_lost_writes, stores_keys, had_keys, has_open_slot, is_bypassed,
-    has_link_fault, is_in_zone, is_any, is_failed, is_down_and_flagged, is_member,
-    is_refusing_voter, is_replaced_claimant, is_replica, is_primary, is_promoted, is_demoted,
-    reaches_no_majority, counts_no_majority;
+    has_full_disk, is_slowed, is_replaced, is_rival, replicates, is_voter, has_epoch,
+    compares_epochs, has_link_state, has_new_id, lacks_primary, has_no_replica, is_removed,
+    is_flagged, accepts_writes, is_candidate, waits_for_election, has_decided, is_blocked_by,
+    cannot_replace, has_writes_at_risk, has_lost_writes, stores_keys, had_keys, has_open_slot,
+    has_link_fault, is_in_zone, is_down_as, is_member, is_replica, is_primary, is_promoted,
+    is_demoted, reaches_no_majority;
 
-LabelPredicate counts_voters, has_regained_majority, all_refuse, has_failed_owners, are_cut_off,
-    matches_bar, has_waiting_requests, reaches_two_sides, has_isolated_client, has_zones,
-    has_stalled, lists_members, counts_suspected;
+LabelPredicate counts_shards, counts_voters, are_cut_off, matches_bar, has_waiting_requests,
+    reaches_two_sides, has_isolated_client, has_zones, has_stalled;
 
 #endif

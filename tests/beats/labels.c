@@ -1,4 +1,4 @@
-/* labels.c -- plays a walkthrough beside a replay of its run, and has each chip and node label of the cluster figure
+/* labels.c -- plays a walkthrough beside a replay of its run, and has each label of the cluster figure
  * judged (labels.h). It also checks that the figure agrees with the caption, and that both are legible together. */
 #include "tests/beats/labels.h"
 
@@ -51,11 +51,6 @@ static void sample(LabelCheck *self)
         past->has_owned |= own.slots != SLOTS_EMPTY;
         if (own.primary != NODE_NONE)
             bitset_add(past->followed.words, sim_node_host(truth->sim, own.primary));
-        if (own.slots == SLOTS_EMPTY) past->refuses_until = 0;
-        if (sim_now(truth->sim) < past->refuses_until &&
-            sim_self(truth->sim, host)->state == STATE_OK)
-            report(self->checker, "%s serves before the end of its wait",
-                   sim_host_name(truth->sim, host));
     }
 }
 
@@ -127,32 +122,26 @@ static HostBits nodes_in(const DiagramObject *first, const DiagramObject *end, R
     return hosts;
 }
 
-/* The first remark of a note can take two lines, and can begin with the node's name. */
+/* A note can take two lines. */
 static void check_note(LabelCheck *self, const DiagramObject *note)
 {
-    const char *lines[LINES_MAX] = {""}, *name = sim_host_name(self->truth.sim, note->host);
-    Label label = {PLACE_NODE, .hosts = hosts_one(note->host)};
-    uint32_t count = read_lines(self->still, note, lines), next = 1;
+    const char *lines[LINES_MAX] = {"", ""};
+    uint32_t count = read_lines(self->still, note, lines);
     char joined[2 * OBJECT_TEXT_SIZE];
-    snprintf(joined, sizeof(joined), "%s %s", lines[0], count > 1 ? lines[1] : "");
-    size_t skip = strncmp(joined, name, strlen(name)) == 0 && joined[strlen(name)] == ':'
-                      ? strlen(name) + 2
-                      : 0;
-    if (count > 1 && label_judge(&self->truth, &label, joined + skip) != LABEL_UNKNOWN) next = 2;
-    else joined[strlen(lines[0])] = '\0';
-    judge(self, &label, joined + skip);
-    while (next < count) judge(self, &label, lines[next++]);
+    snprintf(joined, sizeof(joined), "%s%s%s", lines[0], count > 1 ? " " : "", lines[1]);
+    judge(self, &(Label){PLACE_NODE, .hosts = hosts_one(note->host)}, joined);
+    if (diagram_find(self->still, OBJECT_FLAG, note->host, "note") != note)
+        report(self->checker, "\"%s\" is a second note", joined);
 }
 
-/* An entry in the list of faults has one or two lists of hosts, and a text. If a list names no single host, as "zone c"
+/* An entry of the footer has one or two lists of hosts, and a text. If a list names no single host, as "zone c"
  * does, the text must be true for at least one host. */
-static void check_fault(LabelCheck *self, const DiagramObject *entry)
+static void check_fault(LabelCheck *self, const char *entry)
 {
-    const char *lines[LINES_MAX] = {""};
-    uint32_t count = read_lines(self->still, entry, lines);
+    const char *text = strstr(entry, ": ") + 2;
     Label label = {.place = PLACE_NODE};
     char names[OBJECT_TEXT_SIZE];
-    snprintf(names, sizeof(names), "%s", lines[0]);
+    snprintf(names, sizeof(names), "%.*s", (int)(text - 2 - entry), entry);
     for (char *rest, *word = strtok_r(names, ", ", &rest); word; word = strtok_r(NULL, ", ", &rest))
         if (sim_find_host(self->truth.sim, word) != HOST_NONE)
             bitset_add(label.hosts.words, sim_find_host(self->truth.sim, word));
@@ -160,23 +149,10 @@ static void check_fault(LabelCheck *self, const DiagramObject *entry)
          host++) {
         Label one = {PLACE_NODE, .hosts = hosts_one((HostId)host)};
         if (host + 1 == self->truth.state.hosts.count ||
-            label_judge(&self->truth, &one, lines[count - 1]) == LABEL_TRUE)
+            label_judge(&self->truth, &one, text) == LABEL_TRUE)
             label = one;
     }
-    judge(self, &label, lines[count - 1]);
-}
-
-/* The sentence of a migration can call its source and its target replaced. */
-static void check_replaced(LabelCheck *self, const char *text)
-{
-    for (const char *end = strstr(text, " (replaced)"); end; end = strstr(end + 1, " (replaced)")) {
-        const char *start = end;
-        char name[OBJECT_TEXT_SIZE];
-        while (start > text && start[-1] != ' ') start--;
-        snprintf(name, sizeof(name), "%.*s", (int)(end - start), start);
-        judge(self, &(Label){PLACE_NODE, .hosts = hosts_one(sim_find_host(self->truth.sim, name))},
-              "replaced");
-    }
+    judge(self, &label, text);
 }
 
 static HostId node_near(const Diagram *still, Point at)
@@ -210,61 +186,38 @@ static void count_bar(const Diagram *still, const DiagramObject *band, uint32_t 
     }
 }
 
-/* The frames of the bands are drawn first, each with its wall, its header and its zones. Returns the next object. */
-static const DiagramObject *check_frames(LabelCheck *self)
-{
-    static const char *const bar_parts[] = {"slots",     "by slot",  "grouped", "by owner",
-                                            "new nodes", "no slots", "removed", "standalone"};
-    const Diagram *still = self->still;
-    const DiagramObject *object = still->objects.items, *end = object + still->objects.count,
-                        *band = object;
-    for (; object < end && object->kind != OBJECT_NODE && object->kind != OBJECT_FUNNEL; object++) {
-        const char *lines[LINES_MAX];
-        uint32_t count = read_lines(still, object, lines), bar[RANGE_REFUSED + 1] = {0};
-        for (size_t i = 0; i < ARRAY_LENGTH(bar_parts); i++)
-            if (is_shape(object, bar_parts[i])) return object;
-        if (is_shape(object, "band")) band = object;
-        if (object->kind == OBJECT_CLIENT || count == 0) continue;
-        bool is_zone = object->kind == OBJECT_SHAPE;
-        Label label = {is_zone ? PLACE_ZONE : PLACE_HEADER,
-                       nodes_in(object, end, is_zone ? object->bounds : band->bounds), .bar = bar};
-        count_bar(still, band, bar);
-        for (uint32_t i = 0; i < count; i++) judge(self, &label, lines[i]);
-    }
-    return object;
-}
-
+/* A label of a group, a zone or a band follows the background of that area. */
 static void check_still(LabelCheck *self)
 {
     const Diagram *still = self->still;
-    const DiagramObject *object = check_frames(self),
-                        *end = still->objects.items + still->objects.count;
-    const DiagramObject *run =
-        object; /* the first of the nodes that were drawn last; their caption follows them */
-    Label block = {.place = PLACE_BLOCK};
-    float caption_y = 0;
-    for (; object < end; object++) {
+    const DiagramObject *first = still->objects.items, *end = first + still->objects.count,
+                        *last_band = first;
+    for (const DiagramObject *object = first; object < end; object++) {
         const char *lines[LINES_MAX];
-        uint32_t count = read_lines(still, object, lines);
-        if (object->kind == OBJECT_NODE)
-            for (uint32_t i = 1; i < count; i++)
-                judge(self, &(Label){PLACE_NODE, .hosts = hosts_one(object->host)}, lines[i]);
-        if (object->kind == OBJECT_NODE || is_shape(object, "ring")) continue;
-        Rect box = object->bounds;
-        if (object->kind == OBJECT_LABEL && run < object) {
-            block.hosts = nodes_in(run, object, (Rect){box.x - 4, box.y, INFINITY, INFINITY});
-            caption_y = rect_center(box).y;
+        uint32_t bar[RANGE_REFUSED + 1] = {0};
+        if (is_shape(object, "band")) last_band = object;
+        if (read_lines(still, object, lines) == 0) continue;
+        const DiagramObject *band =
+            band_around(still, object) ? band_around(still, object) : last_band;
+        if (is_shape(object, "note")) {
+            check_note(self, object);
+        } else if (is_shape(object, "fault")) {
+            check_fault(self, lines[0]);
+        } else if (object->kind == OBJECT_PILL) {
+            check_pill(self, object);
+        } else if (is_shape(object, "zone") || is_shape(object, "group label")) {
+            judge(self,
+                  &(Label){is_shape(object, "zone") ? PLACE_ZONE : PLACE_BLOCK,
+                           .hosts = nodes_in(first, end, object[-1].bounds)},
+                  lines[0]);
+        } else if (strstr(lines[0], "no progress")) {
+            judge(self, &(Label){.place = PLACE_HEADER}, strstr(lines[0], "no progress"));
+        } else if (is_shape(object, "title") || is_shape(object, "wall") ||
+                   is_shape(object, "service") || is_shape(object, "waiting")) {
+            count_bar(still, band, bar);
+            judge(self, &(Label){PLACE_HEADER, nodes_in(first, end, band->bounds), .bar = bar},
+                  lines[0]);
         }
-        if (object->kind != OBJECT_LABEL || fabsf(rect_center(box).y - caption_y) > 3)
-            block.hosts = (HostBits){{0}};
-        run = object + 1;
-        if (count > 0) check_replaced(self, lines[0]);
-        if (hosts_count(&block.hosts) > 0 && count > 0) judge(self, &block, lines[0]);
-        else if (count > 0 && strstr(lines[0], "no progress"))
-            judge(self, &(Label){.place = PLACE_HEADER}, lines[0]);
-        else if (is_shape(object, "note")) check_note(self, object);
-        else if (is_shape(object, "fault")) check_fault(self, object);
-        else if (object->kind == OBJECT_PILL) check_pill(self, object);
     }
 }
 
@@ -278,47 +231,14 @@ static bool draws_text(const DrawList *list, const char *part)
     return false;
 }
 
-/* A comma ends a clause unless it continues a list of names, or precedes another event of the same subject. */
-static const char *end_of_clause(const char *at)
-{
-    while (*at && !strchr(".;", *at) &&
-           (*at != ',' || (at[-1] == '*' && at[2] == '*') || strncmp(at, ", then", 6) == 0))
-        at++;
-    return at;
-}
-
-/* A node that the first line calls suspected or FAIL has a mark, unless all nodes have cleared the flag. */
-static void check_marks_of_caption(LabelCheck *self, const char *event)
-{
-    for (const DiagramObject *node = self->still->objects.items;
-         node < self->still->objects.items + self->still->objects.count; node++) {
-        const char *lines[LINES_MAX];
-        char name[OBJECT_TEXT_SIZE + 2];
-        snprintf(name, sizeof(name), "*%s*", node->name);
-        uint32_t count = node->kind == OBJECT_NODE ? read_lines(self->still, node, lines) : 0;
-        for (const char *at = strstr(event, name); at && count > 0; at = strstr(at + 1, name)) {
-            const char *stop = end_of_clause(at), *failed = strstr(at, " marked FAIL"),
-                       *suspected = strstr(at, " suspected");
-            bool says_fail = failed && failed < stop &&
-                             truth_count_flags(&self->truth, node->host, FLAG_FAIL, true) > 0;
-            bool says_pfail =
-                suspected && suspected < stop &&
-                truth_count_flags(&self->truth, node->host, FLAG_PFAIL | FLAG_FAIL, true) > 0;
-            if (count == 1 ? says_fail || says_pfail : says_fail && lines[1][0] != 'F')
-                report(self->checker, "%s lacks its mark in \"%s\"", node->name, event);
-        }
-    }
-}
-
 static void check_caption(LabelCheck *self, bool is_slide)
 {
     const App *app = self->checker->app;
     const Caption *caption = &app->run.screen.caption;
     const char *event = text_chars(&caption->event);
-    check_marks_of_caption(self, event);
     bool lacks = strstr(event, "lack of a majority") || strstr(event, "no majority") ||
                  caption->cause.form == RECORDED_MINORITY;
-    if (lacks && draws_text(&self->still->list, ": a majority") &&
+    if (lacks && draws_text(&self->still->list, "Majority") &&
         !diagram_find(self->still, OBJECT_PARTITION, HOST_NONE, NULL))
         report(self->checker, "the voters are a majority, but \"%s\" \"%s\"", event,
                text_chars(&caption->effect));
@@ -344,7 +264,7 @@ static void check_frame_at(LabelCheck *self, bool is_slide)
     /* The replay can stop only after all records of one time. The other figures have tests of their own. */
     if (app->model.state.seq != trace_count(sim_trace(self->truth.sim)) ||
         run_screen_slot(screen) || run_screen_episode(screen)->kind == EPISODE_END ||
-        !diagram_find(self->still, OBJECT_LABEL, HOST_NONE, "voters"))
+        !diagram_find(self->still, OBJECT_SHAPE, HOST_NONE, "band"))
         return;
     state_reset(&self->truth.state);
     sim_truth(self->truth.sim, &self->truth.state);

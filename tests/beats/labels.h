@@ -14,10 +14,9 @@ typedef struct HostPast {
     bool has_owned;     /* it has claimed slots */
     bool was_down;      /* it has been without a process after its first start */
     bool is_down;
-    bool has_crashed;      /* its last process has exited while the host had power */
-    NodeId first_node;     /* 1 + its first node */
-    NodeId known_as;       /* 1 + the last of its nodes that another host has known */
-    SimTime refuses_until; /* a label has said that it refuses requests until this time */
+    bool has_crashed;  /* its last process has exited while the host had power */
+    NodeId first_node; /* 1 + its first node */
+    NodeId known_as;   /* 1 + the last of its nodes that another host has known */
 } HostPast;
 
 /* The simulator's own state. Nothing here is read from a trace. */
@@ -36,8 +35,8 @@ typedef enum LabelPlace {
     PLACE_HEADER = 1, /* about the nodes of a band */
     PLACE_ZONE = 2,   /* about the nodes of a zone in a band */
     PLACE_BLOCK = 4,  /* about the group of nodes below it */
-    PLACE_NODE = 8,  /* a note, a mark or an entry in the list of faults: about each of its nodes */
-    PLACE_ARROW = 16 /* on an arrow, from the label's one node to `peer` */
+    PLACE_NODE = 8,   /* a note or an entry of the footer: about each of its nodes */
+    PLACE_ARROW = 16  /* on an arrow, from the label's one node to `peer` */
 } LabelPlace;
 
 typedef struct Label {
@@ -51,7 +50,5 @@ typedef enum LabelVerdict { LABEL_UNKNOWN, LABEL_FALSE, LABEL_TRUE } LabelVerdic
 
 /* Returns LABEL_UNKNOWN if there is no predicate for the text. */
 LabelVerdict label_judge(SimTruth *truth, const Label *label, const char *text);
-/* Counts the running nodes, or only the voters among them, that have set one of these flags for the host's node. */
-uint32_t truth_count_flags(const SimTruth *truth, HostId host, uint16_t flags, bool only_voters);
 
 #endif

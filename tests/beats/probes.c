@@ -5,7 +5,7 @@
 #include "sim/world/branch.h"
 #include "tests/cluster/facts/probe.h"
 
-/* Returns the client drawn nearest above the slot range, or else the first node of its band, or else HOST_NONE. */
+/* Returns a client that the slot range is about, or else the first node of its band, or else HOST_NONE. */
 static HostId sender_of(const Diagram *still, const DiagramObject *range)
 {
     const DiagramObject *band = band_around(still, range), *client = NULL;
@@ -13,7 +13,7 @@ static HostId sender_of(const Diagram *still, const DiagramObject *range)
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *object = &still->objects.items[i];
         if (!diagram_is_host(object) || band_around(still, object) != band) continue;
-        if (object->kind == OBJECT_CLIENT && object->bounds.y < range->bounds.y) client = object;
+        if (object->kind == OBJECT_CLIENT && object->in_focus) client = object;
         if (node == HOST_NONE && object->kind == OBJECT_NODE) node = object->host;
     }
     return client ? client->host : node;

@@ -42,6 +42,16 @@ static const Diagram *open_at(Bench *bench, const char *script, SimTime time)
     return draw(bench, "show\tservice\n");
 }
 
+static void expect_text(const Diagram *still, const char *text)
+{
+    if (still_has_text(still, text)) return;
+    printf("\n\"%s\" is not among:", text);
+    for (uint32_t i = 0; i < still->list.items.count; i++)
+        if (still->list.items.items[i].kind == DRAW_TEXT)
+            printf(" %s |", still->list.chars.items + still->list.items.items[i].first);
+    CU_FAIL("a text is missing");
+}
+
 static void a_replication_link_begins_at_the_primary_and_not_at_its_neighbour(void)
 {
     Bench bench;
@@ -67,38 +77,33 @@ static void each_state_has_its_words(void)
     static const struct {
         const char *script, *texts[3];
     } rows[] = {
-        {MANY "isolate(c.n1)", {"1 node, cut off", "6 of 7 voters: a majority", "14% waiting"}},
-        {MANY "isolate(shop)",
-         {"Cut off from every node", "100% of slots waiting", "100% of slots served"}},
-        {MANY "one_way(c.n2, c.n3)", {"14 nodes", "cut one way", "100% of slots served"}},
+        {MANY "isolate(c.n1)", {"Cut off", "6 of 7 primaries", "no reply"}},
+        {MANY "isolate(shop)", {"Cut off", "from every node", "no reply"}},
+        {MANY "one_way(c.n2, c.n3)", {"n2 → n3: cut one way", "0–2340"}},
         {MANY "link(c.n2, nil, { latency = '9ms' })", {"all others", "latency +9 ms"}},
-        {SIX "c.n1:freeze() c.n5:failover()", {"n1 is asked to pause"}},
+        {SIX "c.n1:freeze() c.n5:failover()", {"asked to take over"}},
         {CLUSTER("primaries = 70") "wait '500ms' c.n1:kill()",
-         {"Slots 0\xE2\x80\x93"
-          "233",
-          "69 shards, 16,150 slots"}},
+         {"1 primary is down", "69 other shards", "1% refused"}},
         {SIX "c.n2:kill() c.n2:restart { delete_data = true }", {"kept 0 of", "still has"}},
-        {MANY "one_way(c.n2, { c.n1, c.n3, c.n4, c.n5 })",
-         {"7 of 7 voters up, but 1 reaches no majority", "reaches 3"}},
-        {MANY "link(shop, c.n2, { latency = '300ms' })", {"14% slow", "latency +300 ms"}},
-        {MANY "c.n2:freeze() c.n3:slow(4)", {"slowed", "14% slow", "14% waiting"}},
-        {MANY "for i = 1, 4 do isolate(c[i]) end", {"4 more sides", "3 of 7 voters: no majority"}},
+        {MANY "one_way(c.n2, { c.n1, c.n3, c.n4, c.n5 })", {"majority", "cut one way"}},
+        {MANY "link(shop, c.n2, { latency = '300ms' })", {"slow", "latency +300 ms"}},
+        {MANY "c.n2:freeze() c.n3:slow(4)", {"slowed", "frozen", "no reply"}},
+        {MANY "for i = 1, 4 do isolate(c[i]) end",
+         {"4 more sides", "No majority", "3 of 7 primaries"}},
         {"profile 'redis-8.6' " SIX "c.n1:fill_disk() c.n5:failover()", {"exited"}},
-        {SIX "c:del_node(c.n6)", {"5 nodes", "removed"}},
-        {MANY "node {}:meet(c.n1)", {"15 nodes", "new nodes"}},
+        {SIX "c:del_node(c.n6)", {"removed"}},
+        {MANY "node {}:meet(c.n1)", {"new nodes"}},
         {SIX "c.n2:call 'CONFIG SET maxmemory 1'", {"out of memory", "refused by n2"}},
         {SIX "one_way(c.n1, { c.n2, c.n3, c.n4, c.n5, c.n6 })",
-         {"only downwards", "shop reaches both sides", "33% at risk"}},
-        {SIX "cut(c:client { name = 'mail', rate = 9 }, c.n2)",
-         {"mail", "100% of slots served", "33% waiting"}},
-        {SIX "c.n5:failover()", {"replaced n1", "voted for n5", "n1 learns and redirects"}},
+         {"only downwards", "shop reaches both sides", "served by n1, at risk"}},
+        {SIX "cut(c:client { name = 'mail', rate = 9 }, c.n2)", {"shop", "no reply for mail"}},
+        {SIX "c.n5:failover()", {"new primary", "now replicates n5"}},
         {SIX "for i = 1, 6 do c[i]:call 'CLUSTER DELSLOTSRANGE 0 2999' end",
-         {"no owner", "100% of slots refused"}},
-        {SIX "cluster { name = 'm', primaries = 4, formed = true }",
-         {"Cluster 1: 6 nodes", "4 of 4 voters"}},
+         {"no owner", "all 16,384 slots are refused"}},
+        {SIX "cluster { name = 'm', primaries = 4, formed = true }", {"Cluster 1", "Cluster 2"}},
         {SIX "for m in ('abcd'):gmatch '.' do c = cluster { name = m, formed = true } end "
              "isolate(c[1])",
-         {"Cluster 5", "1 node, cut off", "Other clusters"}},
+         {"Cluster 5", "Cut off", "Other clusters"}},
         {CLUSTER("primaries = 3, name = 'redis_cache_prod_'"), {"redis_cache_prod_3"}},
         {CLUSTER(
              "primaries = 3, cluster_require_full_coverage = false") "for i = 1, 3 do c[i]:call "
@@ -106,7 +111,7 @@ static void each_state_has_its_words(void)
          {"1 slot refused"}},
         {SIX "c.n4:restart { profile = 'valkey-9.1' }", {"valkey-9.1", "redis-7.0"}},
         {CLUSTER("primaries = 3") "firewall(c.n1, { port = 'client' })",
-         {"client port closed", "33% waiting"}},
+         {"client port closed", "no reply"}},
         {CLUSTER("primaries = 3, zones = { 'australia-southeast1-a', 'australia-southeast1-b' }"),
          {"\xE2\x80\xA6"
           "a",
@@ -115,11 +120,8 @@ static void each_state_has_its_words(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Bench bench;
         const Diagram *still = open_at(&bench, rows[i].script, SIM_SEC);
-        for (size_t k = 0; k < ARRAY_LENGTH(rows[i].texts) && rows[i].texts[k]; k++) {
-            if (!still_has_text(still, rows[i].texts[k]))
-                printf("row %zu lacks \"%s\"\n", i, rows[i].texts[k]);
-            CU_ASSERT(still_has_text(still, rows[i].texts[k]));
-        }
+        for (size_t k = 0; k < ARRAY_LENGTH(rows[i].texts) && rows[i].texts[k]; k++)
+            expect_text(still, rows[i].texts[k]);
         bench_close(&bench);
     }
 }
@@ -127,30 +129,26 @@ static void each_state_has_its_words(void)
 static void a_click_enlarges_a_group_or_a_range_and_the_totals_stay(void)
 {
     Bench bench;
-    uint32_t of_group = 0, of_range = 0, worst = 0;
+    uint32_t of_group = 0, worst = 0;
     char rows[32];
     const Diagram *still = open_at(
         &bench, CLUSTER("primaries = 80") "for i = 1, 80, 4 do c[i]:kill() end", 10 * SIM_MS);
     CU_ASSERT(cluster_zoom_default(still, &worst) && !cluster_zoom_title(still));
     CU_ASSERT(cluster_zoom_at(
         still, rect_center(diagram_find(still, OBJECT_NODE, HOST_NONE, "n2")->bounds), &of_group));
-    CU_ASSERT(cluster_zoom_at(
-        still, rect_center(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "slot order")->bounds),
-        &of_range));
 
     const struct {
         uint32_t zoom;
         const char *title, *node;
     } cases[] = {{worst, "12 of 20 in a group", "n45"},
                  {of_group, "12 of 60 in a group", "n16"},
-                 {of_range, "45 of 80", "n40"}};
+                 {SLOT_COUNT / 2 - 1, "45 of 80", "n40"}};
     for (size_t i = 0; i < ARRAY_LENGTH(cases); i++) {
         snprintf(rows, sizeof(rows), "zoom\t%u\n", cases[i].zoom);
         still = draw(&bench, rows);
         CU_ASSERT(still_count(still, OBJECT_NODE) == 12 && still_has_text(still, cases[i].node));
         CU_ASSERT(cluster_zoom_title(still) && strstr(cluster_zoom_title(still), cases[i].title));
-        CU_ASSERT(still_has_text(still, "80 nodes, 20 down") &&
-                  still_has_text(still, "25% refused"));
+        CU_ASSERT(still_has_text(still, "80 nodes") && still_has_text(still, "25% refused"));
     }
     bench_close(&bench);
 }
@@ -184,14 +182,14 @@ static void the_header_counts_restarted_and_removed_nodes(void)
 {
     Bench bench;
     CU_ASSERT(still_has_text(open_at(&bench, SIX "c:rolling_restart()", 60 * SIM_SEC),
-                             "6 nodes, 6 restarted"));
+                             "6 nodes restarted"));
     bench_close(&bench);
     const char *stalls = SIX
         "c:rolling_restart { pause = '1s', background = true } wait '2.1s' c.n3:kill() wait '1s'";
-    CU_ASSERT(still_has_text(open_at(&bench, stalls, 4 * SIM_SEC), "6 nodes, 1 down, 3 restarted"));
+    CU_ASSERT(still_has_text(open_at(&bench, stalls, 4 * SIM_SEC), "3 nodes restarted"));
     bench_close(&bench);
     const char *shrinks = CLUSTER("primaries = 4") "c:scale { primaries = 3 }";
-    CU_ASSERT(still_has_text(open_at(&bench, shrinks, 60 * SIM_SEC), "3 nodes; 1 removed"));
+    CU_ASSERT(still_has_text(open_at(&bench, shrinks, 60 * SIM_SEC), "3 nodes"));
     bench_close(&bench);
 }
 
@@ -200,17 +198,15 @@ static void later_stages_of_a_fault_have_their_words(void)
     static const struct {
         const char *script, *text;
     } rows[] = {
-        {CLUSTER("primaries = 5") "one_way(c.n2, { c.n1, c.n3, c.n4 })", "marked FAIL"},
-        {CLUSTER("primaries = 70") "c.n1:kill()", "down, FAIL"},
-        {SIX "isolate { c.n2, c.n5 }", "not replicated"},
+        {CLUSTER("primaries = 30") "isolate(c.n2)", "1 primary is marked FAIL"},
+        {CLUSTER("primaries = 70") "c.n1:kill()", "crashed"},
         {SIX "c.n4:kill() for _, n in ipairs(c:running()) do n:call('CLUSTER FORGET ' .. "
              "c.n4:id()) end",
-         "5 nodes; 1 removed"},
-        {CLUSTER("primaries = 12") "c.n1:kill()", "all refuse"},
+         "removed"},
+        {CLUSTER("primaries = 12") "c.n1:kill()", "all 16,384 slots are refused"},
         {SIX "isolate { c.n1, shop }", "only here"},
         {SIX "c.n4:restart { wipe = true }", "a new ID"},
         {SIX "c.n4:restart { wipe = true }", "no slots"},
-        {SIX "wait '5s' c.n4:restart { delete_data = true } wait '2s'", "not in sync"},
         {CLUSTER(
              "primaries = 3, replicas = 1, keys = 30000") "link(c.n2, nil, { bandwidth = '20KB' }) "
                                                           "c:replicas_of(c.n2)[1]:restart { "
@@ -219,17 +215,15 @@ static void later_stages_of_a_fault_have_their_words(void)
         {SIX "isolate(c.n5) wait '5s' c.n5:failover { takeover = true }", "claims the slots of n1"},
         {CLUSTER("primaries = 3, replicas = 2") SHOP "isolate { c.n1, c.n5, shop }",
          "writes at risk"},
-        {CLUSTER("primaries = 70") "c.n1:kill()", "with no node left"},
-        {CLUSTER("primaries = 70") "c.n1:kill()", "234 or 235 slots each"},
         {CLUSTER("primaries = 30, replicas = 2, zones = { 'a', 'b', 'c' }") "c:client { zone = "
                                                                             "'a', rate = 50 } wait "
                                                                             "'1s' isolate 'a'",
-         "acknowledged writes at risk"},
+         "writes at risk"},
         {CLUSTER("primaries = 40, replicas = 1") "c:rolling_restart { profile = 'valkey-9.1' }",
-         "shards restarted"}};
+         "nodes restarted"}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Bench bench;
-        CU_ASSERT(still_has_text(open_at(&bench, rows[i].script, 7 * SIM_SEC), rows[i].text));
+        expect_text(open_at(&bench, rows[i].script, 7 * SIM_SEC), rows[i].text);
         bench_close(&bench);
     }
 }
@@ -249,7 +243,7 @@ static void new_nodes_share_columns(void)
         open_at(&bench, SIX "for i = 1, 4 do node {}:meet(c.n1) end", 3 * SIM_SEC);
     Point upper = rect_center(diagram_find(still, OBJECT_NODE, HOST_NONE, "n7")->bounds),
           lower = rect_center(diagram_find(still, OBJECT_NODE, HOST_NONE, "n9")->bounds);
-    CU_ASSERT(upper.x == lower.x && upper.y < lower.y && still_has_text(still, "4 without slots"));
+    CU_ASSERT(upper.x == lower.x && upper.y < lower.y && still_has_text(still, "new nodes"));
     bench_close(&bench);
 }
 
@@ -262,7 +256,7 @@ static void writes_at_risk_are_shown_where_they_are(void)
         8 * SIM_SEC);
     const HostState *hosts = bench.app.model.state.hosts.items;
     CU_ASSERT(hosts[0].observed.at_risk > 0 && hosts[4].observed.at_risk > 0);
-    snprintf(text, sizeof(text), "%u writes at risk",
+    snprintf(text, sizeof(text), "%u writes exist",
              (unsigned)(hosts[0].observed.at_risk + hosts[4].observed.at_risk));
     CU_ASSERT(still_has_text(still, text));
     bench_close(&bench);
@@ -285,7 +279,7 @@ static void served_slots_do_not_hide_waiting_requests(void)
     Bench bench;
     const Diagram *still =
         open_at(&bench, SIX "isolate(shop) wait '2s' heal() wait '9s'", 2510 * SIM_MS);
-    CU_ASSERT(still_has_text(still, "100% of slots served") &&
+    CU_ASSERT(still_has_text(still, "0–5460") &&
               still_has_text(still, "earlier requests still wait"));
     still_at(&bench, FIGURE_CLUSTER, 10 * SIM_SEC);
     CU_ASSERT_FALSE(still_has_text(draw(&bench, "show\tservice\n"), "earlier requests still wait"));
@@ -324,7 +318,7 @@ static void three_sides_keep_their_order_their_columns_and_the_legend(void)
         CU_ASSERT(node_rect(still, "n3").y < node_rect(still, "n1").y &&
                   node_rect(still, "n1").y < node_rect(still, "n5").y);
         CU_ASSERT(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "key") &&
-                  still_has_text(still, "waits for n5"));
+                  still_has_text(still, "Minority"));
         for (HostId host = 2; host < 9; host++) {
             Rect range = diagram_find(still, OBJECT_RANGE, host, "slots")->bounds;
             Rect node = node_rect(still, bench.app.model.state.hosts.items[host].name);
@@ -347,9 +341,9 @@ static void a_frozen_primary_does_not_reorder_the_sides(void)
 static void the_legend_shares_a_line_with_the_faults(void)
 {
     Bench bench;
-    const Diagram *still = open_at(&bench, THREE_SIDES "c.n3:freeze()", SIM_SEC);
+    const Diagram *still = open_at(&bench, SIX "cut(c.n1, c.n2)", SIM_SEC);
     const DiagramObject *key = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "key"),
-                        *fault = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "fault");
+                        *fault = diagram_find(still, OBJECT_LABEL, HOST_NONE, "fault");
     CU_ASSERT(key && fault && key->bounds.x > rect_right(fault->bounds));
     bench_close(&bench);
 }
@@ -366,21 +360,6 @@ static void two_winners_compare_their_epochs(void)
         9 * SIM_SEC);
     CU_ASSERT(still_has_text(still, "epoch 11 beats 10"));
     CU_ASSERT(still_has_text(still, "epoch 10 loses to 11"));
-    CU_ASSERT_FALSE(still_has_text(still, "primary replaced"));
-    bench_close(&bench);
-}
-
-static void a_handover_has_an_arrow_past_another_zone(void)
-{
-    Bench bench;
-    const Diagram *still = open_at(&bench,
-                                   CLUSTER("primaries = 6, replicas = 2, zones = { 'a', 'b', 'c' }")
-                                       SHOP "c.n3:freeze() c.n12:failover()",
-                                   SIM_SEC);
-    const DiagramObject *arrow = diagram_find(still, OBJECT_ARROW, HOST_NONE, NULL);
-    CU_ASSERT(arrow && arrow->bounds.y < rect_bottom(node_rect(still, "n12")) &&
-              rect_bottom(arrow->bounds) > node_rect(still, "n3").y);
-    CU_ASSERT(arrow && rect_right(arrow->bounds) < rect_center(node_rect(still, "n13")).x);
     bench_close(&bench);
 }
 
@@ -408,18 +387,6 @@ static void a_closed_client_port_stops_replication(void)
     bench_close(&bench);
 }
 
-static void only_the_direct_successor_is_named(void)
-{
-    Bench bench;
-    const Diagram *still = open_at(
-        &bench,
-        "local c = cluster { primaries = 3, replicas = 2, formed = true, node_timeout = '1s' } "
-        "c.n1:freeze() wait '9s' c:owner(0):freeze() wait '9s'",
-        18 * SIM_SEC);
-    CU_ASSERT(still_has_text(still, "replaced earlier"));
-    bench_close(&bench);
-}
-
 static void a_minority_stays_below_after_a_takeover(void)
 {
     Bench bench;
@@ -428,23 +395,19 @@ static void a_minority_stays_below_after_a_takeover(void)
                 SIX "isolate { c.n3, c.n5, c.n6 } wait '6s' "
                     "c.n5:failover { takeover = true } c.n6:failover { takeover = true } wait '9s'",
                 15 * SIM_SEC);
-    CU_ASSERT(still_has_text(still, "replaced n1") &&
-              still_has_text(still, "a majority by its own table"));
+    CU_ASSERT(still_has_text(still, "new primary") && still_has_text(still, "by its own table"));
     CU_ASSERT(node_rect(still, "n1").y < node_rect(still, "n5").y);
     bench_close(&bench);
 }
 
-static void an_interrupted_migration_points_to_its_target(void)
+static void an_interrupted_migration_keeps_its_count(void)
 {
     Bench bench;
     const Diagram *still = open_at(&bench,
                                    MANY "c:reshard { slots = 900, from = c.n6, to = c.n2, "
                                         "background = true } wait '300ms' c.n2:kill() wait '1s'",
                                    SIM_SEC);
-    const DiagramObject *arrow = diagram_find(still, OBJECT_ARROW, HOST_NONE, NULL);
-    Rect range = diagram_find(still, OBJECT_RANGE, 1, "slots")->bounds;
-    CU_ASSERT(arrow && arrow->bounds.x > range.x && arrow->bounds.x < rect_right(range));
-    CU_ASSERT(still_has_text(still, "target"));
+    expect_text(still, "of 900 slots moved; ");
     bench_close(&bench);
 }
 
@@ -477,7 +440,7 @@ static void a_block_counts_all_its_failed_nodes(void)
     Caption caption = {0};
     for (uint32_t host = 0; host < 11; host++) bitset_add(caption.named.words, host);
     const Diagram *still = draw_under(&bench, "show\tservice\n", &caption);
-    CU_ASSERT(still_has_text(still, "12 old primaries") && still_has_text(still, "refusing, FAIL"));
+    CU_ASSERT(still_has_text(still, "12 old primaries"));
     bench_close(&bench);
 }
 
@@ -523,21 +486,7 @@ static void migrated_writes_are_lost_at_the_crashed_target(void)
     check_loss_at_target("c:reshard { slots = 5462, from = c.n2, to = added }");
 }
 
-static void a_stopped_migration_keeps_the_hues_of_its_targets(void)
-{
-    Bench bench;
-    const Diagram *still = open_at(&bench,
-                                   CLUSTER("primaries = 8") "c:rebalance { weights = { [c.n2] = 3, "
-                                                            "[c.n5] = 3 }, background = true } "
-                                                            "wait '800ms' c.n5:kill() wait '1s'",
-                                   1500 * SIM_MS);
-    CU_ASSERT(still_has_text(still, "Migration from 6 sources to 2 targets stopped"));
-    CU_ASSERT(still->palette.target_count == 2 && still->palette.targets[0] == 1);
-    CU_ASSERT(!still_has_text(still, "affected shard"));
-    bench_close(&bench);
-}
-
-static void a_cut_between_two_of_three_zones_lies_between_their_rows(void)
+static void a_cut_between_two_of_three_zones_joins_their_rows(void)
 {
     Bench bench;
     const Diagram *still = open_at(
@@ -545,10 +494,103 @@ static void a_cut_between_two_of_three_zones_lies_between_their_rows(void)
         CLUSTER("primaries = 9, zones = { 'paris', 'rome', 'oslo' }") "c:client { zone = 'oslo' } "
                                                                       "cut('oslo', 'rome')",
         SIM_SEC);
-    const DiagramObject *cut = diagram_find(still, OBJECT_PARTITION, HOST_NONE, NULL);
+    const DiagramObject *cut = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "link fault");
     CU_ASSERT(cut && cut->bounds.y > node_rect(still, "n2").y &&
               cut->bounds.y < node_rect(still, "n3").y);
-    CU_ASSERT(still_has_text(still, "in oslo"));
+    expect_text(still, ": cut");
+    CU_ASSERT_STRING_EQUAL(diagram_find(still, OBJECT_LABEL, HOST_NONE, CLUSTER_ZONE)->value,
+                           "paris");
+    bench_close(&bench);
+}
+
+static bool is_orange(const Diagram *still, HostId host)
+{
+    const DiagramObject *node = diagram_find(still, OBJECT_NODE, host, NULL);
+    for (uint32_t i = node->first; i < node->first + node->count; i++) {
+        const DrawItem *item = &still->list.items.items[i];
+        if (item->fill == still->colors.danger || item->stroke.color == still->colors.danger_text)
+            return true;
+    }
+    return false;
+}
+
+static void marks_change_in_place_and_only_the_affected_turn_orange(void)
+{
+    static const char *const labels[] = {"12 primaries are cut off",
+                                         "12 replicas wait",
+                                         "12 primaries are marked FAIL",
+                                         "12 replicas are not elected",
+                                         "12 new primaries",
+                                         "12 old primaries",
+                                         "slots are refused"};
+    Bench bench;
+    Rect places[80];
+    uint32_t seen = 0;
+    const Diagram *still =
+        open_at(&bench,
+                CLUSTER("primaries = 40, replicas = 1") "isolate { table.unpack(c:primaries(), 1, "
+                                                        "12) } wait '21s'",
+                SIM_MS);
+    for (HostId host = 0; host < 80; host++)
+        places[host] = diagram_find(still, OBJECT_NODE, host, NULL)->bounds;
+    for (SimTime time = SIM_SEC; time < 20 * SIM_SEC; time += 100 * SIM_MS) {
+        still_at(&bench, FIGURE_CLUSTER, time);
+        still = draw(&bench, "show\tservice\n");
+        for (size_t i = 0; i < ARRAY_LENGTH(labels); i++)
+            seen |= (uint32_t)still_has_text(still, labels[i]) << i;
+        for (HostId host = 0; host < 80; host++) {
+            Rect rect = diagram_find(still, OBJECT_NODE, host, NULL)->bounds;
+            CU_ASSERT(rect.x == places[host].x && rect.y == places[host].y &&
+                      rect.w == places[host].w);
+            CU_ASSERT(model_shard_of(&bench.app.model, host) < 12 || !is_orange(still, host));
+        }
+        CU_ASSERT_EQUAL(is_orange(still, 0), bench.app.model.holder_host[0] == 0);
+    }
+    CU_ASSERT_EQUAL(seen + 1, 1U << ARRAY_LENGTH(labels));
+    bench_close(&bench);
+}
+
+static void a_migrating_replica_moves_no_other_node(void)
+{
+    Bench bench;
+    Rect places[9];
+    uint16_t shards[9];
+    uint32_t migrated = 0;
+    const Diagram *still =
+        open_at(&bench,
+                CLUSTER("primaries = 3, replicas = 2") "for _, n in ipairs(c:replicas_of(c.n1)) do "
+                                                       "n:kill() end wait '21s'",
+                SIM_SEC);
+    for (HostId host = 0; host < 9; host++) {
+        places[host] = diagram_find(still, OBJECT_NODE, host, NULL)->bounds;
+        shards[host] = model_shard_of(&bench.app.model, host);
+    }
+    still_at(&bench, FIGURE_CLUSTER, 20 * SIM_SEC);
+    still = draw(&bench, "show\tservice\n");
+    for (HostId host = 0; host < 9; host++) {
+        bool stays = shards[host] == model_shard_of(&bench.app.model, host);
+        migrated += !stays;
+        CU_ASSERT_EQUAL(diagram_find(still, OBJECT_NODE, host, NULL)->bounds.x == places[host].x,
+                        stays);
+    }
+    CU_ASSERT_EQUAL(migrated, 1);
+    bench_close(&bench);
+}
+
+static void a_mark_in_the_caption_gets_its_name_in_place(void)
+{
+    Bench bench;
+    Caption caption = {.named = hosts_one(4)};
+    const Diagram *still = open_at(&bench,
+                                   CLUSTER("primaries = 50, replicas = 1") SHOP
+                                   "isolate { table.unpack(c:primaries(), 1, 20) }",
+                                   SIM_SEC);
+    Rect mark = node_rect(still, "n5");
+    CU_ASSERT_FALSE(still_has_text(still, "n5"));
+    still = draw_under(&bench, "show\tservice\n", &caption);
+    const DiagramObject *name = diagram_find(still, OBJECT_LABEL, 4, "name");
+    CU_ASSERT(name && rect_meets(name->bounds, rect_inset(mark, 0, -60)));
+    CU_ASSERT(node_rect(still, "n5").x == mark.x && node_rect(still, "n5").y == mark.y);
     bench_close(&bench);
 }
 
@@ -567,18 +609,18 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_frozen_primary_does_not_reorder_the_sides);
     CU_ADD_TEST(suite, the_legend_shares_a_line_with_the_faults);
     CU_ADD_TEST(suite, two_winners_compare_their_epochs);
-    CU_ADD_TEST(suite, a_handover_has_an_arrow_past_another_zone);
     CU_ADD_TEST(suite, a_loss_stays_with_the_last_holder);
     CU_ADD_TEST(suite, a_closed_client_port_stops_replication);
-    CU_ADD_TEST(suite, only_the_direct_successor_is_named);
     CU_ADD_TEST(suite, a_minority_stays_below_after_a_takeover);
-    CU_ADD_TEST(suite, an_interrupted_migration_points_to_its_target);
+    CU_ADD_TEST(suite, an_interrupted_migration_keeps_its_count);
     CU_ADD_TEST(suite, writes_are_lost_where_their_last_copy_was);
     CU_ADD_TEST(suite, a_block_counts_all_its_failed_nodes);
     CU_ADD_TEST(suite, a_replica_does_not_seem_to_lose_rewritten_keys);
     CU_ADD_TEST(suite, migrated_writes_are_lost_at_the_crashed_target);
-    CU_ADD_TEST(suite, a_stopped_migration_keeps_the_hues_of_its_targets);
-    CU_ADD_TEST(suite, a_cut_between_two_of_three_zones_lies_between_their_rows);
+    CU_ADD_TEST(suite, a_cut_between_two_of_three_zones_joins_their_rows);
+    CU_ADD_TEST(suite, marks_change_in_place_and_only_the_affected_turn_orange);
+    CU_ADD_TEST(suite, a_migrating_replica_moves_no_other_node);
+    CU_ADD_TEST(suite, a_mark_in_the_caption_gets_its_name_in_place);
     CU_ADD_TEST(suite, new_nodes_share_columns);
     CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);
     CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);

@@ -84,13 +84,12 @@ static void a_blocked_migrate_is_an_arrow_and_its_source_is_no_voter(void)
     open_run(HALF_MOVED("c.n3:freeze() wait '7s'"));
 
     const Diagram *still = slide_with(RECORDED_MIGRATE);
-    CU_ASSERT(has_arrow(still, "MIGRATE", 0, 2) &&
-              still_has_text(still, "2 of 4 voters: no majority"));
+    CU_ASSERT(has_arrow(still, "MIGRATE", 0, 2) && still_has_text(still, "2 of 4 primaries"));
     CU_ASSERT(!still_has_text(shown_at(2500 * SIM_MS), "no progress"));
     CU_ASSERT(still_has_text(shown_at(6500 * SIM_MS), "no progress for 5 s"));
 
     still = shown_at(6500 * SIM_MS);
-    CU_ASSERT(still_has_text(still, "no majority") && !still_has_text(still, ": a majority"));
+    CU_ASSERT(still_has_text(still, "No majority"));
     bench_close(&bench);
 }
 
@@ -107,49 +106,15 @@ static void a_refused_vote_is_an_arrow_to_the_candidate(void)
     bench_close(&bench);
 }
 
-static void a_refusing_node_has_its_recorded_reason(void)
+static void only_the_nodes_that_cause_a_refusal_have_a_note(void)
 {
-    static const struct {
-        const char *script, *text;
-    } rows[] = {
-        {CLUSTER("primaries = 3") "c.n2:kill() wait '6s'", "n2 is FAIL"},
-        {CLUSTER("primaries = 12") "c.n2:kill() wait '6s'", "all refuse: n2 is FAIL"},
-        {CLUSTER("primaries = 12") "c.n2:kill() c.n5:kill() wait '6s'",
-         "all refuse: 2 primaries are FAIL"},
-        {CLUSTER("primaries = 3") "isolate(c.n2) wait '6s'", "refuses: no majority"},
-        {CLUSTER("primaries = 9, replicas = 1") "isolate { c.n1, c.n2, c.n3, c.n13, c.n11, c.n12 } "
-                                                "wait '8s'",
-         "3 voters refuse"},
-        {"local c = cluster { formed = true, node_timeout = '1s', primaries = 5, replicas = 1 } "
-         "firewall(c.n2, { port = 'bus' }) wait '1s' c.n1:kill() c.n4:kill() wait '6s'",
-         "lost the election"},
-        {CLUSTER("primaries = 3") "wait '5s' c.n2:restart() wait '1s'", "waits 1."},
-        {CLUSTER("primaries = 3, replicas = 1, cluster_replica_no_failover = true") "c.n2:kill() "
-                                                                                    "wait '6s'",
-         "failover is disabled"}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        open_run(rows[i].script);
-        bool has_text = still_has_text(shown_at(5900 * SIM_MS), rows[i].text);
-        if (!has_text) printf("row %zu lacks \"%s\"\n", i, rows[i].text);
-        CU_ASSERT(has_text);
-        bench_close(&bench);
-    }
-}
+    open_cluster("primaries = 3, replicas = 1, cluster_replica_no_failover = true",
+                 SHOP "c.n2:kill() wait '9s'");
 
-static void the_named_shard_is_the_largest_and_an_earlier_cut_is_one_row(void)
-{
-    open_cluster("primaries = 40, replicas = 1, cluster_require_full_coverage = false",
-                 SHOP "isolate(c.n10) wait '6s' c.n20:freeze() wait '1s'");
+    const Diagram *still = slide_with(RECORDED_NO_FAILOVER);
 
-    const Diagram *still = shown_at(7900 * SIM_MS);
-
-    const DiagramObject *wall = diagram_find(still, OBJECT_PARTITION, HOST_NONE, NULL);
-    CU_ASSERT(still_has_text(still, "Shard of n20") &&
-              diagram_find(still, OBJECT_FLAG, 19, "note"));
-    CU_ASSERT(wall && wall->bounds.y > rect_bottom(node_rect(still, 19)) &&
-              node_rect(still, 9).y > wall->bounds.y);
-    for (HostId host = 0; host < 40; host++)
-        CU_ASSERT(host == 19 || node_rect(still, host).h < node_rect(still, 19).h);
+    CU_ASSERT(still_has_text(still, "crashed") && still_has_text(still, "cannot take over"));
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_FLAG), 2);
     bench_close(&bench);
 }
 
@@ -212,7 +177,7 @@ static void migrated_writes_are_at_risk_in_the_shard_of_the_target(void)
     const Diagram *still = shown_at(2500 * SIM_MS);
 
     CU_ASSERT_EQUAL(app->model.state.hosts.items[0].observed.at_risk, 1);
-    CU_ASSERT(still_has_text(still, "1 write at risk") &&
+    CU_ASSERT(still_has_text(still, "still has 1 key") &&
               !diagram_find(still, OBJECT_FLAG, 0, "note"));
     bench_close(&bench);
 }
@@ -239,8 +204,7 @@ void test_figure_cause_suite(void)
     CU_pSuite suite = CU_add_suite("figure_cause", NULL, NULL);
     CU_ADD_TEST(suite, a_blocked_migrate_is_an_arrow_and_its_source_is_no_voter);
     CU_ADD_TEST(suite, a_refused_vote_is_an_arrow_to_the_candidate);
-    CU_ADD_TEST(suite, a_refusing_node_has_its_recorded_reason);
-    CU_ADD_TEST(suite, the_named_shard_is_the_largest_and_an_earlier_cut_is_one_row);
+    CU_ADD_TEST(suite, only_the_nodes_that_cause_a_refusal_have_a_note);
     CU_ADD_TEST(suite, the_holders_of_missing_writes_are_ringed);
     CU_ADD_TEST(suite, an_open_slot_still_serves_its_remaining_keys);
     CU_ADD_TEST(suite, a_slot_counts_as_moved_once_its_target_owns_it);

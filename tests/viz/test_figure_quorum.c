@@ -75,7 +75,7 @@ static void each_zone_counts_its_voters_and_the_tally_includes_a_stack(void)
     const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT_STRING_EQUAL(value_of(still, HOST_NONE, "ballot 0"), "1 of 2 up");
     CU_ASSERT_STRING_EQUAL(value_of(still, HOST_NONE, "ballot 1"), "1 voter");
-    CU_ASSERT(still_has_text(still_of_beat(&bench, 2), "20 of 20 voters: a majority"));
+    CU_ASSERT(still_has_text(still_of_beat(&bench, 2), "20 of 20 primaries"));
     bench_close(&bench);
 }
 

@@ -100,7 +100,7 @@ static void a_state_has_the_same_words_in_every_layout(void)
                 {"c.n1:fill_disk()", "disk full", false},
                 {"c.n1:freeze()", "frozen", true},
                 {"c.n1:call 'CLIENT PAUSE 60000 WRITE'", "pause", true},
-                {"c.n1:call 'CONFIG SET min-replicas-to-write 2'", "refuses", true},
+                {"c.n1:call 'CONFIG SET min-replicas-to-write 2'", "refuse", true},
                 {"link(c.n1, c.n5, { latency = '2s' })", "latency +2 s", false},
                 {"link(c.n1, c.n3, { loss = '5%' })", "loss 5%", false},
                 {"link(shop, c.n1, { latency = '40ms' })", "latency +40 ms", false},

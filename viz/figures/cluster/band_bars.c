@@ -147,6 +147,20 @@ static void draw_segment(const Bands *self, Band *band, const Segment *segment, 
         draw_rect(&diagram->list, rect_take_bottom(&rect, rect.h / 2), 0, hue, STROKE_NONE);
 }
 
+/* Marks the first open slot on the lower edge of the bar. */
+static void draw_open_slot(const Bands *self, const Band *band)
+{
+    uint16_t slot = self->model->open_slots.items->slot, shard = self->shard_at[slot];
+    uint16_t column = shard == INDEX_NONE ? INDEX_NONE : self->shards.items[shard].column;
+    if (column == INDEX_NONE) return;
+    float x =
+        is_gathered(self) ? rect_center(band->ranges[column]).x : range_slot_x(band->bar, slot);
+    DiagramObject *cursor = diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, "cursor");
+    cursor->first_slot = cursor->last_slot = slot;
+    symbol_diamond(self->diagram, (Point){x, rect_bottom(band->bar)}, 6, self->diagram->colors.text,
+                   STROKE_NONE);
+}
+
 /* Returns the widest run of adjacent segments in a state. Its host is HOST_NONE unless all in that state share one. */
 static Segment widest_run(const Segments *segments, ServiceState state)
 {
@@ -246,16 +260,24 @@ static void draw_state(Bands *self, const Band *band, Segment run)
     }
 }
 
+static bool takes_numbers(const Bands *self, const DiagramObject *range)
+{
+    return range->kind == OBJECT_RANGE && range->state <= RANGE_SERVED &&
+           range->bounds.h >= LABELLED_BAR && rect_meets(range->bounds, self->frame) &&
+           !bands_is_taken(self, range->bounds);
+}
+
 void bands_draw_slot_numbers(Bands *self)
 {
     Diagram *diagram = self->diagram;
-    if (!has_slot_numbers(self) || self->words < self->range_count) return;
+    uint32_t needed = 0;
+    if (!has_slot_numbers(self)) return;
+    for (uint32_t i = 0; i < diagram->objects.count; i++)
+        needed += takes_numbers(self, &diagram->objects.items[i]);
+    if (needed > self->words) return;
     for (uint32_t i = 0, count = diagram->objects.count; i < count; i++) {
         DiagramObject range = diagram->objects.items[i];
-        if (range.kind != OBJECT_RANGE || range.state > RANGE_SERVED ||
-            range.bounds.h < LABELLED_BAR || !rect_meets(range.bounds, self->frame) ||
-            bands_is_taken(self, range.bounds))
-            continue;
+        if (!takes_numbers(self, &range)) continue;
         const Member *owner = bands_member(self, self->holder[range.first_slot]);
         uint16_t shard = owner ? owner->look.shard : SHARD_NONE;
         TextStyle style = {range.bounds.w < 240 ? BAND_TEXT : 22, WEIGHT_SEMIBOLD,
@@ -414,5 +436,7 @@ void bands_draw_bar(Bands *self, Band *band)
         if (run.slots > 0 && (state != SERVICE_SERVED || !has_slot_numbers(self)))
             draw_state(self, band, run);
     }
+    if (band == self->bands && self->is_shown_cluster && self->model->open_slots.count > 0)
+        draw_open_slot(self, band);
     array_deinit(NULL, &segments);
 }

@@ -165,6 +165,11 @@ void bands_draw_footer(Bands *self)
     const Model *model = self->model;
     const Vantages *vantages = &self->bands->vantages;
     put_keys(self);
+    uint32_t unowned = SLOT_COUNT;
+    for (uint32_t i = 0; i < self->owning_shards; i++) unowned -= self->shards.items[i].slots;
+    if (self->has_bar && unowned > 0 && unowned < SLOT_COUNT && !self->input->beats)
+        put(self, "unowned",
+            (Remark){TONE_MINOR, {bands_text("%s: no owner", bands_count(unowned, "slot").chars)}});
     if (model->is_belief) return;
     put_links(self);
     if (self->is_shown_cluster) put(self, "migration", reshard_summary(self->input));

@@ -61,12 +61,13 @@ static Remark describe_affected(const Bands *self, uint32_t band)
          member < self->members.items + self->members.count; member++)
         if (member->band == band && bands_column(self, member) == GROUP_AFFECTED)
             counts[condition_of(self, member)]++;
-    /* While a flag spreads, the label says what holds for all, and so keeps its number. */
-    if (counts[PRIMARY_CUT_OFF] > 0)
-        counts[PRIMARY_CUT_OFF] += counts[PRIMARY_SUSPECTED] + counts[PRIMARY_FAILED];
+    /* While flags and failovers spread, the label says what holds for all, and so keeps its number. */
+    uint32_t owners = counts[PRIMARY_CUT_OFF] + counts[PRIMARY_SUSPECTED] + counts[PRIMARY_FAILED];
+    if (band > 0 && owners > 0 && counts[PRIMARY_CUT_OFF] + counts[PRIMARY_OLD] > 0)
+        counts[PRIMARY_CUT_OFF] = owners + counts[PRIMARY_OLD];
     if (counts[PRIMARY_SUSPECTED] > 0) counts[PRIMARY_SUSPECTED] += counts[PRIMARY_FAILED];
     if (counts[REPLICA_NOT_ELECTED] > 0) counts[REPLICA_NOT_ELECTED] += counts[REPLICA_WAITING];
-    Condition worst = band > 0 && counts[PRIMARY_OLD] > 0 ? PRIMARY_OLD : PRIMARY_DOWN;
+    Condition worst = PRIMARY_DOWN;
     while (worst < CONDITION_KINDS && counts[worst] == 0) worst++;
     if (worst == CONDITION_KINDS) return (Remark){0};
     CountText count = count_text(counts[worst]);

@@ -125,7 +125,8 @@ static Remark role_remark(const Bands *self, const Member *member)
     if (member->is_restarted) return (Remark){TONE_PLAIN, {{"restarted"}}};
     if (process->open_slots.count > 0)
         return (Remark){TONE_PLAIN, {remark_on_open_slot(process->open_slots.items[0]).forms[0]}};
-    return flag_remark(member);
+    return self->has_no_majority ? (Remark){0}
+                                 : flag_remark(member); /* then all suspect each other */
 }
 
 /* Returns the most important remark on a node. Without a caption, the figure is about all nodes. */
@@ -148,7 +149,7 @@ static Remark note_of(const Bands *self, const Member *member)
         remark_add(&all, role_remark(self, member));
         if (all.count > 0) return all.items[0];
     }
-    if (primary && primary->is_named && primary->band != member->band && !self->is_grouped)
+    if (primary && primary->is_named && primary->band != member->band && self->affected_shards == 1)
         return (Remark){TONE_MINOR, {bands_text("replica of %s", primary->look.name)}};
     return note;
 }
@@ -279,11 +280,16 @@ static void draw_writes(Bands *self, bool are_lost, uint64_t *done)
         bitset_add(hosts, member->look.host);
         bitset_add(done, member->look.host);
     }
-    if (total == 0) return;
-    const Member *first = bands_member(self, bitset_next(hosts, HOSTS_MAX, 0));
-    Remark note = data_remark(self, first);
-    if (count_writes(self, first, are_lost) < total || !first->has_name ||
-        !draw_note(self, first, &note))
+    bool are_few = bitset_count(hosts, BITSET_WORDS_HOSTS) <= (are_lost ? 1U : 2U);
+    for (uint32_t host = bitset_next(hosts, HOSTS_MAX, 0); host < HOSTS_MAX && are_few;
+         host = bitset_next(hosts, HOSTS_MAX, host + 1)) {
+        const Member *member = bands_member(self, host);
+        Remark note = data_remark(self, member);
+        if (!member->has_name || !draw_note(self, member, &note)) continue;
+        total -= count_writes(self, member, are_lost);
+        bitset_remove(hosts, host);
+    }
+    if (total > 0)
         bands_put_on_hosts(self, hosts, writes_remark(total, are_lost ? "lost" : "at risk"));
 }
 
