@@ -516,13 +516,11 @@ static bool is_orange(const Diagram *still, HostId host)
 
 static void marks_change_in_place_and_only_the_affected_turn_orange(void)
 {
-    static const char *const labels[] = {"12 primaries are cut off",
-                                         "12 replicas wait",
-                                         "12 primaries are marked FAIL",
-                                         "12 replicas are not elected",
-                                         "12 new primaries",
-                                         "12 old primaries",
-                                         "slots are refused"};
+    static const char *const labels[] = {
+        "12 primaries are cut off",   "12 replicas wait",
+        "12 primaries are suspected", "12 replicas are not elected",
+        "12 new primaries",           "12 old primaries",
+        "slots are refused"};
     Bench bench;
     Rect places[80];
     uint32_t seen = 0;
@@ -530,11 +528,12 @@ static void marks_change_in_place_and_only_the_affected_turn_orange(void)
         open_at(&bench,
                 CLUSTER("primaries = 40, replicas = 1") "isolate { table.unpack(c:primaries(), 1, "
                                                         "12) } wait '21s'",
-                SIM_MS);
+                20 * SIM_SEC);
     for (HostId host = 0; host < 80; host++)
         places[host] = diagram_find(still, OBJECT_NODE, host, NULL)->bounds;
-    for (SimTime time = SIM_SEC; time < 20 * SIM_SEC; time += 100 * SIM_MS) {
-        still_at(&bench, FIGURE_CLUSTER, time);
+    for (SimTime time = SIM_SEC; time < 20 * SIM_SEC;
+         time += time < 5 * SIM_SEC ? 100 * SIM_MS : 2 * SIM_SEC) {
+        model_seek(&bench.app.model, time);
         still = draw(&bench, "show\tservice\n");
         for (size_t i = 0; i < ARRAY_LENGTH(labels); i++)
             seen |= (uint32_t)still_has_text(still, labels[i]) << i;

@@ -199,7 +199,7 @@ static Remark describe_state(const Bands *self, const Band *band, ServiceRange r
         *full =
             bands_text("%s: new keys %s", bands_count(slots, "slot").chars, waits ? "wait" : word);
     else if (slots == SLOT_COUNT && !waits) *full = bands_text("all 16,384 slots are %s", word);
-    else if (self->is_grouped || self->is_zoomed || 200 * slots < SLOT_COUNT) {
+    else if (self->is_grouped || 200 * slots < SLOT_COUNT) {
         *full = bands_text("%s%s %s", share.chars,
                            !waits                     ? ""
                            : strchr(share.chars, '%') ? " of slots:"

@@ -173,6 +173,15 @@ void bands_draw_footer(Bands *self)
     if (model->is_belief) return;
     put_links(self);
     if (self->is_shown_cluster) put(self, "migration", reshard_summary(self->input));
+    for (ServiceState state = SERVICE_WAITING;
+         self->is_zoomed && vantages->count > 0 && state <= SERVICE_REFUSED; state++) {
+        uint32_t percent = availability_percent(&vantages->items->availability, state);
+        if (percent > 0)
+            put(self, "total",
+                (Remark){TONE_HARM,
+                         {bands_text("whole cluster: %u%% %s", percent,
+                                     range_word(range_state_of(state)))}});
+    }
     if (!model_has_observations(model))
         put(self, "limit", (Remark){TONE_MINOR, {{"service at best"}}});
     if (vantages->count > 0 && vantages->items->has_waiting &&

@@ -273,9 +273,10 @@ static void move_migrated(Bands *self, const Grid *grid, Member *member,
     if (member->home == member->shard || column == INDEX_NONE || member->rect.w <= 0) return;
     uint16_t index = used[column][member->band][member->row]++;
     Rect rect = place_in(self, grid, column, member, index);
-    if (index >= count_across(self, grid, column) ||
-        rect_right(rect) > self->columns[column].x + self->columns[column].width)
+    if (index >= count_across(self, grid, column) || rect_right(rect) > rect_right(self->frame))
         return;
+    for (uint32_t i = 0; i < self->members.count; i++)
+        if (rect_meets(rect_inset(rect, -4, 0), self->members.items[i].rect)) return;
     member->rect = rect;
     member->home = member->shard;
 }
@@ -328,8 +329,7 @@ static bool fit_rows(Bands *self, RowKind rows, float most, float least)
 
 bool bands_fit_columns(Bands *self)
 {
-    float most =
-        fmaxf(self->is_overview ? 48 : self->frame.w / (float)self->column_count / 2.4F, 48);
+    float most = fmaxf(self->is_overview ? 48 : self->frame.w / (float)self->column_count / 3, 48);
     if (self->zone_count > 0 && self->sides.count == 1 && !self->is_zoomed)
         return fit_rows(self, ROWS_ZONES, most, BAND_NODE_LEAST);
     for (RowKind rows = ROWS_ZONES; rows <= ROWS_SINGLE; rows++)

@@ -163,8 +163,8 @@ static bool is_free(const Bands *self, const Member *member, Rect rect)
     Rect room = self->has_zone_rows && member->has_name ? band->rows[member->row] : band->body;
     if (self->is_grouped) room = (Rect){column->x, room.y, column->width, room.h};
     return rect.x >= room.x && rect_right(rect) <= rect_right(room) &&
-           rect.y >= fmaxf(room.y, band->rows[0].y) && rect_bottom(rect) <= rect_bottom(room) &&
-           !bands_is_taken(self, rect);
+           rect.y >= fmaxf(room.y, self->is_grouped ? band->rows[0].y : 0) &&
+           rect_bottom(rect) <= rect_bottom(room) && !bands_is_taken(self, rect);
 }
 
 /* Returns where to wrap a text: at the space that is nearest to its middle; 0 without one. */
@@ -177,7 +177,7 @@ static int wrap_point(const char *text)
     return best;
 }
 
-/* Draws a note right of its node, or else below it or left of it. The gap to any other node is larger. */
+/* Draws a note right of its node, or else below, above or left of it. The gap to any other node is larger. */
 static bool try_note(Bands *self, const Member *member, TextStyle style, const char *text,
                      bool wraps)
 {
@@ -190,13 +190,17 @@ static bool try_note(Bands *self, const Member *member, TextStyle style, const c
     float line = style.size + 3, height = wrap > 0 ? 2 * line : line;
     Rect node = member->rect;
     float gap = node.h / 4, y = rect_center(node).y - height / 2;
-    const Rect places[] = {
-        [ALIGN_LEFT] = {rect_right(node) + gap, y, width + gap + 8, height},
-        [ALIGN_CENTER] = {rect_center(node).x - width / 2 - 4, rect_bottom(node) + gap / 2,
-                          width + 8, height},
-        [ALIGN_RIGHT] = {node.x - width - 3 * gap - 8, y, width + 2 * gap + 8, height}};
-    for (style.align = ALIGN_LEFT; style.align <= ALIGN_RIGHT; style.align++) {
-        Rect rect = places[style.align];
+    float x = rect_center(node).x - width / 2 - 4;
+    const struct {
+        TextAlign align;
+        Rect rect;
+    } places[] = {{ALIGN_LEFT, {rect_right(node) + gap, y, width + gap + 8, height}},
+                  {ALIGN_CENTER, {x, rect_bottom(node) + gap / 2, width + 8, height}},
+                  {ALIGN_CENTER, {x, node.y - gap * 0.7F - height, width + 8, height}},
+                  {ALIGN_RIGHT, {node.x - width - 3 * gap - 8, y, width + 2 * gap + 8, height}}};
+    for (size_t place = 0; place < ARRAY_LENGTH(places); place++) {
+        Rect rect = places[place].rect;
+        style.align = places[place].align;
         if (style.align == ALIGN_CENTER &&
             (self->is_grouped || width > 1.3F * self->columns[0].width))
             continue;
@@ -221,7 +225,7 @@ static bool draw_note(Bands *self, const Member *member, const Remark *note)
                        .color = note->tone == TONE_HARM    ? colors->danger_text
                                 : note->tone == TONE_MINOR ? colors->text2
                                                            : colors->text,
-                       .on = diagram_tinted(self->diagram)};
+                       .on = color_mix(diagram_tinted(self->diagram), colors->text, 0.08F)};
     for (uint32_t i = member->rect.h >= 56 && !self->is_narrow ? 0 : 2; i < 6; i++) {
         style.size = i < 2 ? 24 : BAND_TEXT;
         if (try_note(self, member, style, note->forms[i / 4].chars, i % 2 == 1)) return true;
@@ -317,7 +321,7 @@ static void draw_tone(Bands *self, Tone tone, const uint64_t *done)
             continue; /* the group's label says it */
         bitset_add(host, members[i]->look.host);
         members[i]->has_note = members[i]->has_name && draw_note(self, members[i], &notes[i]);
-        if (!members[i]->has_note && tone == TONE_HARM && (is_own || self->model->is_belief))
+        if (!members[i]->has_note && tone == TONE_HARM && (is_own || !self->is_grouped))
             bands_put_on_hosts(self, host, notes[i]);
     }
 }
