@@ -89,7 +89,11 @@ static bool draw_label(ProtocolLayer *layer, const Shown *shown, float part, flo
     for (int i = 0; (float)i * 0.01F <= reach; i++) {
         Point at = route_point(&shown->route, part + (i % 2 == 0 ? 0.01F : -0.01F) * (float)i);
         Rect bounds = {at.x - width / 2, at.y - LABEL_HEIGHT / 2, width, LABEL_HEIGHT};
-        if (!protocol_is_free(layer, bounds)) continue;
+        /* A label that stays would hide the small nodes below it for good. */
+        if (!protocol_is_free(layer, bounds) ||
+            (layer->mode == PROTOCOL_STILL &&
+             rect_meets_any(rect_inset(bounds, -4, -4), layer->places.items, layer->places.count)))
+            continue;
         diagram_pill(diagram, look, at);
         array_push(NULL, &layer->obstacles, bounds);
         array_push(NULL, &layer->messages, ((DrawnMessage){*message, bounds, shown->is_blocked}));
