@@ -187,20 +187,10 @@ static uint32_t island_minority(Reading *r, const Claim *c)
     return is_one ? 0 : islands_counting(r, c->number[0], c->number[1]);
 }
 
-static uint32_t zone_cut_off(Reading *r, const Claim *c)
-{
-    char name[64];
-    snprintf(name, sizeof(name), "zone %.40s", c->word[0]);
-    r->place = fact_group(&r->facts, name);
-    return claim_if(r->place >= 0);
-}
-
-/* Of a band: what the zone named last has, alone or with others of its island. Bands without a name are counted. */
+/* Each side of a partition may have the title once. */
 static uint32_t count_bands(const Reading *r, bool has_majority)
 {
     uint32_t count = 0;
-    if (r->place >= 0)
-        return claim_if(fact_counts_majority(&r->facts, (uint16_t)r->place, has_majority));
     for (uint32_t i = 0; i < r->facts.groups; i++)
         count += fact_counts_majority(&r->facts, (uint16_t)i, has_majority);
     return count;
@@ -212,33 +202,10 @@ static uint32_t a_majority(Reading *r, const Claim *c)
     return count_bands(r, true);
 }
 
-/* Counts the running primaries that refuse requests, and suspect at least half of the voters in their own tables. */
-static uint32_t count_outvoted(const Reading *r)
-{
-    const TraceState *state = r->facts.state;
-    uint32_t count = 0;
-    for (uint32_t i = 0; i < state->hosts.count; i++) {
-        uint32_t size = 0;
-        uint32_t trusted = 0;
-        if (!fact_runs(&r->facts, (HostId)i) || state->hosts.items[i].state == STATE_OK) continue;
-        for (uint32_t node = 0; node < state->nodes.count; node++) {
-            const Belief *belief = state_belief(state, (HostId)i, (NodeId)node);
-            if (!belief->known || !(belief->flags & FLAG_PRIMARY) || belief->slots == SLOTS_EMPTY)
-                continue;
-            size++;
-            trusted += !(belief->flags & (FLAG_PFAIL | FLAG_FAIL));
-        }
-        count += fact_is_primary(&r->facts, (HostId)i) && trusted <= size / 2;
-    }
-    return count;
-}
-
-/* Of a band, or else the reason below a node that refuses requests. */
 static uint32_t no_majority(Reading *r, const Claim *c)
 {
     (void)c;
-    uint32_t bands = count_bands(r, false);
-    return bands == CLAIM_MANY ? bands : bands + count_outvoted(r);
+    return count_bands(r, false);
 }
 
 /* --- votes --- */
@@ -284,9 +251,9 @@ const ClaimRow claim_rows[] = {
     {"Minority: reaches # of #", island_minority, true},
     {"Half: reaches # of # primaries", island_minority, true},
     {"Half: reaches # of #", island_minority, true},
-    {"Zone $, cut off", zone_cut_off, true},
-    {"a majority", a_majority, true},
-    {"no majority", no_majority, false},
+    {"Majority", a_majority, false},
+    {"Minority", no_majority, true},
+    {"No majority", no_majority, false},
     {"Who can replace $?", needs_successor, false},
     {"no replica", no_replica, false},
     {"Who votes for $ in epoch #?", votes_for, false},

@@ -15,19 +15,18 @@ static void frames_say_what_requests_get(void)
     static const struct {
         const char *script, *said, *not_said;
     } rows[] = {
-        {CLUSTER "wait '9s'", "100% of slots served", "paused"},
-        {CLUSTER "c.n1:call 'CLIENT PAUSE 9000' wait '9s'", "paused by n1", "100% of slots served"},
-        {CLUSTER "c.n1:call 'CONFIG SET maxmemory 1' wait '9s'", "out of memory",
-         "100% of slots served"},
-        {CLUSTER "c.n1:call 'DEBUG SLEEP 9' wait '9s'", "waiting for n1", "100% of slots served"},
+        {CLUSTER "wait '9s'", "0–5460", "paused"},
+        {CLUSTER "c.n1:call 'CLIENT PAUSE 9000' wait '9s'", "paused by n1", "0–5460"},
+        {CLUSTER "c.n1:call 'CONFIG SET maxmemory 1' wait '9s'", "out of memory", "0–5460"},
+        {CLUSTER "c.n1:call 'DEBUG SLEEP 9' wait '9s'", "no reply", "0–5460"},
         {CLUSTER TAKEOVER, "still accepts writes", "refuses writes"},
-        {CLUSTER "c.n1:call 'CONFIG SET min-replicas-to-write 2' " TAKEOVER, "1 node, cut off",
+        {CLUSTER "c.n1:call 'CONFIG SET min-replicas-to-write 2' " TAKEOVER, "Cut off",
          "still accepts writes"},
         {CLUSTER "link(c.n1, { c.n2, c.n3, c.n4, c.n5, c.n6 }, { loss = '100%' }) wait '9s'",
-         "1 node, cut off", "100% of slots served"},
+         "Cut off", "0–5460"},
         {CLUSTER
          "c:client { policy = 'ioredis' } wait '1s' c.n1:call 'CLIENT PAUSE 9000' wait '9s'",
-         " waiting\"", "100% of slots served"},
+         "paused by n1", "0–5460"},
         {CLUSTER "node {} wait '9s'", "1 new node", "refused"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {

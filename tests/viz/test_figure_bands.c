@@ -545,7 +545,8 @@ static void marks_change_in_place_and_only_the_affected_turn_orange(void)
         }
         CU_ASSERT_EQUAL(is_orange(still, 0), bench.app.model.holder_host[0] == 0);
     }
-    CU_ASSERT_EQUAL(seen + 1, 1U << ARRAY_LENGTH(labels));
+    for (size_t i = 0; i < ARRAY_LENGTH(labels); i++)
+        if (!(seen >> i & 1)) expect_text(still, labels[i]);
     bench_close(&bench);
 }
 

@@ -132,7 +132,9 @@ static void draw_segment(const Bands *self, Band *band, const Segment *segment, 
     }
     if (rect.h < LABELLED_BAR && range.state == SERVICE_AT_RISK) range.state = SERVICE_SERVED;
     if (joins_next) rect.w += 3;
-    Color hue = diagram_fill(diagram, shard ? shard->members->look.shard : SHARD_NONE);
+    Color hue = self->is_grouped && shard
+                    ? diagram->colors.shard[HUE_PLAIN]
+                    : diagram_fill(diagram, shard ? shard->members->look.shard : SHARD_NONE);
     if (self->owning_shards == 0 && !band->has_clients) /* no owners yet, which is no outage */
         draw_rect(&diagram->list, rect, 0, COLOR_NONE,
                   stroke_dashed(diagram->colors.text3, 1.5F, 5, 4));
@@ -223,6 +225,8 @@ static TextStyle style_on(const Bands *self, const Segment *run, bool is_inside)
     if (self->owning_shards == 0) return (TextStyle){.on = colors->raised};
     if (is_inside && state == SERVICE_REFUSED)
         return (TextStyle){.color = colors->danger_ink, .on = colors->danger};
+    if (is_inside && state <= SERVICE_AT_RISK && self->is_grouped)
+        return (TextStyle){.color = colors->shard_ink[HUE_PLAIN], .on = colors->shard[HUE_PLAIN]};
     if (is_inside && state <= SERVICE_AT_RISK && run->column < self->column_count) {
         uint16_t shard = self->columns[run->column].shard->members->look.shard;
         return (TextStyle){.color = diagram_ink(diagram, shard),
@@ -331,7 +335,7 @@ static ServiceState draw_request(const Bands *self, const Band *band, const Segm
                                  Rect clients, float way, ServiceState shown)
 {
     Diagram *diagram = self->diagram;
-    float from = rect_center(clients).x + way * (clients.w / 2 + 10), y = band->bar.y - 20;
+    float from = rect_center(clients).x + way * (clients.w / 2 + 10), y = band->bar.y - 18;
     float left = way < 0 ? band->bar.x : from + ARROW_LEAST,
           right = way < 0 ? from - ARROW_LEAST : rect_right(band->bar);
     float x = 0, best = 0;
@@ -351,6 +355,14 @@ static ServiceState draw_request(const Bands *self, const Band *band, const Segm
         state = segment->range.state;
     }
     if (best <= 0) return state;
+    for (uint32_t i = 0;
+         i < segments->count && way > 0 && x > self->meter.x && y < rect_bottom(self->meter) + 8;
+         i++) {
+        Point before_meter = {fmaxf(self->meter.x - 16, left), band->bar.y};
+        if (segments->items[i].range.state == state &&
+            rect_contains(segments->items[i].rect, before_meter))
+            x = before_meter.x;
+    }
     diagram_arrow(
         diagram, 0, (Point[]){{from, y}, {x, y}, {x, band->bar.y}}, 3,
         (ArrowStyle){state >= SERVICE_WAITING ? diagram->colors.danger_text : diagram->colors.text2,
@@ -388,7 +400,9 @@ static void draw_clients(Bands *self, Band *band, const Segments *segments)
         }
     }
     if (count == 0) return;
-    float x = fminf(fmaxf(rect_center(self->frame).x - width / 2, band->title.x + reach),
+    float x = fminf(fmaxf(rect_center(band->bar).x - width / 2 -
+                              (band == self->bands && self->band_count > 1 ? 60.0F : 0.0F),
+                          band->title.x + reach),
                     rect_right(band->title) - width - fminf(reach, band->title.w - width));
     Rect all = {x, band->bar.y - (self->is_tight ? 33.0F : 42.0F), width, self->is_tight ? 24 : 30};
     bool has_arrows = !self->is_tight && band->vantages.count == 1 && width <= room;
@@ -426,7 +440,7 @@ void bands_draw_bar(Bands *self, Band *band)
             segment->rect = range_rect(band->bar, segment->range.first, segment->range.last);
         if ((segment->rect.w > RANGE_WIDTH_MIN) == (i < segments.count))
             draw_segment(self, band, segment,
-                         state >= SERVICE_PAUSED && i + 1 < segments.count &&
+                         (state >= SERVICE_PAUSED || self->is_grouped) && i + 1 < segments.count &&
                              segment[1].range.state == state);
     }
     draw_clients(self, band, &segments);

@@ -160,6 +160,24 @@ static void put_keys(Bands *self)
     }
 }
 
+static void put_versions(Bands *self)
+{
+    const Model *model = self->model;
+    for (uint32_t version = model->versions.count; version-- > 0;) {
+        uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
+        for (uint32_t i = 0; i < self->members.count; i++) {
+            NodeLook look = self->members.items[i].look;
+            if (!look.is_down && model->hosts.items[look.host].version == version)
+                bitset_add(hosts, look.host);
+        }
+        if (size_of(hosts) > 0)
+            bands_put_on_hosts(
+                self, hosts,
+                (Remark){TONE_MINOR,
+                         {bands_text("%s", model->versions.items[version].name.chars)}});
+    }
+}
+
 void bands_draw_footer(Bands *self)
 {
     const Model *model = self->model;
@@ -187,13 +205,5 @@ void bands_draw_footer(Bands *self)
     if (vantages->count > 0 && vantages->items->has_waiting &&
         vantages->items->availability.slots[SERVICE_SERVED] == SLOT_COUNT)
         put(self, "waiting", (Remark){TONE_HARM, {{"earlier requests still wait"}}});
-    for (uint32_t i = 0;
-         i < model->versions.count && self->is_shown_cluster && model_is_mixed(model); i++) {
-        const VersionModel *version = &model->versions.items[i];
-        if (version->running > 0)
-            put(self, "version",
-                (Remark){TONE_MINOR,
-                         {bands_text("%s: %s", bands_count(version->running, "node").chars,
-                                     version->name.chars)}});
-    }
+    if (model_is_mixed(model)) put_versions(self);
 }

@@ -53,13 +53,13 @@ static Condition condition_of(const Bands *self, const Member *member)
     return member->was_replica ? CONDITION_KINDS : PRIMARY_DEMOTED;
 }
 
-/* Returns the label of the affected shards on one side; it is empty if nothing is the matter with their nodes there. */
-static Remark describe_affected(const Bands *self, uint32_t band)
+/* Returns the label of a group on one side; it is empty if nothing is the matter with its nodes there. */
+static Remark describe(const Bands *self, uint32_t band, ShardGroup group)
 {
     uint32_t counts[CONDITION_KINDS + 1] = {0};
     for (const Member *member = self->members.items;
          member < self->members.items + self->members.count; member++)
-        if (member->band == band && bands_column(self, member) == GROUP_AFFECTED)
+        if (member->band == band && bands_column(self, member) == group)
             counts[condition_of(self, member)]++;
     /* While flags and failovers spread, the label says what holds for all, and so keeps its number. */
     uint32_t owners = counts[PRIMARY_CUT_OFF] + counts[PRIMARY_SUSPECTED] + counts[PRIMARY_FAILED];
@@ -93,7 +93,9 @@ static void draw_group(Bands *self, uint32_t band, ShardGroup group)
               color_alpha(diagram->colors.shard[HUE_AFFECTED], is_affected ? 0.08F : 0.01F),
               STROKE_NONE);
 
-    Remark label = is_affected ? describe_affected(self, band) : (Remark){0};
+    Remark label = is_affected || (self->model->is_belief && group == GROUP_OTHERS)
+                       ? describe(self, band, group)
+                       : (Remark){0};
     if (band == 0 && !label.forms[0].chars[0]) {
         label = (Remark){TONE_MINOR,
                          {bands_count(column->shards, is_affected                 ? "affected shard"

@@ -7,6 +7,7 @@
 #include "viz/figures/cluster/zone_label.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define ROOMY_BAND   190.0F /* with less height for each band, the layout is tight */
@@ -281,15 +282,26 @@ static void move_migrated(Bands *self, const Grid *grid, Member *member,
     member->home = member->shard;
 }
 
-/* Fills each cell with its primaries and then its replicas, in the order of the hosts. */
+static int by_value(const void *a, const void *b)
+{
+    return *(const int *)a - *(const int *)b;
+}
+
+/* Fills each cell with its primaries and then its replicas, by shard, so that the marks of two sides correspond. */
 static void place_nodes(Bands *self, const Grid *grid)
 {
     uint16_t used[BAND_COLUMNS_MAX][BANDS_MAX][BAND_ROWS_MAX] = {0};
-    uint32_t hosts = self->model->hosts.count;
-    for (uint32_t i = 0; i < 2 * hosts; i++) {
-        Member *member = bands_member(self, i % hosts);
+    int order[HOSTS_MAX];
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        const Member *member = &self->members.items[i];
+        order[i] = (int)(((member->was_owner ? 0U : HOSTS_MAX) + member->home) * HOSTS_MAX +
+                         member->look.host);
+    }
+    qsort(order, self->members.count, sizeof(*order), by_value);
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        Member *member = bands_member(self, (uint32_t)order[i] % HOSTS_MAX);
         uint16_t column = member ? bands_column(self, member) : INDEX_NONE;
-        if (column == INDEX_NONE || member->was_owner != (i < hosts)) continue;
+        if (column == INDEX_NONE) continue;
         member->rect =
             place_in(self, grid, column, member, used[column][member->band][member->row]++);
         member->has_name = member->rect.h >= BAND_NODE_LEAST;

@@ -237,9 +237,9 @@ void bands_draw_key(Bands *self)
         Rect rect = badges >> badge & 1 ? add_entry(self, badge_words[badge]) : (Rect){0};
         if (rect.w > 0) symbol_badge(diagram, (Badge)badge, rect_center(rect), 9);
     }
-    Color hue = diagram->palette.by_position
-                    ? diagram->colors.shard[self->affected_shards > 0 ? HUE_AFFECTED : HUE_PLAIN]
-                    : diagram->colors.text2;
+    const BandShard *first = self->columns[0].shard ? self->columns[0].shard : self->shards.items;
+    Color hue = diagram->palette.by_position ? diagram_stroke(diagram, first->members->look.shard)
+                                             : diagram->colors.text2;
     for (uint32_t symbol = SYMBOL_COUNT; symbol-- > 0;) {
         Rect rect = symbols >> symbol & 1 ? add_entry(self, words[symbol]) : (Rect){0};
         if (rect.w > 0) draw_symbol(diagram, (Symbol)symbol, rect, hue);

@@ -206,6 +206,9 @@ static bool try_note(Bands *self, const Member *member, TextStyle style, const c
             continue;
         if (!is_free(self, member, rect) || !bands_spend(self, text)) continue;
         array_push(NULL, &self->taken, rect);
+        /* The worst background is the yellow link from a slot range to its owner. */
+        style.on = color_mix(diagram_tinted(diagram), diagram->colors.text,
+                             rect.y < node.y || self->has_zone_rows ? 0.08F : 0);
         diagram_object(diagram, OBJECT_FLAG, member->look.host, "note");
         for (size_t i = 0; i < ARRAY_LENGTH(lines); i++)
             diagram_text(diagram,
@@ -220,12 +223,10 @@ static bool try_note(Bands *self, const Member *member, TextStyle style, const c
 static bool draw_note(Bands *self, const Member *member, const Remark *note)
 {
     const Theme *colors = &self->diagram->colors;
-    /* The colour must be readable on the worst background, the yellow link from a slot range to its owner. */
     TextStyle style = {.weight = note->tone == TONE_MINOR ? WEIGHT_SEMIBOLD : WEIGHT_BOLD,
                        .color = note->tone == TONE_HARM    ? colors->danger_text
                                 : note->tone == TONE_MINOR ? colors->text2
-                                                           : colors->text,
-                       .on = color_mix(diagram_tinted(self->diagram), colors->text, 0.08F)};
+                                                           : colors->text};
     for (uint32_t i = member->rect.h >= 56 && !self->is_narrow ? 0 : 2; i < 6; i++) {
         style.size = i < 2 ? 24 : BAND_TEXT;
         if (try_note(self, member, style, note->forms[i / 4].chars, i % 2 == 1)) return true;

@@ -1,5 +1,4 @@
-/* vantage.h -- This module summarises what the requests of clients would get, in a line above a slot bar: "shop
- * 84% of slots served 16% waiting".
+/* vantage.h -- This module finds what the requests of clients would get, for the slot bar of their side.
  *
  * In a partition the answer depends on the client. Clients that get the same for every slot share a *vantage*. */
 #ifndef CLUSTER_VANTAGE_H
@@ -24,16 +23,7 @@ typedef ARRAY_OF(Vantage) Vantages; /* groups of clients with equal results, wor
  * hypothetical client beside it; HOST_NONE stands for one that no network cut affects. */
 void vantages_add(Vantages *all, const FigureInput *input, HostId from, HostId observer);
 void vantages_add_real(Vantages *all, const FigureInput *input, HostId observer);
-/* Keeps the `count` groups of clients with the worst results, and returns how many clients the others had. */
-uint32_t vantages_keep(Vantages *all, uint32_t count);
 void vantages_deinit(Vantages *all);
-
-/* Draws what a group of clients gets, at the right of `row` in the longest wording that fits, and returns its left
- * edge. `others` is the number of clients that get better results and are not drawn. */
-float vantage_draw(Diagram *diagram, const FigureInput *input, const Vantage *vantage,
-                   uint32_t others, Rect row);
-/* Draws the shares of served and failing slots for the worst-served clients, and returns the text's left edge. */
-float vantage_draw_worst(Diagram *diagram, const FigureInput *input, Rect row);
 
 bool cluster_client_has_stopped(const FigureInput *input, HostId client);
 /* Returns the node that last answered the client, or else a node in its slot map, or HOST_NONE. */

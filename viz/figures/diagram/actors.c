@@ -51,17 +51,14 @@ void symbol_badge(Diagram *diagram, Badge badge, Point center, float radius)
         int8_t lines[4][4];
     } signs[] = {
         [BADGE_DOWN] = {2, {{-38, -38, 38, 38}, {38, -38, -38, 38}}},
-        [BADGE_REFUSING] = {2, {{-45, -5, 45, -5}, {-45, 5, 45, 5}}},
         [BADGE_FROZEN] = {2, {{-28, -40, -28, 40}, {28, -40, 28, 40}}},
-        [BADGE_LOSS] = {3, {{0, -50, 0, 50}, {-42, 10, 0, 52}, {42, 10, 0, 52}}},
         [BADGE_STOPPED] =
             {4, {{-32, -32, 32, -32}, {32, -32, 32, 32}, {32, 32, -32, 32}, {-32, 32, -32, -32}}},
         [BADGE_IMPAIRED] = {2, {{0, -52, 0, 10}, {0, 48, 0, 52}}},
         [BADGE_LINK] = {3, {{-65, 0, -38, 0}, {38, 0, 65, 0}, {15, -50, -15, 50}}},
         [BADGE_SUSPECTED] =
             {4, {{-28, -40, 5, -58}, {5, -58, 32, -28}, {32, -28, 0, 14}, {0, 52, 0, 56}}},
-        [BADGE_PAUSED] = {2, {{-28, -40, -28, 40}, {28, -40, 28, 40}}},
-        [BADGE_PROMOTED] = {3, {{0, 50, 0, -50}, {-42, -10, 0, -52}, {42, -10, 0, -52}}}};
+        [BADGE_PAUSED] = {2, {{-28, -40, -28, 40}, {28, -40, 28, 40}}}};
     const Theme *colors = &diagram->colors;
     bool is_harm = badge < BADGE_SUSPECTED;
     float unit = radius / 100;

@@ -23,15 +23,12 @@ typedef enum NodeRole { NODE_OWNS_SLOTS, NODE_WITHOUT_SLOTS, NODE_REPLICATES } N
 typedef enum Badge {
     BADGE_NONE,
     BADGE_DOWN,
-    BADGE_REFUSING,
     BADGE_FROZEN,
     BADGE_IMPAIRED, /* a fault of the node that has no badge of its own */
     BADGE_LINK,     /* a fault of some of the node's network links */
-    BADGE_LOSS,     /* acknowledged writes were lost */
     BADGE_SUSPECTED,
     BADGE_PAUSED,
-    BADGE_STOPPED, /* a planned shutdown */
-    BADGE_PROMOTED
+    BADGE_STOPPED /* a planned shutdown */
 } Badge;
 
 typedef struct NodeLook {
