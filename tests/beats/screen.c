@@ -20,7 +20,8 @@
 #define SIZE_LEAST    18.0F
 #define CAPTION_SIZE  28.0F
 #define FRAME_WALL_MS 400U
-#define MOTION_MS     60U /* the time between two frames of a transition */
+#define MOTION_MS     60U                   /* the time between two frames of a transition */
+#define COMMAND_SPAN  ((SimSpan)5 * SIM_MS) /* the time in which a command takes effect */
 #define TOLERANCE     0.05F
 
 typedef enum Region { IN_HEADER, IN_STAGE, IN_CAPTION, IN_TIME_BAR, REGION_COUNT } Region;
@@ -49,8 +50,8 @@ typedef struct ScreenCheck {
     ARRAY_OF(ShownNode) nodes;
     Text caption;
     uint32_t step;
-    uint64_t seq,
-        nodes_seq; /* its last record, and that of the last frame with the whole cluster */
+    uint64_t seq;
+    uint64_t nodes_seq; /* an action after this record may still move the nodes */
 } ScreenCheck;
 
 static Region region_of(Rect box)
@@ -236,14 +237,15 @@ static void check_header(ScreenCheck *self)
     }
 }
 
-/* The commands that only read, or that move one more slot of a reshard, are no new action. */
-static bool is_routine(TraceText command)
+/* A command that only reads, or with which an operation moves one more slot, is no new action. */
+static bool is_routine(const App *app, const TraceRecord *call)
 {
-    static const char *const words[] = {"SETSLOT", "MIGRATE ", "KEYSINSLOT", "NODES", "INFO"};
-    for (size_t i = 0; i < ARRAY_LENGTH(words); i++) {
-        if (strstr(figure_text(command).chars, words[i])) return true;
-    }
-    return false;
+    const RecordLists *lists = &app->index.records;
+    FigureText command = figure_text(call->u.CALL_SENT.command);
+    return strstr(command.chars, "NODES") || strstr(command.chars, "INFO") ||
+           ((strstr(command.chars, "SLOT") || strstr(command.chars, "MIGRATE")) &&
+            records_between(lists, TRACE_OPERATION_BEGUN, 0, call->seq).count >
+                records_between(lists, TRACE_OPERATION_ENDED, 0, call->seq).count);
 }
 
 static bool has_acted_since(const App *app, uint64_t seq)
@@ -258,8 +260,7 @@ static bool has_acted_since(const App *app, uint64_t seq)
         Records records =
             records_between(&app->index.records, actions[i], seq, app->model.state.seq);
         for (TraceRecord record; records_take_first(&records, &record);) {
-            if (record.type != TRACE_CALL_SENT || !is_routine(record.u.CALL_SENT.command))
-                return true;
+            if (record.type != TRACE_CALL_SENT || !is_routine(app, &record)) return true;
         }
     }
     return false;
@@ -330,7 +331,9 @@ static void check_nodes(ScreenCheck *self)
     uint32_t count = 0;
     for (uint32_t host = 0; host < state->hosts.count; host++) {
         if (host == self->nodes.count) array_push(NULL, &self->nodes, (ShownNode){0});
-        if (!state_in_cluster(&state->hosts.items[host])) continue;
+        if (!state_in_cluster(&state->hosts.items[host]) ||
+            state->hosts.items[host].node == NODE_NONE)
+            continue;
         ShownNode old = self->nodes.items[host];
         ShownNode now = {check_presence(self, (HostId)host), standing_of(app, (HostId)host)};
         if (old.rect.w > 0 && now.rect.w > 0 && !has_acted && old.standing == now.standing &&
@@ -340,7 +343,8 @@ static void check_nodes(ScreenCheck *self)
     }
     if (moved)
         report(self->checker, "%s and %u other nodes move without a reason", moved, count - 1);
-    self->nodes_seq = state->seq;
+    self->nodes_seq =
+        app->time > COMMAND_SPAN ? trace_last_at(app->source.trace, app->time - COMMAND_SPAN) : 0;
 }
 
 /* --- frames --- */

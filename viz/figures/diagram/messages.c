@@ -164,11 +164,12 @@ DiagramObject *diagram_pill(Diagram *diagram, PillLook look, Point at)
     draw_rect(&diagram->list, rect, height / 2, style.on, stroke);
     if (look.number) {
         char digit[12];
+        float least = fmaxf(look.size < TEXT_SIZE_SMALL ? look.size : 0, TEXT_SIZE_DENSE);
         Point center = {rect.x + 20 * scale, at.y};
         snprintf(digit, sizeof(digit), "%u", look.number);
         draw_disc(&diagram->list, center, 13.5f * scale, style.color, STROKE_NONE);
         diagram_text(diagram, center,
-                     (TextStyle){.size = fmaxf(roundf(TEXT_SIZE_SMALL * scale), TEXT_SIZE_DENSE),
+                     (TextStyle){.size = fmaxf(roundf(TEXT_SIZE_SMALL * scale), least),
                                  .weight = WEIGHT_BOLD,
                                  .align = ALIGN_CENTER,
                                  .color = style.on,

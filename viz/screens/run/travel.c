@@ -102,8 +102,8 @@ static void draw_object(DrawList *list, const Travel *travel, const Diagram *sti
 
 void travel_draw(DrawList *list, const Travel *travel, const Diagram *still)
 {
-    const unsigned attached = 1U << OBJECT_LABEL | 1U << OBJECT_PILL | 1U << OBJECT_FLAG |
-                              1U << OBJECT_LINK | 1U << OBJECT_ARROW;
+    const unsigned attached =
+        1U << OBJECT_LABEL | 1U << OBJECT_PILL | 1U << OBJECT_FLAG | 1U << OBJECT_LINK;
     const DiagramObject *end = still->objects.items + still->objects.count;
     for (const DiagramObject *object = still->objects.items; object < end; object++) {
         bool is_hidden = (object->kind != OBJECT_RANGE && is_moving(travel, object->host)) ||

@@ -144,7 +144,8 @@ void protocol_draw_timers(ProtocolLayer *layer, const Diagram *still)
         array_push(NULL, &layer->timers, timer);
         draw_timer(layer, &timer);
     }
-    draw_label(layer, still);
+    /* After the detection the pings no longer matter, and the labels of a wave need the room. */
+    if (layer->meter.kind <= METER_REPORTS && !protocol_is_in_wave(layer)) draw_label(layer, still);
 }
 
 void protocol_draw_pings(ProtocolLayer *layer)
