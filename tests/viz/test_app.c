@@ -200,11 +200,9 @@ static void timeline_is_scrubbed_by_click_and_arrow(void)
     bench_open(&bench, "cluster { primaries = 3, formed = true } wait '6s'");
     run_complete(&bench.app);
     frame(&bench);
-    const Hit *chapter = find_hit(&bench, LESSON_GO_TO, 0), *bar = find_hit(&bench, RUN_SCRUB, 0);
-    CU_ASSERT_FATAL(chapter && bar);
+    Rect bar = transform_rect(bench.app.run.screen.to_window, bench.app.run.screen.axis);
 
-    click(&bench, (Point){chapter->rect.x + chapter->rect.w / 3, rect_center(bar->rect).y},
-          BUTTON_LEFT);
+    click(&bench, (Point){bar.x + bar.w / 3, rect_center(bar).y}, BUTTON_LEFT);
 
     CU_ASSERT_TRUE(bench.app.time > 1990 * SIM_MS && bench.app.time < 2010 * SIM_MS);
     SimTime time = bench.app.time;
@@ -421,8 +419,8 @@ static void check_views_omit(const char *words, uint32_t primaries, const char *
 static void the_view_of_a_node_has_no_lost_writes(void)
 {
     check_views_omit("writes lost", 3, "c.n1:kill() wait '500ms' c.n1:restart()", 9 * SIM_SEC);
-    check_views_omit("writes only", 3, "isolate { c.n1, shop }", 6 * SIM_SEC);
-    check_views_omit("writes at risk", 8, "cut(c.n1, c:replicas_of(c.n1)[1])", 3 * SIM_SEC);
+    check_views_omit("only here", 3, "isolate { c.n1, shop }", 6 * SIM_SEC);
+    check_views_omit("only here", 8, "cut(c.n1, c:replicas_of(c.n1)[1])", 3 * SIM_SEC);
 }
 
 static void keys_open_and_close_the_panels(void)
@@ -439,11 +437,11 @@ static void keys_open_and_close_the_panels(void)
     press(&bench, 'd');
     CU_ASSERT(ui->has_panel && ui->dock == DOCK_INSPECTOR);
     press_with(&bench, 'd', MODIFIER_SHIFT);
-    CU_ASSERT_EQUAL(ui->dock, DOCK_WHY);
+    CU_ASSERT_EQUAL(ui->dock, DOCK_TABLE);
     press(&bench, 'v');
     CU_ASSERT_FALSE(ui->has_panel);
     press(&bench, 'd');
-    CU_ASSERT(ui->has_panel && ui->dock == DOCK_WHY);
+    CU_ASSERT(ui->has_panel && ui->dock == DOCK_TABLE);
     bench_close(&bench);
 }
 

@@ -222,7 +222,7 @@ static void the_card_warns_of_a_restart_that_empties_a_shard(void)
     CU_ASSERT(bench_says(&bench, "n1 takes over, so any writes that it lacks are lost."));
 
     repair(&bench, 0);
-    pass(&bench, 30000);
+    pass(&bench, 60000);
 
     Text stock = {0};
     uint16_t slot;
@@ -420,6 +420,7 @@ static void free_play_starts_with_the_cluster_of_the_course(void)
     Bench bench;
     open_free_play(&bench);
 
+    use(&bench, RUN_MENU, MENU_CLUSTER);
     use(&bench, RUN_TOGGLE_DATA, 0);
     pass(&bench, 500);
 

@@ -129,12 +129,12 @@ static void a_line_cuts_off_the_hosts_of_its_preview(void)
     Point line[] = {{x, rect_bottom(stage) - 4}, {x, place(&bench, N3).y}, {x, stage.y + 4}};
 
     drag_along(&bench, line, ARRAY_LENGTH(line));
-    CU_ASSERT(bench_says(&bench, "Cut off n3, n6 and shop."));
+    CU_ASSERT(bench_says(&bench, "Cut off n3 and n6."));
     CU_ASSERT(bench_says(&bench, "This side has 1 of 3 primaries, the other side 2."));
     CU_ASSERT_EQUAL(app->model.state.rules.count, 0);
     drop(&bench, line[0], line[2]);
 
-    check_partition(BIT(N3) | BIT(N6) | BIT(SHOP), false);
+    check_partition(BIT(N3) | BIT(N6), false);
     bench_close(&bench);
 }
 
@@ -620,6 +620,7 @@ static void fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced
     CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_REBALANCE, 0));
 
     for (int step = 0; step < 2; step++) {
+        if (step == 1) click_on(&bench, RUN_MENU, MENU_CLUSTER);
         click_on(&bench, step == 0 ? RUN_FIX : RUN_REBALANCE, 0);
         finish_command(&bench);
         bench_play(&bench, 30000);
@@ -646,11 +647,11 @@ static void an_uninvolved_node_stays_in_place_through_a_failover(void)
     bench_close(&bench);
 }
 
-static void heal_and_undo_stay_in_place_beside_meters_and_panels(void)
+static void the_buttons_stay_in_place_beside_meters_and_panels(void)
 {
     static const uint32_t panels[] = {RUN_TOGGLE_DETAILS, RUN_TOGGLE_TERMINAL, RUN_TOGGLE_SCRIPT,
                                       RUN_TOGGLE_SCRIPT},
-                          buttons[] = {RUN_HEAL, RUN_UNDO};
+                          buttons[] = {RUN_CUT_MODE, RUN_ADD_NODE, RUN_UNDO};
     Rect first[ARRAY_LENGTH(buttons)] = {{0}};
     open_free_play();
     bench_command(&bench, RUN_ISOLATE, N1);
@@ -663,6 +664,7 @@ static void heal_and_undo_stay_in_place_beside_meters_and_panels(void)
             if (second == 0) first[i] = hit->rect;
             CU_ASSERT(fabsf(hit->rect.x - first[i].x) + fabsf(hit->rect.y - first[i].y) < 0.01F);
         }
+        CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, RUN_HEAL, 0));
         act(&bench, panels[second % ARRAY_LENGTH(panels)], 0);
         bench_play(&bench, 1000);
     }
@@ -696,6 +698,7 @@ static void the_terminal_changes_the_figure_only_with_its_first_command(void)
     live_bench_enter(&bench, "redis-cli -h 10.0.0.2 ping");
     bench_play(&bench, 3000);
     CU_ASSERT(live_bench_draws(&bench, OPERATOR_NAME));
+    click_on(&bench, RUN_MENU, MENU_CLUSTER);
     click_on(&bench, RUN_TOGGLE_COMMANDS, 0);
     bench_play(&bench, 3000);
     CU_ASSERT_FALSE(live_bench_draws(&bench, OPERATOR_NAME));
@@ -795,7 +798,7 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, a_crash_of_the_target_leaves_the_nodes_of_a_migration_in_place);
     CU_ADD_TEST(suite, fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced);
     CU_ADD_TEST(suite, an_uninvolved_node_stays_in_place_through_a_failover);
-    CU_ADD_TEST(suite, heal_and_undo_stay_in_place_beside_meters_and_panels);
+    CU_ADD_TEST(suite, the_buttons_stay_in_place_beside_meters_and_panels);
     CU_ADD_TEST(suite, the_cluster_returns_after_a_finished_or_stopped_migration);
     CU_ADD_TEST(suite, the_terminal_changes_the_figure_only_with_its_first_command);
     CU_ADD_TEST(suite, no_frame_visits_all_keys_of_a_node);

@@ -364,12 +364,13 @@ static void the_time_bar_names_the_last_action_at_its_time(void)
                      "c.n2:thaw() wait '83s'");
     work();
     for (size_t i = 0; i < ARRAY_LENGTH(actions); i++) {
-        run_seek(app, actions[i].seconds * SIM_SEC + SIM_MS);
+        run_seek(app, actions[i].seconds * SIM_SEC + 300 * SIM_MS);
         frame(&bench);
         const DiagramObject *name =
             diagram_find(&screen->surface->page, OBJECT_LABEL, HOST_NONE, actions[i].name);
         float x = screen->axis.x + screen->axis.w * (float)actions[i].seconds / 100;
-        CU_ASSERT(name && name->bounds.x > x - 3 && name->bounds.x < x + 9);
+        CU_assertImplementation(name && name->bounds.x > x - 3 && name->bounds.x < x + 9, __LINE__,
+                                actions[i].name, __FILE__, "", CU_FALSE);
         CU_ASSERT_FALSE(has_text(&app->list, "Detection"));
     }
     bench_close(&bench);

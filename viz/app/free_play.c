@@ -85,12 +85,9 @@ static const char *label_of(uint32_t row, const char *value)
 
 static void write_label(App *app)
 {
-    const char *shards = value_of(app, ROW_SHARDS), *replicas = value_of(app, ROW_REPLICAS);
-    snprintf(app->run.screen.setup, sizeof(app->run.screen.setup),
-             "%.4s shard%s, %.2s replica%s each · %.12s · timeout %.8s", shards,
-             strcmp(shards, "1") ? "s" : "", replicas, strcmp(replicas, "1") ? "s" : "",
-             label_of(ROW_SERVER, value_of(app, ROW_SERVER)),
-             label_of(ROW_TIMEOUT, value_of(app, ROW_TIMEOUT)));
+    const char *shards = value_of(app, ROW_SHARDS);
+    snprintf(app->run.screen.setup, sizeof(app->run.screen.setup), "%.4s shard%s · %.12s", shards,
+             strcmp(shards, "1") ? "s" : "", label_of(ROW_SERVER, value_of(app, ROW_SERVER)));
 }
 
 void free_play_read_setup(App *app)

@@ -29,7 +29,8 @@ void live_run_towards(Source *source, SimTime until)
         source_run(source, until - source_end(source) > SLICE ? source_end(source) + SLICE : until);
 }
 
-void live_run_slices_towards(Source *source, SimTime until)
+/* The same, but it may stop within an instant, such as one in which a node loads its keys. */
+static void run_slices_towards(Source *source, SimTime until)
 {
     const Sim *sim = script_sim(source->script);
     for (uint64_t limit = sim_work(sim) + trace_count(source->trace) + WORK_A_TURN;
@@ -109,7 +110,7 @@ LivePace live_run_for(App *app, uint32_t wall_ms, SimTime waits_until, const Wal
     if (is_auto && is_moving && !is_slow) return follow_slots(app, wall_ms, until);
     bool is_fast = is_auto && waits_until > until;
     if (is_fast) until += (waits_until - until) / WAIT_DECAY_MS * wall_ms;
-    do (app->lab ? live_run_towards : live_run_slices_towards)(&app->source, until);
+    do (app->lab ? live_run_towards : run_slices_towards)(&app->source, until);
     while (wall && source_end(&app->source) < until && !app->source.limit.text[0] &&
            wall->milliseconds(wall->state) < wall->last + wall->spare_ms * 3 / 4);
     live_show_present(app);

@@ -8,8 +8,6 @@
 
 /* Simulates towards `until`, but does only as much work as fits into one pass of the window's event loop. */
 void live_run_towards(Source *source, SimTime until);
-/* The same, but it may stop within an instant, such as one in which a node loads its keys. */
-void live_run_slices_towards(Source *source, SimTime until);
 void live_show_present(App *app); /* makes the view show the latest simulated moment */
 /* Advances the run by `wall_ms`, and shows its latest moment. At the speed Auto, virtual time is fast-forwarded up to
  * `waits_until` and during a typed `sleep`. It is slowed while a typed command moves slots, and in a lab also for

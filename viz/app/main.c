@@ -74,13 +74,13 @@ static bool show_step(App *app, const Options *options, Error *err)
 {
     run_complete(app);
     uint32_t count = app->run.screen.steps.count;
-    if (options->beat == CLI_END_CARD || options->last_beat <= count) {
-        if (!options->render) run_go_to(app, options->beat - 1, true);
-        return true;
-    }
-    if (render_check_script(app, SIM_TIME_MAX, err))
+    if (options->beat != CLI_END_CARD && options->last_beat > count) {
+        if (!render_check_script(app, SIM_TIME_MAX, err)) return false;
         cli_describe_missing_beat(options->file, options->last_beat, count, err);
-    return false;
+        report_warning(err->text); /* the run may have had this step in an earlier version */
+    }
+    if (!options->render) run_go_to(app, options->beat - 1, true);
+    return true;
 }
 
 static bool show_beat(App *app, const Options *options, Error *err)

@@ -498,17 +498,9 @@ static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
     screen->is_slide = false;
     settle(app);
     /* The picture stays one frame behind the simulation if that frame has something that must be shown slowly. */
-    bool stays = (screen->step > step && run_must_hold(app, step + 1)) ||
-                 run_slowed_span(app, before, app->time - before, wall_ms) < app->time - before;
-    if (!stays) shown = now_of(app);
-    /* A new caption is complete only when the harm of its event is known, so that much is simulated ahead. */
-    SimTime assessed = episodes_begin_at(screen->episodes, now_of(app)).time + EPISODES_DELAY;
-    if (is_real && app->ui.speed_permille == 0 && screen->step > 0 && app->time <= assessed) {
-        live_run_slices_towards(&app->source, assessed + SIM_MS);
-        live_show_present(app);
-        settle(app);
-    }
-    move_to(app, shown);
+    if ((screen->step > step && run_must_hold(app, step + 1)) ||
+        run_slowed_span(app, before, app->time - before, wall_ms) < app->time - before)
+        move_to(app, shown);
 }
 
 static void play(App *app, uint32_t wall_ms)

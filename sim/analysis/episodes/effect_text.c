@@ -47,7 +47,7 @@ void effect_text_change(const Captioning *self, const Harm *harm)
         captioning_say(self, SENTENCE_STILL_AFFECTED, (Clause){0}, out);
 }
 
-/* Does the first sentence already say this? */
+/* Does the first sentence or the picture already say this? */
 static bool is_stated(const Captioning *self, const RecordedCause *cause)
 {
     static const uint64_t verbs[RECORDED_COUNT] = {
@@ -59,6 +59,9 @@ static bool is_stated(const Captioning *self, const RecordedCause *cause)
         [RECORDED_PAUSED] = VERB_BIT(VERB_PAUSE),
         [RECORDED_UNREACHED] = VERB_BIT(VERB_CUT),
         [RECORDED_SILENT] = VERB_BIT(VERB_CRASH) | VERB_BIT(VERB_POWER) | VERB_BIT(VERB_FREEZE)};
+    if (self->out->has_picture && cause->form == RECORDED_UNREACHED &&
+        captioning_before(self)->obstacle.form == cause->form)
+        return true;
     return self->verbs & verbs[cause->form] || cause->form == self->out->cause.form;
 }
 

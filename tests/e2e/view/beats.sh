@@ -70,7 +70,9 @@ wants 0 render "$root/scenarios/examples/library.lua" --beat end --size 640x360 
 holds "--beat end does not draw the end card" grep -q 'end card' out
 wants 2 render "$root/scenarios/examples/library.lua" --beat 7 -o no.png
 holds "the number of beats is not named" grep -q 'has 6 beats' err
-wants 2 render crash --beat 99 -o no.png
+wants 0 render crash --beat end --size 640x360 -o last.png
+wants 0 render crash --beat 99 --size 640x360 -o beyond.png
+holds "a step beyond the end does not show the end" cmp last.png beyond.png
 holds "the beats of a walkthrough are not counted" grep -q 'has [0-9]* beats' err
 wants 0 render crash --beat 7s --size 640x360 -o time.png
 holds "--beat 7s does not draw that time" grep -q 't = 7.000 s' out

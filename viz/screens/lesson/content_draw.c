@@ -67,7 +67,8 @@ void content_draw_row(Surface *surface, const Content *content, Rect *row, TextA
 
 static bool is_button(const ContentItem *item)
 {
-    return item->kind == CONTENT_BUTTON || item->kind == CONTENT_SWITCH;
+    return item->kind == CONTENT_BUTTON || item->kind == CONTENT_SWITCH ||
+           item->kind == CONTENT_MENU;
 }
 
 static TextStyle value_style(const Surface *surface, const ContentItem *item)

@@ -17,6 +17,7 @@
 
 typedef struct Surface {
     const MotionSource *source; /* the run whose nodes are drawn as symbols in texts */
+    const Diagram *stage;       /* on the run screen, the figure whose symbols those repeat */
     bool is_export; /* the frame is a slide or part of a film, without buttons or input */
     Rect bare_area; /* in a browser, which draws the texts itself, the figure's area; else empty */
     Banner banner;

@@ -1,6 +1,7 @@
 /* text.c -- the sentences of a lesson; see surface.h. */
 #include "viz/screens/lesson/surface.h"
 
+#include "viz/ui/rect.h"
 #include "viz/ui/rich.h"
 
 #include <math.h>
@@ -14,6 +15,27 @@
 #define EXPORTED_NAME                                                                              \
     0.82f /* size of a symbol's name relative to the text; PDF readers misplace smaller ones */
 #define TEXT_BOTTOM 686.0f
+
+/* Draws a node as the stage does, if that shows it as replaced or as a cause of harm. Returns false otherwise. */
+static bool copy_symbol(Surface *surface, NodeLook look, Rect rect)
+{
+    const Diagram *stage = surface->page.is_dense ? surface->stage : NULL;
+    const DiagramObject *node = stage ? diagram_find(stage, OBJECT_NODE, look.host, NULL) : NULL;
+    if (!node || node->count == 0 || look.is_down) return false;
+    const DrawItem *shape = &stage->list.items.items[node->first];
+    if (shape->kind != DRAW_RECT ||
+        (shape->fill != stage->colors.danger_bg && shape->stroke.color != stage->colors.text2))
+        return false;
+    Stroke edge = shape->stroke;
+    edge.width = 2;
+    diagram_object(&surface->page, OBJECT_NODE, look.host, look.name);
+    draw_rect(&surface->page.list, rect_inset(rect, 1, 1), shape->radius * rect.h / shape->rect.h,
+              shape->fill, edge);
+    diagram_text(&surface->page, rect_center(rect),
+                 (TextStyle){look.name_size, WEIGHT_BOLD, .align = ALIGN_CENTER, .on = shape->fill},
+                 look.name);
+    return true;
+}
 
 static float place_glyph(void *state, const char *chars, uint32_t count, float size,
                          const Point *at)
@@ -30,7 +52,9 @@ static float place_glyph(void *state, const char *chars, uint32_t count, float s
           width = diagram_node_width(&surface->page, look, height);
     if (at) {
         Point center = {at->x + GLYPH_GAP + width / 2, at->y - type_cap_middle(size)};
-        diagram_node(&surface->page, look, center, height);
+        if (!copy_symbol(surface, look,
+                         (Rect){center.x - width / 2, center.y - height / 2, width, height}))
+            diagram_node(&surface->page, look, center, height);
         diagram_object(&surface->page, OBJECT_LABEL, HOST_NONE, "");
     }
     return width + 2 * GLYPH_GAP;

@@ -137,8 +137,8 @@ uint32_t run_caption_reading_ms(const RunScreen *screen)
     return words * WORD_MS;
 }
 
-/* A step that has ended has one caption. While it is still being simulated, a new caption replaces the one that has
- * been read. */
+/* A step that has ended has one caption. While it is still being simulated, its second sentence may follow the
+ * first, but other words replace them only after they have been read. */
 static void read_step(RunScreen *screen)
 {
     const Model *model = screen->source->model;
@@ -149,11 +149,9 @@ static void read_step(RunScreen *screen)
     bool is_live = is_open || ((screen->is_endless || screen->ui->is_served) && !screen->is_slide);
     Moment now = {model->state.seq, model->time};
     Moment begin = is_live ? episodes_begin_at(screen->episodes, now) : step->begin;
-    bool is_same = !slot && !run_screen_is_end(screen) && begin.seq == kept->begin.seq &&
-                   begin.time == kept->begin.time;
-    if (is_same && kept->is_playing && kept->is_assessed &&
-        (!is_open || kept->shown_ms < run_caption_reading_ms(screen)))
-        return;
+    bool stays = kept->is_playing && !slot && !step->is_result && !run_screen_is_end(screen) &&
+                 screen->step > 0 && begin.seq == kept->begin.seq &&
+                 begin.time == kept->begin.time && kept->shown_ms < run_caption_reading_ms(screen);
 
     Caption next = {.has_picture = true};
     if (slot) slot_walk_caption(slot, model, &next.event, &next.effect);
@@ -161,14 +159,17 @@ static void read_step(RunScreen *screen)
     else if (step->is_result)
         episodes_caption_at(screen->episodes, &model->state, model->time, &next);
     else episodes_caption_of(screen->episodes, step->episode, &model->state, &next);
-    if (strcmp(text_chars(&next.event), text_chars(&kept->words.event)) != 0 ||
-        strcmp(text_chars(&next.effect), text_chars(&kept->words.effect)) != 0)
-        kept->shown_ms = 0;
+    bool has_changed = strcmp(text_chars(&next.event), text_chars(&kept->words.event)) != 0 ||
+                       strncmp(text_chars(&next.effect), text_chars(&kept->words.effect),
+                               kept->words.effect.size) != 0;
+    if (has_changed && stays) {
+        caption_deinit(&next);
+        return;
+    }
+    if (has_changed || next.effect.size != kept->words.effect.size) kept->shown_ms = 0;
     caption_deinit(&kept->words);
     kept->words = next;
     kept->begin = begin;
-    kept->is_assessed = !slot && !step->is_result && screen->step > 0 &&
-                        (!is_open || step->end.time > begin.time + EPISODES_DELAY);
 }
 
 void run_caption_read(RunScreen *screen)

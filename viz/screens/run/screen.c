@@ -108,6 +108,25 @@ static void take_label(Diagram *page, Rect *row, TextStyle style, const char *te
     (is_right ? rect_take_right : rect_take_left)(row, width + 16);
 }
 
+/* The state of the file, or else the script's step, follows the title, or stands below it if the row is too short. */
+static void draw_titles(RunScreen *screen, Rect row, bool is_phone)
+{
+    Diagram *page = &screen->surface->page;
+    FigureText step = controls_step_title(screen);
+    const char *title = screen->title.chars, *second = screen->file[0] ? screen->file : step.chars;
+    TextStyle style = {is_phone ? RUN_TEXT_MIN : TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD};
+    Rect upper = {row.x, row.y - 11, row.w, row.h};
+    bool fits =
+        diagram_text_width(page, style, title) + diagram_text_width(page, style, second) + 16 <
+        row.w;
+    bool is_stacked = !fits && second[0] && !is_phone && !screen->setup[0];
+    if (!fits) style.size = RUN_TEXT_MIN;
+    if (is_stacked) row.y += 11;
+    take_label(page, is_stacked ? &upper : &row, style, title);
+    draw_row(screen, controls_add_setup, &row, ALIGN_LEFT);
+    take_label(page, &row, (TextStyle){style.size, .color = page->colors.text2}, second);
+}
+
 /* The buttons take their room first, so that no text can move them. */
 static void draw_header(RunScreen *screen, RunLayout *layout)
 {
@@ -128,12 +147,7 @@ static void draw_header(RunScreen *screen, RunLayout *layout)
     draw_row(screen, controls_add_actions, buttons, layout->is_phone ? ALIGN_LEFT : ALIGN_RIGHT);
     if (layout->is_phone) draw_row(screen, controls_add_context, row, ALIGN_RIGHT);
 
-    style.align = ALIGN_LEFT;
-    take_label(page, row, (TextStyle){style.size, .weight = WEIGHT_SEMIBOLD}, screen->title.chars);
-    draw_row(screen, controls_add_setup, row, ALIGN_LEFT);
-    take_label(page, row, style, screen->is_paused_lesson ? "Lesson paused" : "");
-    take_label(page, row, style, screen->file);
-    take_label(page, row, style, controls_step_title(screen).chars);
+    draw_titles(screen, *row, layout->is_phone);
 }
 
 static void draw_play_and_speed(Surface *surface, const UiState *ui, const char *label, Point at,
@@ -326,6 +340,7 @@ void run_screen_frame(DrawList *list, RunScreen *screen, float width, float heig
     Surface *surface = screen->surface;
     Rect window = {0, 0, width, height};
     surface->source = screen->source;
+    surface->stage = &screen->figure.still;
     hit_clear(&surface->hits);
     if (!screen->is_frozen) screen->grid = grid_of(screen, window);
     screen->to_window = transform_fit(screen->grid, window);

@@ -16,7 +16,7 @@
 #define RUN_PHONE_AREA ((Rect){24, 46, 342, 424})
 
 /* The most virtual time by which the picture of free play stays behind its simulation, to show something slowly. */
-#define RUN_TRAIL_MAX ((SimSpan)200 * SIM_MS + EPISODES_DELAY)
+#define RUN_TRAIL_MAX ((SimSpan)200 * SIM_MS)
 
 /* The caption of the step that is shown. During playback, its words stay until they have been read. */
 typedef struct StepCaption {
@@ -24,7 +24,6 @@ typedef struct StepCaption {
     Moment begin;      /* of its episode */
     uint32_t shown_ms; /* the wall time for which these words have been shown */
     bool is_playing;   /* the moment was reached by playback, and not by a jump or an action */
-    bool is_assessed;  /* the harm of its event was known when it was written */
 } StepCaption;
 
 /* The tab of the side panel that is drawn with the widgets of viz/ui, at a scale of its own. */
