@@ -10,11 +10,6 @@
 #define LEGEND_ROW  26.0F
 #define CLICK_REACH 4.0F
 
-FigureText reshard_count(uint64_t count, const char *noun)
-{
-    return bands_text("%s %s%s", count_text(count).chars, noun, count == 1 ? "" : "s");
-}
-
 bool reshard_label(Diagram *diagram, Point at, TextStyle style, const char *text)
 {
     float room = style.width;
@@ -32,7 +27,7 @@ static void draw_progress(const Reshard *self, Rect rect)
     Diagram *diagram = self->diagram;
     TextStyle style = {figure_is_narrow(self->input) ? RESHARD_TEXT : 20, WEIGHT_SEMIBOLD,
                        .align = ALIGN_RIGHT};
-    FigureText all = reshard_count(self->has_plan ? progress->planned : progress->moved, "slot");
+    FigureText all = bands_count(self->has_plan ? progress->planned : progress->moved, "slot");
     FigureText text =
         self->has_plan ? bands_text("%s of %s moved", count_text(progress->moved).chars, all.chars)
                        : bands_text("%s moved", all.chars);
@@ -134,7 +129,7 @@ static void draw_side(const Reshard *self, const ReshardSide *side, const char *
     FigureText after = share_text(self, side, BAR_PLAN, &is_rounded);
     FigureText who = is_one ? bands_text("%s %s", noun,
                                          self->input->model->state.hosts.items[side->hosts[0]].name)
-                            : reshard_count(side->host_count, noun);
+                            : bands_count(side->host_count, noun);
     FigureText brief = bands_text("%s: %s → %s", who.chars, before.chars, after.chars);
     FigureText forms[] = {bands_text("%s slots%s", brief.chars, is_one ? "" : " each"), brief, who};
     TextStyle style = {figure_is_narrow(self->input) ? RESHARD_TEXT : 20,
@@ -209,7 +204,7 @@ static bool touches(const Fault *fault, HostId host)
                        : fault->host == host;
 }
 
-/* Whether a fault is on a link that the migration uses. A narrow area has no room for remarks, so there any fault of a
+/* Whether a fault blocks a link that the migration uses. A narrow area has no room for remarks, so there any fault of a
  * source or target counts. */
 static bool hinders(const FigureInput *input, const SlotMigration *migration, const Fault *fault)
 {
@@ -217,8 +212,9 @@ static bool hinders(const FigureInput *input, const SlotMigration *migration, co
     for (uint32_t i = 0; i < migration->plan.count; i++) {
         HostId from = migration->plan.items[i].from, to = migration->plan.items[i].to;
         if (figure_is_narrow(input) && (touches(fault, from) || touches(fault, to))) return true;
-        if (rule && ((bitset_has(rule->from, from) && bitset_has(rule->to, to)) ||
-                     (bitset_has(rule->from, to) && bitset_has(rule->to, from))))
+        if (rule && !link_is_degraded(rule) &&
+            ((bitset_has(rule->from, from) && bitset_has(rule->to, to)) ||
+             (bitset_has(rule->from, to) && bitset_has(rule->to, from))))
             return true;
     }
     return false;

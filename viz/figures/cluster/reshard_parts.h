@@ -40,7 +40,6 @@ void reshard_read(Reshard *self);
 FigureText reshard_stall(const FigureInput *input, const SlotMigration *migration);
 bool reshard_takes_part(const Reshard *self, HostId host); /* as a source or a target */
 
-FigureText reshard_count(uint64_t count, const char *noun); /* "1 key", "3,125 keys" */
 /* Draws the label only if it fits into style.width. */
 bool reshard_label(Diagram *diagram, Point at, TextStyle style, const char *text);
 

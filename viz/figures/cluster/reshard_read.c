@@ -18,7 +18,7 @@ static FigureText copy_text(const Model *model, const SlotMigration *migration)
     uint32_t keys =
         move.came > move.keys ? move.came : move.keys; /* clients add keys during the copy */
     return bands_text("%s of %s copied", count_text(move.came).chars,
-                      reshard_count(keys, "key").chars);
+                      bands_count(keys, "key").chars);
 }
 
 FigureText reshard_stall(const FigureInput *input, const SlotMigration *migration)

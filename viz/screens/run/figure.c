@@ -71,7 +71,11 @@ static void append_migration(const FigureInput *input, const RunScreen *screen, 
 {
     const SlotMigration *last = migrations_last(&input->index->facts->migrations, input->end.seq);
     if (!last) return;
-    bool is_running = migration_status(last, input->end) == MIGRATION_RUNNING;
+    const ProcedureModel *procedure =
+        &input->model->procedure; /* `scale` goes on to remove nodes */
+    bool is_running =
+        migration_status(last, input->end) == MIGRATION_RUNNING ||
+        (procedure->seq > 0 && procedure->seq == last->operation && procedure->ended == 0);
     if (screen->is_endless && !is_running && input->end.time >= last->end.time + RESULT_SPAN)
         return;
     const Episode *shown = run_screen_episode(screen);
