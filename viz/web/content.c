@@ -78,7 +78,6 @@ static const char *place_of(const ContentItem *item)
 {
     if (item->action == RUN_MENU && item->argument == MENU_SPEED) return "transport";
     if (item->action == RUN_MENU && item->argument == MENU_SETUP) return "setup";
-    if (item->action == RUN_SETUP_START && item->argument == SETUP_UNCHANGED) return "setup";
     if (item->action == RUN_TOGGLE_SCRIPT || item->action == RUN_TOGGLE_TERMINAL) return "editor";
     if (item->action == RUN_TOGGLE_DETAILS) return "details";
     if (item->action == LESSON_SKIP) return "skip";
@@ -136,8 +135,11 @@ void web_add_figure(cJSON *object, const Diagram *still, const Model *model, Tra
     cJSON *hosts = cJSON_AddArrayToObject(object, "hosts");
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *drawn = &still->objects.items[i];
+        /* The buttons of small marks would cover their neighbours, so the canvas takes those clicks. */
+        bool is_mark = drawn->kind == OBJECT_NODE && drawn->bounds.h < 24;
         if (!diagram_is_host(drawn) || drawn->host >= model->hosts.count ||
-            bitset_has(added, drawn->host) || (drawn->zoom != 0 && run_is_shown(web_app())))
+            bitset_has(added, drawn->host) ||
+            ((drawn->zoom != 0 || is_mark) && run_is_shown(web_app())))
             continue;
         bitset_add(added, drawn->host);
         cJSON *host = cJSON_CreateObject();

@@ -4,17 +4,22 @@
 #include "viz/app/learner.h"
 #include "viz/figures/input/areas.h"
 #include "viz/panels/dock/dock.h"
+#include "viz/screens/run/parts.h"
 
 #include <math.h>
 #include <string.h>
 
-#define STAGE_SCALE_MIN 0.7F
+#define STAGE_SCALE_MIN 0.65F
+#define WIDE_RATIO      1.5F
 
 /* Lays the figure out for a canvas of this size, in CSS px, and returns its scale. */
 EXPORT float page_fit_stage(float width, float height)
 {
     Rect area = RUN_PHONE_AREA, frame = figure_frame(area);
     float scale = fminf(width / frame.w, fmaxf(height / frame.h, STAGE_SCALE_MIN));
+    /* A wide canvas has the window's width, unless that would make the text smaller than it is there. */
+    if (width > height * WIDE_RATIO)
+        scale = fminf(scale, fmaxf(width / figure_frame(FIGURE_AREA).w, 1));
     area.w = fminf(area.w + roundf(width / scale) - frame.w, FIGURE_AREA.w);
     area.h = fmaxf(area.h + roundf(height / scale) - frame.h, FIGURE_TERMINAL_ROW.h);
     lesson_set_bare(web_app(), area);
@@ -56,6 +61,23 @@ static void add_panel(cJSON *panel, App *app)
     content_deinit(&tabs);
 }
 
+/* Adds the centre of the button that the window would draw on the stage, such as Heal on the wall. */
+static void add_anchor(cJSON *run, RunScreen *screen)
+{
+    HitList *hits = &screen->surface->hits;
+    uint32_t count = hits->items.count;
+    uint32_t drawn = screen->surface->page.list.items.count;
+    if (!screen->is_frozen) stage_buttons_draw(screen);
+    screen->surface->page.list.items.count = drawn; /* the page has an HTML button instead */
+    if (hits->items.count == count) return;
+    const Hit *button = &hits->items.items[count];
+    cJSON *anchor = cJSON_AddObjectToObject(run, "anchor");
+    cJSON_AddNumberToObject(anchor, "action", button->action);
+    cJSON_AddNumberToObject(anchor, "x", (double)rect_center(button->rect).x);
+    cJSON_AddNumberToObject(anchor, "y", (double)rect_center(button->rect).y);
+    hits->items.count = count;
+}
+
 void web_add_run(cJSON *object)
 {
     App *app = web_app();
@@ -65,6 +87,7 @@ void web_add_run(cJSON *object)
     if (screen->lab) return;
     cJSON *run = cJSON_AddObjectToObject(object, "run");
     add_chapters(run, screen);
+    add_anchor(run, &app->run.screen);
     cJSON_AddNumberToObject(run, "step", screen->is_paused_lesson ? 0 : screen->step + 1);
     cJSON_AddBoolToObject(run, "isCutting", screen->cut.is_choosing);
 }
@@ -81,7 +104,7 @@ EXPORT const DrawList *page_panel(float x, float y, float width, float height, f
     if (!screen->is_frozen) details_draw_canvas(screen, width / scale, height / scale);
     for (uint32_t i = 0; i < canvas->hits.items.count; i++) {
         Hit hit = canvas->hits.items.items[i];
-        hit_add(&screen->lesson->hits, transform_rect(canvas->to_grid, hit.rect), hit.action,
+        hit_add(&screen->surface->hits, transform_rect(canvas->to_grid, hit.rect), hit.action,
                 hit.argument);
     }
     return &canvas->list;
@@ -93,9 +116,9 @@ EXPORT const DrawList *page_panel(float x, float y, float width, float height, f
 EXPORT const DrawList *page_time_bar(float width)
 {
     RunScreen *screen = &web_app()->run.screen;
-    uint32_t hit_count = screen->lesson->hits.items.count;
+    uint32_t hit_count = screen->surface->hits.items.count;
     const DrawList *list = screen->is_frozen ? NULL : time_bar_draw_alone(screen, width);
-    screen->lesson->hits.items.count = hit_count; /* the bar's areas would cover the figure's */
+    screen->surface->hits.items.count = hit_count; /* the bar's areas would cover the figure's */
     return list;
 }
 

@@ -18,6 +18,19 @@ predict { "Which node takes over?", choices = { "Its replica", "No node" }, answ
 wait "20s"
 END
 "$out/slotscope" page "$work/failover.lua" -o "$work/lesson.html" >/dev/null
+cat >"$work/partition.lua" <<'END'
+title "A partition, and then a reshard"
+local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = "5s", keys = 5000 }
+local shop = c:client { name = "shop", rate = 20 }
+wait "3s"
+isolate { c.n1, shop }
+wait "12s"
+heal()
+wait "15s"
+c:reshard { slots = 1000, from = c.n2, to = c.n3 }
+wait "2s"
+END
+"$out/slotscope" page "$work/partition.lua" -o "$work/partition.html" >/dev/null
 # What a scenario says is text, wherever it stands.
 cat >"$work/hostile.lua" <<'END'
 title '</title></script><img src=x onerror="document.body.dataset.broken=1">'

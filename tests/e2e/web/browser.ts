@@ -12,7 +12,7 @@ import { testOwnCourse } from "./own_course_test";
 import { testParts } from "./parts_test";
 import { testPlayground, testWalkthrough } from "./playground_test";
 import { testRestore } from "./restore_test";
-import { testRun } from "./run_test";
+import { testRun, testShapes } from "./run_test";
 import { testSite } from "./site_test";
 import { testStart } from "./start_test";
 import type { Setup } from "./tab";
@@ -22,6 +22,7 @@ import { testWork } from "./work_test";
 
 const tests: Record<string, (setup: Setup) => Promise<void>> = {
   run: testRun,
+  shapes: testShapes,
   playground: testPlayground,
   diagnosis: testDiagnosis,
   walkthrough: testWalkthrough,

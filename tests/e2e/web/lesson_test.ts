@@ -204,6 +204,7 @@ export async function testTouch(setup: Setup): Promise<void> {
   await buttonNamed(page, "Add a node").tap();
   await buttonNamed(page, "Actions for n7").waitFor();
   await tab.checkTouchTargets("free play");
+  await page.getByLabel("Menu").tap();
   await buttonNamed(page, "Script").tap();
   await page.locator(".cm-content", { hasText: /add_node/ }).waitFor();
   await tab.picture("script-on-a-phone");

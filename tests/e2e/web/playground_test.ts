@@ -222,7 +222,7 @@ async function checkSteps(setup: Setup): Promise<void> {
   await page.keyboard.press("End");
   await shows(page, ".content", "As it ran.");
   await tab.open("trace", "#beat=99");
-  await shows(page, ".note", "There is no beat 99: this run has 2.");
+  await shows(page, ".warning", "There is no beat 99: this run has 2.");
   await tab.close();
 }
 

@@ -1,15 +1,18 @@
 // run_test.ts -- the run screen in a page: mouse, finger and keys do what they do in the window.
 import assert from "node:assert/strict";
-import type { Page } from "playwright-core";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Frame, Page } from "playwright-core";
 import { press, shows } from "./playground_test";
-import { PHONE, type Setup, Tab } from "./tab";
+import { LOW_PHONE, PHONE, type Setup, Tab } from "./tab";
 import { CLIPBOARD, enter, paste } from "./terminal_steps";
 
 type Point = { x: number; y: number };
 
 const time = (page: Page): Promise<number> => page.evaluate(() => window.slotscope._page_time());
 const describes = (page: Page, text: string | RegExp) => shows(page, "#figure-description", text);
-const canHeal = (page: Page, can: boolean) => page.getByRole("button", { name: "Heal", disabled: !can }).waitFor();
+const canHeal = (page: Page, can: boolean) =>
+  page.getByRole("button", { name: "Heal" }).waitFor({ state: can ? "visible" : "detached" });
 const nextFrames = (page: Page) =>
   page.evaluate(async () => {
     for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
@@ -162,23 +165,18 @@ async function checkDetails(tab: Tab): Promise<void> {
   await shows(page, ".panel .title", /n3 primary/);
   await shows(page, ".panel .row", /^n1 +primary.*answered/);
   await tab.checkAccessibility("Details");
-  await page.locator(".panel").getByRole("button", { name: "More" }).click();
-  await press(page, "Timeline");
-  await page.getByRole("img", { name: "Timeline" }).hover();
+  await press(page, "Events");
+  await page.getByRole("img", { name: "Events" }).hover();
 
   // Fractions of the wheel add up to a notch, and a sideways turn does nothing.
   const before = await picture();
   for (let i = 0; i < 5; i++) await page.mouse.wheel(100, 0);
   for (let i = 0; i < 3; i++) await page.mouse.wheel(0, -25);
-  assert.ok(before.equals(await picture()), "less than a notch zooms the timeline");
+  assert.ok(before.equals(await picture()), "less than a notch scrolls the list");
   await page.mouse.wheel(0, -25);
-  assert.ok(!before.equals(await picture()), "a notch does not zoom the timeline");
+  assert.ok(!before.equals(await picture()), "a notch does not scroll the list");
 
   // A click on an event goes to its time.
-  await page.locator(".panel").getByRole("button", { name: "More" }).click();
-  await press(page, "Events");
-  await page.getByRole("img", { name: "Events" }).waitFor();
-  await nextFrames(page);
   await page.locator(".panel canvas").click({ position: { x: 200, y: 90 } });
   await page.waitForFunction(() => window.slotscope._page_time() !== 11);
 
@@ -257,7 +255,7 @@ async function checkPhone(setup: Setup): Promise<void> {
   };
   await tab.open("free-play");
   await draw();
-  await page.getByRole("button", { name: "Cut" }).tap(); // on a phone, Heal takes its place after a cut
+  await page.getByRole("button", { name: "Cut" }).tap();
   await page.locator(".cutting").waitFor();
   await draw();
   await canHeal(page, true);
@@ -277,6 +275,70 @@ async function checkPhone(setup: Setup): Promise<void> {
   assert.ok(sheet!.y >= stage!.y + stage!.height, "Details is not below the stage");
   await tab.checkTouchTargets("Details on a phone");
   await tab.close();
+}
+
+/** Returns the places of the permanent controls and of the figure, the caption's sizes, and what is cut off or covered. */
+const measure = (frame: Frame) =>
+  frame.evaluate(() => {
+    const all = (selector: string) => [...document.querySelectorAll(selector)].filter((each) => each.checkVisibility());
+    const isWhole = (each: Element): boolean => {
+      const { left, right, top, bottom } = each.getBoundingClientRect();
+      const ends = [left + 3, right - 3].map((x) => document.elementFromPoint(x, (top + bottom) / 2));
+      return top >= 0 && bottom <= innerHeight && ends.every((end) => each.contains(end));
+    };
+    const figure = document.querySelector(".figure")!.getBoundingClientRect();
+    return {
+      buttons: all(".header-buttons button, nav button, .play").map((each) => each.getBoundingClientRect().toJSON()),
+      share: (figure.width * figure.height) / (innerWidth * innerHeight),
+      sizes: [...new Set(all(".content > p:not(.unseen)").map((each) => getComputedStyle(each).fontSize))],
+      hidden: [
+        ...all(":is(.controls, nav) button").filter((each) => !isWhole(each)),
+        ...all("html, .lesson, .content").filter(
+          (each) => each.scrollWidth > each.clientWidth || each.scrollHeight > each.clientHeight + 1,
+        ),
+      ].map((each) => each.outerHTML.slice(0, 120)),
+    };
+  });
+
+/** In every step, a run fills a small frame, a phone and a projector, and its controls stay where they are. */
+export async function testShapes(setup: Setup): Promise<void> {
+  for (const [width, height] of [
+    [640, 400],
+    [390, 664],
+    [1024, 768],
+  ] as const) {
+    const tab = await Tab.create(setup, width < height ? LOW_PHONE : { viewport: { width, height } }),
+      { page } = tab;
+    const embed = async (source: string): Promise<Frame> => {
+      writeFileSync(
+        join(setup.pages, "framed.html"),
+        '<!doctype html><meta name="viewport" content="width=device-width"><body style="margin:0">' +
+          `<iframe src="${source}" width="${width}" height="${height}" style="display:block;border:0"></iframe>`,
+      );
+      await page.goto(`file://${setup.pages}/framed.html`);
+      await page.frames()[1]!.locator("nav .next").waitFor();
+      return page.frames()[1]!;
+    };
+    const lesson = await measure(await embed("beats.html"));
+    assert.deepEqual(lesson.hidden, [], `a lesson at ${width} px`);
+    assert.ok(lesson.share > 0.45, `a lesson's figure has ${lesson.share} of ${width} px`);
+
+    const frame = await embed("partition.html"),
+      first = await measure(frame);
+    assert.ok(first.share > 0.45, `the stage has ${first.share} of ${width} px`);
+    for (let step = 1; ; step++) {
+      await nextFrames(page);
+      const isEnd = (await frame.locator("nav .next").innerText()) === "Replay",
+        now = await measure(frame);
+      await tab.picture(`shape-${width}-${step}`);
+      const expected = { ...first, sizes: [first.sizes[0]], hidden: [], share: isEnd ? now.share : first.share };
+      assert.deepEqual(now, expected, `step ${step} at ${width} px`);
+      assert.ok(isEnd ? step > 6 : step < 40, `the run has ${step} steps`);
+      if (isEnd) break;
+      await frame.locator("nav .next").click();
+    }
+    await tab.close();
+  }
 }
 
 export async function testRun(setup: Setup): Promise<void> {

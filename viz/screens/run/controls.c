@@ -22,7 +22,7 @@ static ContentItem *add_menu(Content *content, const char *label, MenuKind kind)
 
 /* --- the header --- */
 
-/* The window of a phone has room for four buttons, and the menu More has the others. A page wraps its buttons. */
+/* The window of a phone has room for four buttons, and the menu More has the others. A page decides that itself. */
 static bool is_narrow(const RunScreen *screen)
 {
     return run_screen_is_upright(screen) && !surface_is_bare(screen->surface);
@@ -37,7 +37,7 @@ void controls_add_setup(const RunScreen *screen, Content *content)
 void controls_add_actions(const RunScreen *screen, Content *content)
 {
     content_add_switch(content, "Cut", RUN_CUT_MODE, 0, screen->cut.is_choosing);
-    if (!run_screen_is_upright(screen)) content_add_button(content, "Add a node", RUN_ADD_NODE, 0);
+    if (!is_narrow(screen)) content_add_button(content, "Add a node", RUN_ADD_NODE, 0);
     content_add_button(content, "Undo", screen->can_undo ? RUN_UNDO : 0, 0);
     add_menu(content, "More", MENU_CLUSTER);
 }

@@ -36,11 +36,13 @@ export interface LessonFacts extends HeaderFacts {
   figure?: FigureFacts;
   panel?: PanelFacts;
   /** Only on the run screen, and not in a lab. `chapters` describes the episodes for screen readers, and
-   * `step` is 0 in the run of a lesson. */
-  run?: { chapters: string; step: number; isCutting: boolean };
+   * `step` is 0 in the run of a lesson. `anchor` places the button of an action on the figure. */
+  run?: { chapters: string; step: number; isCutting: boolean; anchor?: { action: number; x: number; y: number } };
 }
 
 const isShort = matchMedia("(max-height: 780px)"); // must match the media query in lesson.css
+const FULL_HEADER = 960; // CSS px; in a narrower run screen, Script and Terminal are in the menu
+const NARROW_HEADER = 760;
 const KEYBOARD_HEIGHT = 520; // CSS px; on a phone, a smaller height means that the on-screen keyboard is open
 
 export class LessonView {
@@ -53,8 +55,9 @@ export class LessonView {
   private readonly menu: Menu;
   private readonly panel: Panel;
   private readonly setup: ItemList;
-  private readonly panelSwitches: ItemList;
-  private readonly actions: ItemList;
+  private readonly headerButtons: ItemList;
+  private readonly anchored: ItemList;
+  private readonly actions: ItemList; // the other buttons that apply only now
   private readonly timeBar: TimeBar;
   private readonly goals: ItemList;
   private readonly terminal: Terminal;
@@ -79,10 +82,11 @@ export class LessonView {
     this.skip = new ItemList(slotscope, element("div", "skip"));
     this.terminal = new Terminal(slotscope, () => this.root.focus());
     this.setup = new ItemList(slotscope, element("div", "setup controls"));
-    this.panelSwitches = new ItemList(slotscope, element("div", "panel-switches controls"));
+    this.headerButtons = new ItemList(slotscope, element("div", "header-buttons controls"));
+    this.anchored = new ItemList(slotscope, element("div", "anchored controls"));
     this.actions = new ItemList(slotscope, element("div", "actions controls"));
     this.header = new LessonHeader(
-      [this.setup.root, this.panelSwitches.root, this.skip.root],
+      [this.setup.root, this.headerButtons.root, this.skip.root],
       [this.workTools.root, this.terminal.menuRow, ...tools],
       session.index,
       (beat) => session.showBeat(beat),
@@ -103,6 +107,7 @@ export class LessonView {
       this.content.root,
       this.navigation.root,
       this.figure.root,
+      this.anchored.root,
       this.actions.root,
       this.menu.root,
       this.typeAhead,
@@ -173,6 +178,10 @@ export class LessonView {
     );
     this.figure.pointer.isEnabled = facts.run !== undefined || facts.isLab || facts.isDrawn;
     this.figure.pointer.fingerDrags = facts.run?.isCutting ?? false;
+    const anchor = facts.run?.anchor,
+      { scale, root: stage } = this.figure;
+    if (anchor)
+      this.anchored.root.style.cssText = `left:${stage.offsetLeft + anchor.x * scale}px;top:${stage.offsetTop + anchor.y * scale}px`;
     if (facts.panel) this.panel.show(facts.panel);
     if (this.terminal.root.isConnected) this.terminal.show();
     this.menu.show(facts.menu);
@@ -225,6 +234,7 @@ export class LessonView {
     const { root } = this,
       layout = chooseTerminalLayout({ width: root.clientWidth, height: root.clientHeight });
     if (root.dataset.layout !== layout) root.dataset.layout = layout;
+    root.classList.toggle("narrow", root.clientWidth < NARROW_HEADER);
     root.classList.toggle("short", root.clientHeight < KEYBOARD_HEIGHT);
     return this.figure.fit(this.facts?.hasTerminal || this.isLab ? Shape.Terminal : Shape.Stage);
   }
@@ -257,14 +267,23 @@ export class LessonView {
       items = items.filter((item) => !wanted(item));
       return taken;
     };
+    // In the order of run_screen_content, the permanent actions go from Cut to More, and the steps follow Details.
+    const indexOf = (kind: Item["kind"]): number => items.findIndex((item) => item.kind === kind),
+      permanent = run ? items.slice(indexOf("switch"), indexOf("menu") + 1) : [],
+      steps = items.slice(items.findIndex(({ place }) => place === "details") + 1),
+      hasRoom = isLab ? this.root.dataset.layout === "wide" : !run || this.root.clientWidth >= FULL_HEADER;
+    const isPanel = ({ kind, place }: Item): boolean => kind === "switch" && ["editor", "details"].includes(place);
     take(({ kind, place }) => kind === "goal" || place === "transport" || (this.dock !== null && place === "editor"));
-    const switches = take(({ kind, place }) => kind === "switch" && (place === "editor" || place === "details")),
-      hasRoom = !isLab || this.root.dataset.layout === "wide";
-    this.panelSwitches.show(hasRoom ? switches : []);
-    this.workTools.show([...(hasRoom ? [] : switches), ...take(({ place }) => place === "work")]);
+    this.headerButtons.show(
+      take((item) => permanent.includes(item) || (isPanel(item) && (hasRoom || (!isLab && item.place === "details")))),
+    );
+    this.workTools.show([...take(isPanel), ...take(({ place }) => place === "work")]);
     this.skip.show(take(({ place }) => place === "skip"));
     this.setup.show(take(({ place }) => place === "setup"));
-    this.actions.show(take(({ kind }) => run !== undefined && ["button", "switch", "menu"].includes(kind)));
+    this.anchored.show(take(({ action }) => action === run?.anchor?.action));
+    this.actions.show(
+      take((item) => run !== undefined && ["button", "switch", "menu"].includes(item.kind) && !steps.includes(item)),
+    );
     return items;
   }
 
@@ -291,9 +310,9 @@ export class LessonView {
     this.root.classList.toggle("choosing", (offersChoice || showsAnswer) && !this.hasRunLayout);
     this.root.classList.toggle("lab", facts.isLab);
     this.root.classList.toggle("end", !facts.figure && !facts.isDrawn);
-    // In a wide run screen, the time stands beside the time bar, and the header keeps what is said before it.
+    // Except on a phone, the time of a run stands beside the time bar, and the header keeps what is said before it.
     const clock =
-      isRun && this.root.dataset.layout === "wide" ? facts.clock.replace(/( \u00b7 )?[\d.]+ s$/, "") : facts.clock;
+      isRun && this.root.dataset.layout !== "stacked" ? facts.clock.replace(/( \u00b7 )?[\d.]+ s$/, "") : facts.clock;
     this.header.show({ ...facts, clock, state: facts.state || (isEdited ? "Edited" : "") }, beat);
     // The caption of a running cluster changes too often to be read aloud.
     const isQuiet = isRun && !this.slotscope._page_stands();

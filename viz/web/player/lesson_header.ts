@@ -26,9 +26,9 @@ export class LessonHeader {
   private readonly more = element("details", "more");
   private firstBeat = 1;
 
-  /** The run screen's `setup` and `panels`, and a question's `skip`, are shown among its own parts. */
+  /** The run screen's `setup` and `buttons`, and a question's `skip`, are shown among its own parts. */
   constructor(
-    [setup, panels, skip]: [HTMLElement, HTMLElement, HTMLElement],
+    [setup, buttons, skip]: [HTMLElement, HTMLElement, HTMLElement],
     tools: HTMLElement[],
     index: HTMLLinkElement | null,
     showBeat: (beat: number) => void,
@@ -60,7 +60,7 @@ export class LessonHeader {
       this.clock,
       skip,
       this.motion,
-      panels,
+      buttons,
       this.more,
     );
   }

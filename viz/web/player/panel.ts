@@ -45,7 +45,7 @@ export class Panel {
     setChildren(this.root, [this.tabs.root, ...(items ? [root] : [this.caption, this.canvas])]);
     if (!items) {
       this.canvas.ariaLabel = name;
-      setText(this.caption, [name, caption].filter(Boolean).join(": "));
+      setText(this.caption, caption);
       this.paint();
       return;
     }

@@ -1,4 +1,4 @@
-// time_bar.ts -- the bar below a run: play and pause, the clock, the speed, and a canvas with the episodes and requests.
+// time_bar.ts -- the bar below a run: play and pause, the clock, the speed, and a canvas with the actions and requests.
 // The keyboard and screen readers use an invisible slider that lies over the canvas.
 import { type Item, ItemList } from "./content";
 import { button, element, setText } from "./dom";
@@ -6,7 +6,7 @@ import type { Slotscope } from "./module";
 import { Painter } from "./painter";
 
 // The wide time bar's least and greatest width, and its height, in the px in which time_bar.c draws it.
-const WIDE = { least: 652, most: 1150, height: 92 };
+const WIDE = { least: 572, most: 860, height: 64 };
 const NARROW_HEIGHT = 36;
 
 export class TimeBar {
