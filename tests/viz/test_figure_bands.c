@@ -516,11 +516,13 @@ static bool is_orange(const Diagram *still, HostId host)
 
 static void marks_change_in_place_and_only_the_affected_turn_orange(void)
 {
-    static const char *const labels[] = {
-        "12 primaries are cut off",   "12 replicas wait",
-        "12 primaries are suspected", "12 replicas are not elected",
-        "12 new primaries",           "12 old primaries",
-        "slots are refused"};
+    static const char *const labels[] = {"12 primaries are cut off",
+                                         "12 replicas wait",
+                                         "12 primaries are suspected",
+                                         "12 replicas are not elected",
+                                         "12 new primaries",
+                                         "12 old primaries",
+                                         "70% refused"};
     Bench bench;
     Rect places[80];
     uint32_t seen = 0;

@@ -213,7 +213,7 @@ static void a_large_cluster_is_drawn_whole(void)
     bench_open(&bench, "local c = cluster { primaries = 30, replicas = 1, formed = true }\n"
                        "beat 'Watch *n20*.' c.n45:kill() wait '10ms'\n");
     const Diagram *still = still_of_beat(&bench, 1);
-    CU_ASSERT(still_count(still, OBJECT_NODE) == 60 && still_has_text(still, "1 primary is down"));
+    CU_ASSERT(still_count(still, OBJECT_NODE) == 60 && still_has_text(still, "1 replica is down"));
     CU_ASSERT(still_has_text(still, "n20") && still_has_text(still, "n45") &&
               !still_has_text(still, "n46"));
     bench_close(&bench);

@@ -30,8 +30,8 @@ static void each_node_tells_its_version_while_they_differ(void)
     CU_ASSERT_STRING_EQUAL(model->versions.items[model->hosts.items[3].version].name.chars,
                            "valkey-9.1");
     CU_ASSERT_EQUAL(model->versions.items[model->hosts.items[0].version].running, 5);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "redis-7.0"), 5);
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "valkey-9.1"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "5 nodes: redis-7.0"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "n4: valkey-9.1"), 1);
     story_view_frame(&play.view, trace_end(model->trace)); /* all at once */
     CU_ASSERT_FALSE(model_is_mixed(model));
     CU_ASSERT_STRING_EQUAL(model->versions.items[model->hosts.items[3].version].name.chars,

@@ -237,8 +237,19 @@ static TextStyle style_on(const Bands *self, const Segment *run, bool is_inside)
     return (TextStyle){.on = colors->raised};
 }
 
+/* Whether a label at `plate` leaves most of the run of slots behind it visible. */
+static bool hides_little(const Segments *segments, Rect plate)
+{
+    for (ServiceState state = SERVICE_SERVED; state < SERVICE_STATE_COUNT; state++) {
+        Rect run = widest_run(segments, state).rect;
+        if (plate.x + 3 >= run.x && rect_right(plate) - 3 <= rect_right(run))
+            return run.w > 2.5F * plate.w;
+    }
+    return false;
+}
+
 /* Labels a state on its widest run of slots, or beside a run that is too narrow. */
-static void draw_state(Bands *self, const Band *band, Segment run)
+static void draw_state(Bands *self, const Band *band, const Segments *segments, Segment run)
 {
     Diagram *diagram = self->diagram;
     Remark label = describe_state(self, band, run.range);
@@ -248,12 +259,11 @@ static void draw_state(Bands *self, const Band *band, Segment run)
         style.size = self->is_narrow || self->is_tight || run.rect.w < 240 ? BAND_TEXT : 22;
         style.weight = WEIGHT_BOLD;
         style.align = ALIGN_CENTER;
-        float width = diagram_text_width(diagram, style, text) + 16;
+        float width = diagram_text_width(diagram, style, text) + (self->is_narrow ? 6.0F : 16.0F);
         const float lefts[] = {rect_center(run.rect).x - width / 2, rect_right(run.rect),
                                run.rect.x - width};
-        Rect plate = {lefts[i / 2], run.rect.y + 4, width, run.rect.h - 8},
-             room = i < 2 ? run.rect : band->bar;
-        if (plate.x < room.x || rect_right(plate) > rect_right(room) ||
+        Rect plate = {lefts[i / 2], run.rect.y + 4, width, run.rect.h - 8};
+        if ((i < 2 ? width > run.rect.w : !hides_little(segments, plate)) ||
             bands_is_taken(self, plate) || !bands_spend(self, text))
             continue;
         diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "service")->id += run.range.state;
@@ -448,7 +458,7 @@ void bands_draw_bar(Bands *self, Band *band)
          band->bar.h >= LABELLED_BAR && band->vantages.count > 0 && state-- > 0;) {
         Segment run = widest_run(&segments, (ServiceState)state);
         if (run.slots > 0 && (state != SERVICE_SERVED || !has_slot_numbers(self)))
-            draw_state(self, band, run);
+            draw_state(self, band, &segments, run);
     }
     if (band == self->bands && self->is_shown_cluster && self->model->open_slots.count > 0)
         draw_open_slot(self, band);

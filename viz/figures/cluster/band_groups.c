@@ -20,18 +20,19 @@ typedef enum Condition {
 
 static const struct {
     const char *one, *many, *brief;
-} phrases[CONDITION_KINDS] = {{"primary is down", "primaries are down", "primaries down"},
-                              {"primary is frozen", "primaries are frozen", "primaries frozen"},
-                              {"primary is cut off", "primaries are cut off", "primaries"},
-                              {"primary is suspected", "primaries are suspected", "primaries"},
-                              {"primary is marked FAIL", "primaries are marked FAIL", "primaries"},
-                              {"replica is not elected", "replicas are not elected", "not elected"},
-                              {"replica waits", "replicas wait", "replicas"},
-                              {"new primary", "new primaries", "primaries"},
-                              {"primary is now a replica", "primaries are now replicas", "demoted"},
-                              {"old primary", "old primaries", "replaced"},
-                              {"replica is down", "replicas are down", "replicas down"},
-                              {"replica is cut off", "replicas are cut off", "replicas"}};
+} phrases[CONDITION_KINDS] = {
+    {"primary is down", "primaries are down", "down"},
+    {"primary is frozen", "primaries are frozen", "frozen"},
+    {"primary is cut off", "primaries are cut off", "cut off"},
+    {"primary is suspected", "primaries are suspected", "suspected"},
+    {"primary is marked FAIL", "primaries are marked FAIL", "marked FAIL"},
+    {"replica is not elected", "replicas are not elected", "not elected"},
+    {"replica waits", "replicas wait", "waiting"},
+    {"new primary", "new primaries", "promoted"},
+    {"primary is now a replica", "primaries are now replicas", "demoted"},
+    {"old primary", "old primaries", "replaced"},
+    {"replica is down", "replicas are down", "down"},
+    {"replica is cut off", "replicas are cut off", "cut off"}};
 
 static Condition condition_of(const Bands *self, const Member *member)
 {
@@ -74,9 +75,9 @@ static Remark describe(const Bands *self, uint32_t band, ShardGroup group)
     Tone tone = worst <= REPLICA_NOT_ELECTED ? TONE_HARM
                 : worst == PRIMARY_OLD       ? TONE_MINOR
                                              : TONE_PLAIN;
-    if (counts[worst] == 1) return (Remark){tone, {bands_text("1 %s", phrases[worst].one)}};
     return (Remark){tone,
-                    {bands_text("%s %s", count.chars, phrases[worst].many),
+                    {bands_text("%s %s", count.chars,
+                                counts[worst] == 1 ? phrases[worst].one : phrases[worst].many),
                      bands_text("%s %s", count.chars, phrases[worst].brief)}};
 }
 
