@@ -177,6 +177,7 @@ static void crash_n4_in(Bench *bench, const char *lesson, uint32_t beat)
     CU_ASSERT_TRUE_FATAL(lesson_show(&bench->app, beat - 1));
     lesson_finish_beat(&bench->app);
     choose(bench, sim_find_host(script_sim(bench->app.source.script), "n4"), RUN_CRASH, HOST_NONE);
+    bench->app.ui.speed_permille = 1000;
     pass(bench, 12000);
 }
 
@@ -222,7 +223,7 @@ static void the_card_warns_of_a_restart_that_empties_a_shard(void)
     CU_ASSERT(bench_says(&bench, "n1 takes over, so any writes that it lacks are lost."));
 
     repair(&bench, 0);
-    pass(&bench, 60000);
+    pass(&bench, 30000);
 
     Text stock = {0};
     uint16_t slot;

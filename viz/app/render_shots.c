@@ -19,9 +19,10 @@ static BeatRange range_of_steps(App *app, const Options *options)
 {
     run_complete(app);
     uint32_t last = app->run.screen.steps.count - 1;
-    if (options->beat == CLI_END_CARD) return (BeatRange){last, last};
-    return options->beat > 0 ? (BeatRange){options->beat - 1, options->last_beat - 1}
-                             : (BeatRange){0, last};
+    if (options->beat == CLI_END_CARD || options->beat > last) return (BeatRange){last, last};
+    if (options->beat == 0) return (BeatRange){0, last};
+    return (BeatRange){options->beat - 1,
+                       options->last_beat > last ? last : options->last_beat - 1};
 }
 
 BeatRange shots_range(App *app, const Options *options)

@@ -80,8 +80,8 @@ void run_time_caption(App *app, uint32_t wall_ms)
     if (begin != run->episode_begin) run->slowed_ms = 0;
     run->episode_begin = begin;
     if (wall_ms == 0) return;
-    run_caption_read(&run->screen);
     run->screen.step_caption.shown_ms += wall_ms;
+    run_caption_read(&run->screen);
     run->screen.step_caption.is_playing = true;
 }
 

@@ -47,7 +47,7 @@ void effect_text_change(const Captioning *self, const Harm *harm)
         captioning_say(self, SENTENCE_STILL_AFFECTED, (Clause){0}, out);
 }
 
-/* Does the first sentence or the picture already say this? */
+/* Does the first sentence already say this? */
 static bool is_stated(const Captioning *self, const RecordedCause *cause)
 {
     static const uint64_t verbs[RECORDED_COUNT] = {
@@ -59,9 +59,6 @@ static bool is_stated(const Captioning *self, const RecordedCause *cause)
         [RECORDED_PAUSED] = VERB_BIT(VERB_PAUSE),
         [RECORDED_UNREACHED] = VERB_BIT(VERB_CUT),
         [RECORDED_SILENT] = VERB_BIT(VERB_CRASH) | VERB_BIT(VERB_POWER) | VERB_BIT(VERB_FREEZE)};
-    if (self->out->has_picture && cause->form == RECORDED_UNREACHED &&
-        captioning_before(self)->obstacle.form == cause->form)
-        return true;
     return self->verbs & verbs[cause->form] || cause->form == self->out->cause.form;
 }
 
@@ -83,7 +80,8 @@ static void say_second(const Captioning *self, const Harm *harm)
     const RecordedCause *obstacle = &harm->obstacle, *risk = &harm->risk;
     Text *out = &self->out->effect;
     bool is_fault = groups_kind(self->episodes, self->groups.first) == EPISODE_FAULT;
-    bool has_obstacle = !harm_is_routine(obstacle->form) && !is_stated(self, obstacle);
+    bool is_drawn = self->out->has_picture && obstacle->form == RECORDED_UNREACHED;
+    bool has_obstacle = !harm_is_routine(obstacle->form) && !is_stated(self, obstacle) && !is_drawn;
     bool is_new = has_obstacle && obstacle->form != before->obstacle.form;
     /* The data of a stopped primary is hidden, but it is at risk only once its slots are served without it. */
     bool has_risk =
@@ -137,6 +135,10 @@ void effect_text(const Captioning *self)
         harm = episodes->harms.items;
     say_second(self, harm);
     if (out->has_picture && self->verbs & VERB_BIT(VERB_COVERAGE)) reword_coverage(out);
+    /* A picture is seen without the captions before it, so it repeats an obstacle rather than giving none. */
+    if (out->has_picture && out->effect.size == 0 && harm->share != SENTENCE_NONE &&
+        !is_stated(self, &harm->obstacle))
+        say_cause(self, &harm->obstacle, &out->effect);
     if (opener->verb == VERB_CAUSE) before = &episodes->harms.items[opener->number];
     bool is_stopped = harm->share == SENTENCE_NONE_SERVED && self->verbs & VERB_BIT(VERB_COVERAGE);
     if (harm->share == SENTENCE_NONE || is_stopped) return;

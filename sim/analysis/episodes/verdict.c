@@ -98,9 +98,10 @@ static Sentence name_of_network_fault(const Episodes *self, const Fault *fault, 
     return is_complete ? SENTENCE_THE_ISOLATION : SENTENCE_THE_CUT;
 }
 
-/* Appends a phrase such as "the crash of n1 at 13.0 s". */
-static void append_fault(const Episodes *self, const Fault *fault, Text *out)
+/* Appends a phrase such as "the crash of n1 at 13.0 s". Beside a picture, the time bar has the time. */
+static void append_fault(const Captioning *captioning, const Fault *fault, Text *out)
 {
+    const Episodes *self = captioning->episodes;
     static const Sentence names[VERB_COUNT] = {
         [VERB_CRASH] = SENTENCE_THE_CRASH,         [VERB_POWER] = SENTENCE_THE_POWER_LOSS,
         [VERB_SHUTDOWN] = SENTENCE_THE_SHUTDOWN,   [VERB_FREEZE] = SENTENCE_THE_FREEZE,
@@ -116,7 +117,11 @@ static void append_fault(const Episodes *self, const Fault *fault, Text *out)
          next->at.time == fault->from;
          next++)
         if (next->verb == event->verb) bitset_add(clause.who.words, next->host);
-    template_fill(self, fault->seq, template_text(name), &clause, out);
+    Text text = {0};
+    text_append(&text, "%s", template_text(name));
+    if (captioning->out->has_picture) text_cut(&text, text.size - (uint32_t)strlen(" at {t}"));
+    template_fill(self, fault->seq, text.chars, &clause, out);
+    text_deinit(&text);
 }
 
 static void say_causes(const Captioning *self, const Verdict *verdict, bool has_outage)
@@ -124,16 +129,16 @@ static void say_causes(const Captioning *self, const Verdict *verdict, bool has_
     const Fault *first = verdict->faults[0], *second = verdict->faults[1];
     const char *reason = verdict->longest ? obstacle_reason(verdict->longest->obstacle.form) : "";
     Text faults = {0};
-    if (first) append_fault(self->episodes, second && second < first ? second : first, &faults);
+    if (first) append_fault(self, second && second < first ? second : first, &faults);
     if (second) text_append(&faults, " and ");
-    if (second) append_fault(self->episodes, second < first ? first : second, &faults);
+    if (second) append_fault(self, second < first ? first : second, &faults);
     Sentence sentence = *reason ? SENTENCE_CAUSED : SENTENCE_CAUSED_SOMEHOW;
     if (!first) sentence = *reason ? SENTENCE_BECAUSE : SENTENCE_CAUSE_UNKNOWN;
     Clause clause = {.text = text_chars(&faults), .state = reason, .n = second ? 2 : 1};
     if (has_outage) captioning_say(self, sentence, clause, &self->out->effect);
     if (verdict->loss && (!has_outage || second || verdict->loss != first)) {
         text_clear(&faults);
-        append_fault(self->episodes, verdict->loss, &faults);
+        append_fault(self, verdict->loss, &faults);
         captioning_say(self, SENTENCE_LOSS_CAUSED, (Clause){.text = faults.chars},
                        &self->out->effect);
     } else if (verdict->loss_rule == SENTENCE_EMPTIED) {

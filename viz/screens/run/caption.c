@@ -125,16 +125,23 @@ static void read_note(RunScreen *screen)
     else if (screen->ui->is_simplified) append_next_step(screen);
 }
 
-uint32_t run_caption_reading_ms(const RunScreen *screen)
+uint32_t run_count_words(const char *text)
+{
+    uint32_t words = 0;
+    for (; *text; text++) words += *text != ' ' && (text[1] == ' ' || text[1] == '\0');
+    return words;
+}
+
+uint32_t run_caption_words(const RunScreen *screen)
 {
     const Caption *caption = &screen->step_caption.words;
-    const Text *texts[] = {&caption->event, &caption->effect};
-    uint32_t words = 0;
-    for (size_t i = 0; i < ARRAY_LENGTH(texts); i++) {
-        for (const char *at = text_chars(texts[i]); *at; at++)
-            words += *at != ' ' && (at[1] == ' ' || at[1] == '\0');
-    }
-    return words * WORD_MS;
+    return run_count_words(text_chars(&caption->event)) +
+           run_count_words(text_chars(&caption->effect));
+}
+
+uint32_t run_caption_reading_ms(const RunScreen *screen)
+{
+    return run_caption_words(screen) * WORD_MS;
 }
 
 /* A step that has ended has one caption. While it is still being simulated, its second sentence may follow the
@@ -162,7 +169,9 @@ static void read_step(RunScreen *screen)
     bool has_changed = strcmp(text_chars(&next.event), text_chars(&kept->words.event)) != 0 ||
                        strncmp(text_chars(&next.effect), text_chars(&kept->words.effect),
                                kept->words.effect.size) != 0;
-    if (has_changed && stays) {
+    /* What belongs to an event, such as the loss of keys at a restart, is recorded a moment later. */
+    bool is_unseen = kept->shown_ms < WORD_MS && now.time <= begin.time + EPISODES_DELAY;
+    if (has_changed && stays && !is_unseen) {
         caption_deinit(&next);
         return;
     }

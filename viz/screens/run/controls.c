@@ -58,10 +58,11 @@ void controls_add_panels(const RunScreen *screen, Content *content)
                        screen->ui->has_panel && details_is_tab(screen->ui->dock));
 }
 
-FigureText controls_step_title(const RunScreen *screen)
+FigureText controls_state(const RunScreen *screen)
 {
     TraceRecord record;
     const Model *model = model_of(screen);
+    if (screen->is_paused_lesson) return (FigureText){"Lesson paused"};
     if (model->state.step_seq == 0 || screen->is_endless) return (FigureText){""};
     trace_get(model->trace, model->state.step_seq, &record);
     return figure_text(record.u.STEP.text);

@@ -16,6 +16,7 @@
 #define OWNERS_HEIGHT 150.0F
 #define SMALL_TEXT    18.0F
 #define SMALL_LINE    24.0F
+#define WORDS_MAX     84U /* on the card and in its caption together */
 
 #define PRINT(field, ...) snprintf(field, sizeof(field), __VA_ARGS__)
 
@@ -37,6 +38,7 @@ typedef struct ResultTable {
     ResultRow rows[ROWS_MAX];
     uint32_t count;
     RunResult result;
+    bool has_owners; /* the bars of the owners before and after the run are drawn, if they fit */
     char note[128];
 } ResultTable;
 
@@ -147,6 +149,7 @@ static ResultTable read_table(const RunScreen *screen)
     ResultCell *outage = &table.rows[0].cells[CELL_OUTAGE];
     if (original->has_requests && outage->harm == 0 && table.count == 1)
         describe_delays(outage, screen->source);
+    table.has_owners = table.result.knows_owners && table.result.migrated_slots > 0;
     Text note = {0};
     if (all) alternatives_append_note(all, &note);
     PRINT(table.note, "%s", text_chars(&note));
@@ -226,6 +229,15 @@ static Color color_of(const Diagram *diagram, const ResultCell *cell, const Resu
     return cell == original || is_worse ? diagram->colors.danger_text : diagram->colors.text;
 }
 
+/* A title names the omitted fault, unless another row has the same one. */
+static bool needs_subtitle(const ResultTable *table, const Alternative *change)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 1; i < table->count; i++)
+        count += strcmp(table->rows[i].change->title, change->title) == 0;
+    return change->is_directive || count > 1;
+}
+
 static void draw_result_row(Diagram *diagram, const RunScreen *screen, const ResultTable *table,
                             const ResultRow *row, Rect rect)
 {
@@ -239,7 +251,8 @@ static void draw_result_row(Diagram *diagram, const RunScreen *screen, const Res
     draw_pair(diagram, layout.title,
               (TextStyle){is_narrow ? SMALL_TEXT : 28, WEIGHT_SEMIBOLD,
                           .is_mono = change && change->is_directive},
-              change ? change->title : "As it ran", change && !is_narrow ? change->change : "");
+              change ? change->title : "As it ran",
+              change && !is_narrow && needs_subtitle(table, change) ? change->change : "");
     if (layout.chart.w > 0) draw_requests(diagram, screen, change, layout.chart);
     for (uint32_t i = 0; i < CELL_COUNT; i++) {
         const ResultCell *cell = &row->cells[i];
@@ -315,9 +328,9 @@ static void draw_single(Diagram *diagram, const RunScreen *screen, const ResultT
     strip_draw(diagram, source, (Stretch){0, source->model->time}, room);
 }
 
-void run_end_draw(Diagram *diagram, const RunScreen *screen, Rect frame)
+static void draw_card(Diagram *diagram, const RunScreen *screen, const ResultTable *table,
+                      Rect frame)
 {
-    ResultTable table = read_table(screen);
     bool is_wide = frame.w > WIDE_FRAME;
     diagram->is_dense = true;
     diagram->background = diagram->colors.panel;
@@ -325,13 +338,39 @@ void run_end_draw(Diagram *diagram, const RunScreen *screen, Rect frame)
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "result");
     draw_rect(&diagram->list, frame, 12, diagram->colors.panel, STROKE_NONE);
     Rect room = is_wide ? rect_inset(frame, 28, 10) : rect_inset(frame, 12, 6);
-    if (table.note[0]) draw_note(diagram, table.note, &room);
-    if (is_wide && table.result.knows_owners && table.result.migrated_slots > 0 &&
-        room.h >= OWNERS_HEIGHT + ROW_MIN * (float)(table.count + 1))
+    if (table->note[0]) draw_note(diagram, table->note, &room);
+    if (is_wide && table->has_owners &&
+        room.h >= OWNERS_HEIGHT + ROW_MIN * (float)(table->count + 1))
         end_draw_owners(diagram, screen,
-                        rect_take_bottom(&room, table.count > 1 ? OWNERS_HEIGHT : room.h * 0.56F));
-    if (table.count > 1) draw_table(diagram, screen, &table, room);
-    else draw_single(diagram, screen, &table, room);
+                        rect_take_bottom(&room, table->count > 1 ? OWNERS_HEIGHT : room.h * 0.56F));
+    if (table->count > 1) draw_table(diagram, screen, table, room);
+    else draw_single(diagram, screen, table, room);
+}
+
+static uint32_t count_drawn_words(const DrawList *list)
+{
+    uint32_t words = 0;
+    for (uint32_t i = 0; i < list->items.count; i++) {
+        const DrawItem *item = &list->items.items[i];
+        if (item->kind == DRAW_TEXT) words += run_count_words(list->chars.items + item->first);
+    }
+    return words;
+}
+
+/* A card with too many words leaves out the owners, and then its last rows. */
+void run_end_draw(Diagram *diagram, const RunScreen *screen, Rect frame)
+{
+    ResultTable table = read_table(screen);
+    ShardPalette palette = diagram->palette;
+    uint32_t all = table.count;
+    draw_card(diagram, screen, &table, frame);
+    while (count_drawn_words(&diagram->list) + run_caption_words(screen) > WORDS_MAX &&
+           (table.has_owners || table.count > 2)) {
+        if (table.has_owners) table.has_owners = false;
+        else PRINT(table.note, "slotscope explain lists %u more.", all - --table.count);
+        diagram_begin(diagram, diagram->metrics, &palette);
+        draw_card(diagram, screen, &table, frame);
+    }
 }
 
 void run_end_mark(DrawList *list, RunScreen *screen, Transform to_window)

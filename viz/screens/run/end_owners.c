@@ -100,7 +100,7 @@ static void name_owners(Diagram *diagram, const Model *model, const HostId *owne
         bitset_add(seen, owner);
         if (unnamed > 0 || diagram_text_width(diagram, value_style, text_chars(&text)) +
                                    diagram_text_width(diagram, value_style, name) >
-                               row.body.w * 0.38F)
+                               row.body.w * 0.16F)
             unnamed++;
         else text_append(&text, "%s%s", text.size > 0 ? ", " : "", name);
     }

@@ -35,7 +35,8 @@ FigureText controls_speed(const RunScreen *screen); /* the label of the speed's 
 /* Adds the buttons for the previous and the next step, or that back to a paused lesson. */
 void controls_add_steps(const RunScreen *screen, Content *content);
 FigureText controls_clock(const RunScreen *screen);
-FigureText controls_step_title(const RunScreen *screen); /* the script's current `step`, or "" */
+/* Returns "Lesson paused", the script's current `step`, or "". */
+FigureText controls_state(const RunScreen *screen);
 
 /* Adds Heal, Fix or Rebalance if the cluster needs it, and if the stage does not have its button. */
 void stage_buttons_add(const RunScreen *screen, Content *content);
@@ -54,6 +55,8 @@ void details_add_causes(const RunScreen *screen, Content *content); /* of the la
 /* Draws the map of all slots and its legend, and returns the map's rectangle. */
 Rect details_draw_slots(const RunScreen *screen, const Ui *draw, Rect rect);
 
+uint32_t run_count_words(const char *text);
+uint32_t run_caption_words(const RunScreen *screen);
 /* Returns the height of the caption below the figure: that of `room`, or more if the text needs it. */
 float run_caption_height(RunScreen *screen, Rect room);
 void run_caption_draw(RunScreen *screen, Rect room);

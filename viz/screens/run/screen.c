@@ -112,7 +112,7 @@ static void take_label(Diagram *page, Rect *row, TextStyle style, const char *te
 static void draw_titles(RunScreen *screen, Rect row, bool is_phone)
 {
     Diagram *page = &screen->surface->page;
-    FigureText step = controls_step_title(screen);
+    FigureText step = controls_state(screen);
     const char *title = screen->title.chars, *second = screen->file[0] ? screen->file : step.chars;
     TextStyle style = {is_phone ? RUN_TEXT_MIN : TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD};
     Rect upper = {row.x, row.y - 11, row.w, row.h};
@@ -379,8 +379,7 @@ void run_screen_content(RunScreen *screen, Content *content)
     }
     snprintf(content->clock, sizeof(content->clock), "%.60s%s%.20s", screen->status,
              screen->status[0] ? " · " : "", controls_clock(screen).chars);
-    content->state = screen->is_paused_lesson ? figure_text(trace_text("Lesson paused"))
-                                              : controls_step_title(screen);
+    content->state = controls_state(screen);
     run_caption_content(screen, content);
     protocol_content(&screen->protocol, content);
     if (run_screen_is_end(screen)) run_end_content(screen, content);

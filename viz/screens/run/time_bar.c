@@ -117,13 +117,12 @@ static void draw_name(RunScreen *screen, ActionNames *names, const Episode *epis
     Diagram *page = &screen->surface->page;
     EpisodeKind kind = episode->kind;
     TextStyle style = {RUN_TEXT_MIN, WEIGHT_SEMIBOLD, .color = page->colors.text2};
-    uint32_t words = 1;
+    uint32_t words = run_count_words(episode->label);
     if (kind != EPISODE_FAULT && kind != EPISODE_HEALING && kind != EPISODE_JOIN &&
         kind != EPISODE_MIGRATION && kind != EPISODE_HANDOVER)
         return;
-    for (const char *at = episode->label; *at; at++) words += *at == ' ';
     float x = x_of(screen, episode->begin.time);
-    Rect rect = {x, names->row.y, diagram_text_width(page, style, episode->label) + 14,
+    Rect rect = {x, names->row.y, diagram_text_width(page, style, episode->label) + 9,
                  names->row.h};
     if (rect_right(rect) > rect_right(names->row)) rect.x -= rect.w;
     if (x > rect_right(names->row) || names->words + words > WORDS_MAX ||
@@ -131,20 +130,24 @@ static void draw_name(RunScreen *screen, ActionNames *names, const Episode *epis
         return;
     names->taken[names->count++] = rect;
     names->words += words;
-    diagram_label(page, (Point){rect.x + 7, rect.y + 13}, style, "%s", episode->label);
+    diagram_label(page, (Point){rect.x + 5, rect.y + 13}, style, "%s", episode->label);
     draw_rect(&page->list, (Rect){x - 1, rect.y + 4, 2, rect.h - 4}, 0, style.color, STROKE_NONE);
     hit_add(&screen->surface->hits, rect, LESSON_GO_TO, step);
 }
 
-/* If not all names fit, the latest actions before the cursor go first, and then the next ones. */
+/* If not all names fit, that of the present step goes first, then those of faults. The latest before the cursor go
+ * before the next ones. */
 static void draw_names(RunScreen *screen, Rect row, const Episode *episodes, uint32_t count)
 {
     ActionNames names = {.row = row};
-    for (uint32_t i = 0; i < screen->steps.count; i++) {
-        uint32_t at = i <= screen->step ? screen->step - i : i;
-        const WalkStep *step = &screen->steps.items[at];
-        if (at > 0 && step->episode < count && step->episode != step[-1].episode)
-            draw_name(screen, &names, &episodes[step->episode], at);
+    for (uint32_t pass = 0; pass < 2; pass++) {
+        for (uint32_t i = 0; i < screen->steps.count; i++) {
+            uint32_t at = i <= screen->step ? screen->step - i : i;
+            const WalkStep *step = &screen->steps.items[at];
+            if (at > 0 && step->episode < count && step->episode != step[-1].episode &&
+                (i == 0 || episodes[step->episode].kind == EPISODE_FAULT) == (pass == 0))
+                draw_name(screen, &names, &episodes[step->episode], at);
+        }
     }
 }
 
