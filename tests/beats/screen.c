@@ -276,14 +276,17 @@ static bool is_known_to_others(const TraceState *state, HostId host)
     return false;
 }
 
-/* A primary that has been replaced has lost its role, even if it does not know that. */
+/* A primary that has been replaced belongs to its latest successor, even if it does not know that. */
 static uint64_t standing_of(const App *app, HostId host)
 {
     const TraceState *state = &app->model.state;
     const Belief *own = state_belief(state, host, state->hosts.items[host].node);
+    HostId successor = host;
+    for (HostId next; (next = failovers_successor(&app->index.facts->failovers, successor,
+                                                  state->seq)) != HOST_NONE;)
+        successor = next;
     const uint64_t facts[] = {own->flags & FLAG_REPLICA, own->primary, own->slots != SLOTS_EMPTY,
-                              is_known_to_others(state, host),
-                              failovers_successor(&app->index.facts->failovers, host, state->seq)};
+                              is_known_to_others(state, host), successor};
     return hash_bytes(HASH_START, facts, sizeof(facts));
 }
 

@@ -62,10 +62,9 @@ static void playback_slows_only_for_messages_that_are_drawn(void)
 {
     uint32_t hidden = 0;
     open_free_play();
-    press(&bench, 'e');
-    bench_play(&bench, 8000);
-    press(&bench, 'g');
-    for (uint32_t step = 0; step < 150; step++) {
+    bench_command(&bench, RUN_CRASH, N1);
+    bench_command(&bench, RUN_VIEW, N5); /* a replica of another shard sees no votes */
+    for (uint32_t step = 0; step < 300; step++) {
         bench_play(&bench, 100);
         hidden += layer->hides_wave;
     }

@@ -160,12 +160,20 @@ void run_protocol_read(RunScreen *screen)
     protocol_read(layer, episode, &screen->caption);
 }
 
-static void draw_protocol(RunScreen *screen, Rect area)
+void run_protocol_draw(RunScreen *screen)
 {
     ProtocolLayer *layer = &screen->protocol;
+    const Surface *surface = screen->surface;
     if (layer->mode == PROTOCOL_OFF) return;
-    protocol_draw_over(layer, &screen->figure.still, &screen->surface->figure,
-                       &screen->figure.travel, figure_frame(area));
+    for (uint32_t i = 0; i < surface->hits.items.count; i++) {
+        Rect button = surface->hits.items.items[i].rect;
+        Point first = {button.x, button.y}, last = {rect_right(button), rect_bottom(button)};
+        if (rect_contains(screen->stage, rect_center(button)))
+            array_push(NULL, &layer->obstacles,
+                       diagram_box(transform_invert(surface->to_room, first),
+                                   transform_invert(surface->to_room, last), 2));
+    }
+    protocol_draw_over(layer, &screen->figure.still, &surface->figure, &screen->figure.travel);
     diagram_finish(&layer->diagram);
     copy_still(screen, &layer->diagram, 1);
 }
@@ -192,7 +200,7 @@ static void draw_view(RunScreen *screen, FigureInput *input, HostId observer)
     screen->figure.change_ms = 0;
     travel_advance(&screen->figure.travel, 1);
     copy_still(screen, still, 1);
-    draw_protocol(screen, input->area);
+    screen->protocol.frame = figure_frame(input->area);
 }
 
 static Rect draw_cluster(RunScreen *screen, FigureInput input, Rect room)
@@ -218,7 +226,7 @@ static Rect draw_cluster(RunScreen *screen, FigureInput input, Rect room)
         if (slot) area = input.area;
     }
     live_figure_show(&surface->figure, &screen->figure, screen->source, &input, screen->is_still);
-    draw_protocol(screen, input.area);
+    screen->protocol.frame = figure_frame(input.area);
     return area;
 }
 

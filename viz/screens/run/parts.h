@@ -12,6 +12,7 @@
 
 /* Begins the frame of the protocol layer, after the caption has been read. */
 void run_protocol_read(RunScreen *screen);
+void run_protocol_draw(RunScreen *screen); /* over the figure, and around the buttons on it */
 /* Draws the figure into surface->figure, and returns the area in which it is laid out. That may be larger than
  * `room`. */
 Rect run_figure_draw(RunScreen *screen, Rect room);

@@ -282,6 +282,7 @@ static void draw_all(RunScreen *screen, Rect window)
     } else {
         draw_parts(screen, window.h > window.w ? phone_layout(screen) : wide_layout(screen));
     }
+    run_protocol_draw(screen);
     if (screen->panel.h > 0 && !run_screen_has_terminal(screen))
         details_draw(screen, screen->panel);
     diagram_finish(&surface->page);

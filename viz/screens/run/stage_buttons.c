@@ -86,7 +86,8 @@ static void draw_at(RunScreen *screen, const ContentItem *item, Rect anchor)
 void stage_buttons_draw(RunScreen *screen)
 {
     Content content = {0};
-    if (!screen->surface->is_export && !cut_is_active(&screen->cut))
+    if (!screen->surface->is_export && !cut_is_active(&screen->cut) &&
+        screen->figure.travel.swept.count == 0)
         stage_buttons_add(screen, &content);
     if (content.items.count > 0)
         draw_at(screen, content.items.items,

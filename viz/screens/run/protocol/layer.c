@@ -17,7 +17,6 @@ static void find_places(ProtocolLayer *layer, const Diagram *still, const DrawLi
 {
     array_clear(&layer->places);
     array_clear(&layer->programs);
-    array_clear(&layer->obstacles);
     array_clear(&layer->texts);
     array_clear(&layer->walls);
     for (uint32_t i = 0; i < layer->model->hosts.count; i++)
@@ -225,12 +224,11 @@ bool protocol_is_in_wave(const ProtocolLayer *layer)
 }
 
 void protocol_draw_over(ProtocolLayer *layer, const Diagram *still, const DrawList *shown,
-                        const Travel *travel, Rect frame)
+                        const Travel *travel)
 {
     diagram_begin(&layer->diagram, still->metrics, &still->palette);
     layer->diagram.is_dense = true;
     layer->diagram.background = layer->diagram.colors.hull1;
-    layer->frame = frame;
     layer->is_zoomed = still->zoom_title[0] != '\0';
     find_places(layer, still, shown);
     protocol_draw_meter(layer, still, travel);

@@ -295,6 +295,7 @@ void protocol_read(ProtocolLayer *layer, const Episode *episode, const Caption *
     array_clear(&layer->messages);
     array_clear(&layer->requests);
     array_clear(&layer->timers);
+    array_clear(&layer->obstacles);
     layer->hides_wave = false;
     layer->kind = episode ? episode->kind : EPISODE_END;
     layer->named = caption->named;

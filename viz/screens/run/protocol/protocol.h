@@ -79,6 +79,7 @@ typedef struct ProtocolLayer {
     SimTime since;   /* when the episode began */
     /* Has the unanswered pings if the trace has none; NULL for a stored trace, and at level 2. */
     const struct Sim *sim;
+    Rect frame; /* of the figure */
 
     /* The results of the last frame, in the figure's px. */
     EpisodeKind kind; /* of the episode */
@@ -91,10 +92,9 @@ typedef struct ProtocolLayer {
     bool hides_wave;          /* decisive messages fly, but only between hosts that are not drawn */
     ARRAY_OF(Rect) places;    /* by host; empty if the figure does not draw it */
     ARRAY_OF(Rect) programs;  /* the same for real clients, from REAL_FIRST on */
-    ARRAY_OF(Rect) obstacles; /* the texts and named hosts of the figure */
+    ARRAY_OF(Rect) obstacles; /* the texts, named hosts and buttons of the figure */
     ARRAY_OF(Rect) texts;     /* only its texts */
     ARRAY_OF(Rect) walls;
-    Rect frame;
     bool is_zoomed; /* the figure shows only some shards */
 } ProtocolLayer;
 
@@ -106,7 +106,7 @@ HostId protocol_waiting_replica(const Model *model, const RunIndex *index);
 void protocol_describe_gaps(const ProtocolLayer *layer, Content *content);
 /* Draws into layer->diagram, over the figure `still`. `shown` is that figure, or a frame of the transition to it. */
 void protocol_draw_over(ProtocolLayer *layer, const Diagram *still, const DrawList *shown,
-                        const Travel *travel, Rect frame);
+                        const Travel *travel);
 /* Lists what the layer shows as text: the meter, and the episode's decisive messages in order of time. */
 void protocol_content(const ProtocolLayer *layer, Content *content);
 bool protocol_is_in_wave(const ProtocolLayer *layer); /* decisive messages are in flight */

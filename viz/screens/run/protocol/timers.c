@@ -6,11 +6,15 @@
 
 #include <math.h>
 
-#define RING 11.0F
 /* The reply to a younger ping may still be on its way. */
 #define OVERDUE_SPAN ((SimSpan)250 * SIM_MS)
 /* More unanswered pings have lines only if they are those of the selected node. */
 #define LINES_MAX 6U
+
+static float radius_of(const ProtocolLayer *layer, HostId host)
+{
+    return layer->places.items[host].h < 1.5F * NAMED_SIZE ? 7 : 11;
+}
 
 /* Finds a place for a disc at the upper right corner of a node, where it covers no text. Returns false if there is
  * none. */
@@ -94,13 +98,14 @@ static void draw_timer(ProtocolLayer *layer, const DrawnTimer *timer)
 {
     Diagram *diagram = &layer->diagram;
     diagram_object(diagram, OBJECT_SHAPE, timer->host, "timer");
+    float radius = radius_of(layer, timer->host);
     float part = (float)waited(layer, timer) / fmaxf((float)(timer->to - timer->from), 1);
-    draw_disc(&diagram->list, timer->center, RING + 2, diagram->colors.stage, STROKE_NONE);
-    draw_disc(&diagram->list, timer->center, RING - 2, COLOR_NONE,
-              stroke_solid(diagram->colors.line2, 4));
-    draw_arc(&diagram->list, timer->center, RING - 2, 0, 360 * fminf(part, 1),
-             stroke_solid(diagram->colors.text, 4));
-    array_push(NULL, &layer->obstacles, diagram_box(timer->center, timer->center, RING + 2));
+    draw_disc(&diagram->list, timer->center, radius + 2, diagram->colors.stage, STROKE_NONE);
+    draw_disc(&diagram->list, timer->center, radius - 2, COLOR_NONE,
+              stroke_solid(diagram->colors.line2, radius / 3));
+    draw_arc(&diagram->list, timer->center, radius - 2, 0, 360 * fminf(part, 1),
+             stroke_solid(diagram->colors.text, radius / 3));
+    array_push(NULL, &layer->obstacles, diagram_box(timer->center, timer->center, radius + 2));
 }
 
 /* One label explains the rings of pings: that of the selected node, or else of the oldest ping with room for it. */
@@ -114,7 +119,7 @@ static void draw_label(ProtocolLayer *layer, const Diagram *still)
     for (uint32_t i = 0; i < layer->timers.count && !(best && best->host == layer->ui->selected);
          i++) {
         const DrawnTimer *timer = &layer->timers.items[i];
-        Rect room = {timer->center.x + RING + 6, timer->center.y - 8,
+        Rect room = {timer->center.x + radius_of(layer, timer->host) + 6, timer->center.y - 8,
                      diagram_text_width(diagram, style, "no PONG: 00.0 s"), 20};
         if (timer->kind != DEADLINE_PONG ||
             (best && best->from <= timer->from && timer->host != layer->ui->selected) ||
@@ -139,7 +144,7 @@ void protocol_draw_timers(ProtocolLayer *layer, const Diagram *still)
             continue;
         DrawnTimer timer = timer_of(layer, (HostId)host);
         if (timer.kind == DEADLINE_NONE ||
-            !find_corner(layer, (HostId)host, RING + 1, &timer.center))
+            !find_corner(layer, (HostId)host, radius_of(layer, (HostId)host) + 1, &timer.center))
             continue;
         array_push(NULL, &layer->timers, timer);
         draw_timer(layer, &timer);
