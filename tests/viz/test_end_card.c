@@ -58,7 +58,7 @@ static void each_row_opens_the_branch_that_it_measures(void)
     bench_open(&bench, CLUSTER TWO_FAULTS);
     CU_ASSERT_FALSE(end_trials_have_work(app));
     CU_ASSERT(show_end() > ALTERNATIVES_MAX);
-    CU_ASSERT_EQUAL(draw_occurs(&app->list, "no shutdown of n5 at 1.0 s"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&app->list, "n5 keeps running"), 1);
     CU_ASSERT_EQUAL(draw_occurs(&app->list, "cluster-replica-validity-factor 0"), 1);
     for (uint32_t i = 0; alternatives_shown(app->run.screen.alternatives, i); i++) {
         open_row(i);

@@ -16,7 +16,7 @@
 #define OWNERS_HEIGHT 150.0F
 #define SMALL_TEXT    18.0F
 #define SMALL_LINE    24.0F
-#define WORDS_MAX     84U /* on the card and in its caption together */
+#define WORDS_MAX     90 /* on the card, in its caption and in the names on the time bar together */
 
 #define PRINT(field, ...) snprintf(field, sizeof(field), __VA_ARGS__)
 
@@ -38,7 +38,7 @@ typedef struct ResultTable {
     ResultRow rows[ROWS_MAX];
     uint32_t count;
     RunResult result;
-    bool has_owners; /* the bars of the owners before and after the run are drawn, if they fit */
+    bool is_brief;
     char note[128];
 } ResultTable;
 
@@ -149,7 +149,6 @@ static ResultTable read_table(const RunScreen *screen)
     ResultCell *outage = &table.rows[0].cells[CELL_OUTAGE];
     if (original->has_requests && outage->harm == 0 && table.count == 1)
         describe_delays(outage, screen->source);
-    table.has_owners = table.result.knows_owners && table.result.migrated_slots > 0;
     Text note = {0};
     if (all) alternatives_append_note(all, &note);
     PRINT(table.note, "%s", text_chars(&note));
@@ -269,7 +268,7 @@ static void draw_table(Diagram *diagram, const RunScreen *screen, const ResultTa
     RowLayout head = lay_out_row(rect_take_top(&room, 50), table->result.impact.has_requests);
     draw_line_of(diagram, head.title, (TextStyle){is_narrow ? 20 : 26, .weight = WEIGHT_BOLD},
                  "The same run with one change");
-    if (head.chart.w > 0)
+    if (head.chart.w > 0 && !table->is_brief)
         draw_line_of(diagram, head.chart, small_style(diagram, ALIGN_LEFT),
                      "Failed requests over time");
     for (uint32_t i = 0; i < CELL_COUNT; i++)
@@ -334,12 +333,13 @@ static void draw_card(Diagram *diagram, const RunScreen *screen, const ResultTab
     bool is_wide = frame.w > WIDE_FRAME;
     diagram->is_dense = true;
     diagram->background = diagram->colors.panel;
-    end_draw_operation(diagram, screen, &frame, is_wide);
+    end_draw_operation(diagram, screen, &frame, is_wide, table->is_brief);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "result");
     draw_rect(&diagram->list, frame, 12, diagram->colors.panel, STROKE_NONE);
     Rect room = is_wide ? rect_inset(frame, 28, 10) : rect_inset(frame, 12, 6);
     if (table->note[0]) draw_note(diagram, table->note, &room);
-    if (is_wide && table->has_owners &&
+    if (is_wide && !table->is_brief && table->result.knows_owners &&
+        table->result.migrated_slots > 0 &&
         room.h >= OWNERS_HEIGHT + ROW_MIN * (float)(table->count + 1))
         end_draw_owners(diagram, screen,
                         rect_take_bottom(&room, table->count > 1 ? OWNERS_HEIGHT : room.h * 0.56F));
@@ -347,26 +347,26 @@ static void draw_card(Diagram *diagram, const RunScreen *screen, const ResultTab
     else draw_single(diagram, screen, table, room);
 }
 
-static uint32_t count_drawn_words(const DrawList *list)
+int run_end_spare_words(const RunScreen *screen)
 {
-    uint32_t words = 0;
+    const DrawList *list = &screen->figure.still.list;
+    uint32_t words = run_caption_words(screen);
     for (uint32_t i = 0; i < list->items.count; i++) {
         const DrawItem *item = &list->items.items[i];
         if (item->kind == DRAW_TEXT) words += run_count_words(list->chars.items + item->first);
     }
-    return words;
+    return WORDS_MAX - (int)words;
 }
 
-/* A card with too many words leaves out the owners, and then its last rows. */
+/* A card with too many words leaves out the owners, the heading of the charts and what went well, and then its last rows. */
 void run_end_draw(Diagram *diagram, const RunScreen *screen, Rect frame)
 {
     ResultTable table = read_table(screen);
     ShardPalette palette = diagram->palette;
     uint32_t all = table.count;
     draw_card(diagram, screen, &table, frame);
-    while (count_drawn_words(&diagram->list) + run_caption_words(screen) > WORDS_MAX &&
-           (table.has_owners || table.count > 2)) {
-        if (table.has_owners) table.has_owners = false;
+    while (run_end_spare_words(screen) < 0 && (!table.is_brief || table.count > 2)) {
+        if (!table.is_brief) table.is_brief = true;
         else PRINT(table.note, "slotscope explain lists %u more.", all - --table.count);
         diagram_begin(diagram, diagram->metrics, &palette);
         draw_card(diagram, screen, &table, frame);

@@ -122,9 +122,14 @@ static OperationSummary read_summary(const RunScreen *screen)
     return summary;
 }
 
-void end_draw_operation(Diagram *diagram, const RunScreen *screen, Rect *frame, bool is_wide)
+void end_draw_operation(Diagram *diagram, const RunScreen *screen, Rect *frame, bool is_wide,
+                        bool only_problems)
 {
-    OperationSummary summary = read_summary(screen);
+    OperationSummary all = read_summary(screen), summary = {0};
+    for (uint32_t i = 0; i < all.count; i++) {
+        if (all.items[i].is_problem || !only_problems)
+            summary.items[summary.count++] = all.items[i];
+    }
     Point places[ITEMS_MAX];
     TextStyle style = {.size = is_wide ? 22 : TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD};
     Rect room = is_wide ? rect_inset(*frame, 24, 10) : rect_inset(*frame, 12, 5);

@@ -78,10 +78,13 @@ Color strip_served_color(const Diagram *diagram);
 void run_end_draw(Diagram *diagram, const RunScreen *screen, Rect frame);
 /* Outlines the rows of the changes that the figure has, and makes them clickable. */
 void run_end_mark(DrawList *list, RunScreen *screen, Transform to_window);
+/* Returns for how many more words the screen has room beside the end card that has been drawn. */
+int run_end_spare_words(const RunScreen *screen);
 void run_end_content(const RunScreen *screen, Content *content);
 
 /* Draws the results of planned operations, such as migrations, at the top of *frame, and removes that part from it. */
-void end_draw_operation(Diagram *diagram, const RunScreen *screen, Rect *frame, bool is_wide);
+void end_draw_operation(Diagram *diagram, const RunScreen *screen, Rect *frame, bool is_wide,
+                        bool only_problems);
 void end_operation_content(const RunScreen *screen, Content *content);
 
 /* Draws the slots' owners before and after the run. */

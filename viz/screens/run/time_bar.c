@@ -8,7 +8,7 @@
 #define LABEL_HEIGHT 28.0F
 #define AXIS_HEIGHT  26.0F
 #define NAME_WIDTH   92.0F
-#define WORDS_MAX    8U /* in the names of the actions */
+#define WORDS_MAX    8 /* in the names of the actions */
 #define HORIZON      ((SimSpan)30 * SIM_SEC)
 
 /* --- the axis --- */
@@ -109,7 +109,8 @@ static void draw_failed_expectations(RunScreen *screen)
 
 typedef struct ActionNames {
     Rect row, taken[WORDS_MAX];
-    uint32_t count, words;
+    uint32_t count;
+    int spare_words;
 } ActionNames;
 
 static void draw_name(RunScreen *screen, ActionNames *names, const Episode *episode, uint32_t step)
@@ -117,7 +118,7 @@ static void draw_name(RunScreen *screen, ActionNames *names, const Episode *epis
     Diagram *page = &screen->surface->page;
     EpisodeKind kind = episode->kind;
     TextStyle style = {RUN_TEXT_MIN, WEIGHT_SEMIBOLD, .color = page->colors.text2};
-    uint32_t words = run_count_words(episode->label);
+    int words = (int)run_count_words(episode->label);
     if (kind != EPISODE_FAULT && kind != EPISODE_HEALING && kind != EPISODE_JOIN &&
         kind != EPISODE_MIGRATION && kind != EPISODE_HANDOVER)
         return;
@@ -125,11 +126,11 @@ static void draw_name(RunScreen *screen, ActionNames *names, const Episode *epis
     Rect rect = {x, names->row.y, diagram_text_width(page, style, episode->label) + 9,
                  names->row.h};
     if (rect_right(rect) > rect_right(names->row)) rect.x -= rect.w;
-    if (x > rect_right(names->row) || names->words + words > WORDS_MAX ||
+    if (x > rect_right(names->row) || words > names->spare_words ||
         rect_meets_any(rect, names->taken, names->count))
         return;
     names->taken[names->count++] = rect;
-    names->words += words;
+    names->spare_words -= words;
     diagram_label(page, (Point){rect.x + 5, rect.y + 13}, style, "%s", episode->label);
     draw_rect(&page->list, (Rect){x - 1, rect.y + 4, 2, rect.h - 4}, 0, style.color, STROKE_NONE);
     hit_add(&screen->surface->hits, rect, LESSON_GO_TO, step);
@@ -139,7 +140,8 @@ static void draw_name(RunScreen *screen, ActionNames *names, const Episode *epis
  * before the next ones. */
 static void draw_names(RunScreen *screen, Rect row, const Episode *episodes, uint32_t count)
 {
-    ActionNames names = {.row = row};
+    int spare = run_screen_is_end(screen) ? run_end_spare_words(screen) : WORDS_MAX;
+    ActionNames names = {.row = row, .spare_words = spare < WORDS_MAX ? spare : WORDS_MAX};
     for (uint32_t pass = 0; pass < 2; pass++) {
         for (uint32_t i = 0; i < screen->steps.count; i++) {
             uint32_t at = i <= screen->step ? screen->step - i : i;
