@@ -80,8 +80,12 @@ static void append_migration(const FigureInput *input, const RunScreen *screen, 
         return;
     const Episode *shown = run_screen_episode(screen);
     for (uint32_t i = screen->steps.items[screen->step].episode;
-         i > 0 && shown->kind != EPISODE_MIGRATION; i--, shown--) {
-        if (!is_running && shown->kind != EPISODE_SAY && shown->kind != EPISODE_QUESTION) return;
+         i > 0 && (shown->kind != EPISODE_MIGRATION || shown->record == 0); i--, shown--) {
+        bool is_within = is_running || (last->status == MIGRATION_FINISHED &&
+                                        migration_status(last, shown->begin) == MIGRATION_RUNNING);
+        if (!is_within && shown->kind != EPISODE_MIGRATION && shown->kind != EPISODE_SAY &&
+            shown->kind != EPISODE_QUESTION)
+            return;
     }
     if (shown->kind == EPISODE_MIGRATION && shown->record > 0)
         text_append(rows, "migration\t%" PRIu64 "\n", shown->record);
