@@ -65,8 +65,9 @@ static void playback_slows_only_for_messages_that_are_drawn(void)
     bench_command(&bench, RUN_CRASH, N1);
     bench_command(&bench, RUN_VIEW, N5); /* a replica of another shard sees no votes */
     for (uint32_t step = 0; step < 300; step++) {
+        SimTime before = app->time;
         bench_play(&bench, 100);
-        hidden += layer->hides_wave && !app->run.is_holding;
+        hidden += layer->hides_wave && app->time > before; /* the clock also stops for captions */
     }
     /* A wave that is played slowly takes 14 of these steps. */
     CU_ASSERT(hidden > 0 && hidden < 7);

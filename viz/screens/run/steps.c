@@ -30,7 +30,10 @@ static void split_migration(WalkSteps *steps, const Episode *episode, const RunI
         step->slot = *slot;
         reached = slot->steps[slot->count - 1].at;
     }
-    split(steps, reached, slides.middle);
+    /* A migration that is interrupted before its middle also returns from the one slot to all of them. */
+    if (!split(steps, reached, slides.middle) &&
+        migration_status(migration, slides.result) == MIGRATION_RUNNING)
+        split(steps, reached, slides.result);
     /* If the episode covers several migrations, its last step shows the episode's moment, after all of them. */
     bool is_late = migration->end.seq > 0 && moment_is_after(episode->shown, migration->end);
     Moment result = is_late ? episode->shown : slides.result;
