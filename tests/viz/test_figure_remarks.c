@@ -121,7 +121,7 @@ static void a_state_has_the_same_words_in_every_layout(void)
             rows[i].steps);
         open_after(&drawing, steps);
         expect_words(&drawing, RESHARD, rows[i].words);
-        CU_ASSERT(diagram_find(&drawing.still, OBJECT_LABEL, HOST_NONE, "from") != NULL);
+        CU_ASSERT(diagram_find(&drawing.still, OBJECT_SHAPE, HOST_NONE, "progress") != NULL);
         expect_words(&drawing, NARROW_RESHARD, rows[i].words);
         close_drawing(&drawing);
     }

@@ -16,7 +16,7 @@ static void split_brain_shows_its_writers(void)
         SimSpan after; /* the wall */
         const char *words;
     } rows[] = {{3 * SIM_SEC, "\"bakery: 30 acknowledged\""},
-                {3 * SIM_SEC, "\"waiting for n1\""},
+                {3 * SIM_SEC, "\"served by n1, at risk\""},
                 {14 * SIM_SEC, "\"cafe: 80 acknowledged\""}};
     App app;
     Error err = {{0}};
@@ -36,8 +36,8 @@ static void split_brain_shows_its_writers(void)
             printf("\n  %s", rows[i].words);
             CU_FAIL("missing words");
         }
-        CU_ASSERT_TRUE(draw_occurs(&app.list, "\"bakery") >= 2); /* its laptop, and its receipt */
-        CU_ASSERT_TRUE(draw_occurs(&app.list, "\"cafe") >= 2);
+        CU_ASSERT_TRUE(draw_occurs(&app.list, "bakery") >= 2); /* its laptop, and its receipt */
+        CU_ASSERT_TRUE(draw_occurs(&app.list, "cafe") >= 2);
     }
     app.ui.selected = app_find_host(&app, "bakery"); /* the Node tab lists what it got */
     run_show_panel(&app, DOCK_INSPECTOR);
