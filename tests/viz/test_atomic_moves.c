@@ -104,8 +104,8 @@ static void the_stage_tells_stream_pause_and_owner(void)
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, ", and pauses writes.") > 0);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "Writes wait for the switch.") > 0);
     story_view_frame(&play.view, taken + SIM_SEC);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "5,161 slots now") > 0);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "Atomic migration finished") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "5,461 → 5,161") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "300 of 300 slots moved") > 0);
     script_view_close(&play);
 }
 
@@ -116,7 +116,7 @@ static void a_failed_move_says_so(void)
     story_view_frame(&play.view, trace_end(play.view.model.trace) - 2900 * SIM_MS);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "migration stops after") > 0);
     story_view_frame(&play.view, trace_end(play.view.model.trace));
-    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "Atomic migration finished"), 0);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "finished"), 0);
     script_view_close(&play);
 }
 

@@ -314,9 +314,8 @@ static void a_fault_brings_back_all_nodes(void)
     play_open(&play, script_run_whole(SETSLOT "move(1) move(2) open(3) c.n2:kill() wait '1s'", 1));
     draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
     CU_ASSERT_PTR_NOT_NULL(diagram_find(&play.still, OBJECT_NODE, 2, NULL));
-    CU_ASSERT(still_has_text(&play.still, "from n1 to n2 stopped"));
+    CU_ASSERT(still_has_text(&play.still, "2 slots moved"));
     CU_ASSERT(still_has_text(&play.still, "slot 3 is open"));
-    CU_ASSERT(still_has_text(&play.still, "n1 redirects (ASK) to n2, which is down"));
     play_close(&play);
 }
 

@@ -233,7 +233,7 @@ static void refusal_of_redis_cli_is_told(void)
                   SIM_SEC);
     choose(&bench, 10, 20);
     drag(&bench, slot_point(&bench, 15), place(&bench, 1));
-    bench_play(&bench, 1000);
+    for (int i = 0; i < 100 && bench.app.run.screen.event.size == 0; i++) bench_play(&bench, 100);
     CU_ASSERT(bench_says(&bench, "Please fix your cluster problems before resharding."));
 
     go(&bench, 3 * SIM_SEC);

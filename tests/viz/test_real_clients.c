@@ -62,7 +62,7 @@ static void the_inspector_lists_trouble_first(void)
     CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"shop\""), 1); /* in the list of hosts */
     view.ui.selected = REAL_FIRST;
     story_view_tab(&view, DOCK_INSPECTOR, SIM_SEC);
-    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"5 requests waiting for 2.0 s\""), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&view.list, "\"5 waiting for 2.0 s\""), 1);
     CU_ASSERT_TRUE(draw_text_at(&view.list, "GET b").y < draw_text_at(&view.list, "GET a").y);
     story_view_close(&view);
     story_close(&story);

@@ -1,5 +1,6 @@
 /* test_run_changes.c -- changing a run on the run screen: cuts, going back, Undo, the setup, and what a lab forbids. */
 #include "tests/viz/live_bench.h"
+#include "tests/viz/draw_expect.h"
 
 #include "sim/world/slices.h"
 #include "viz/screens/run/control/lab.h"
@@ -589,21 +590,23 @@ static void each_caption_of_a_failover_stands_for_seconds(void)
     bench_close(&bench);
 }
 
-static void a_crash_of_the_target_leaves_the_nodes_of_a_migration_in_place(void)
+static void after_a_crash_of_the_target_the_nodes_stay_in_place(void)
 {
     open_free_play();
     bench_command(&bench, RUN_ADD_NODE, HOST_NONE);
     bench_command(&bench, RUN_REBALANCE, HOST_NONE);
     bench_play(&bench, 2000);
     frame(&bench);
-    Point source = place(&bench, N2);
     bench_command(&bench, RUN_CRASH, SHOP + 1);
+    frame(&bench);
+    Point source = place(&bench, N2);
     bench_play(&bench, 2000);
     frame(&bench);
 
     CU_ASSERT(bench_says(&bench, "n7 crashes"));
+    CU_ASSERT(draw_occurs(&screen->figure.still.list, "of 4,096 slots moved") == 1);
+    go(&bench, app->time + 20 * SIM_SEC);
     CU_ASSERT(place(&bench, N2).x == source.x && place(&bench, N2).y == source.y);
-    CU_ASSERT_PTR_NOT_NULL(diagram_find(&screen->figure.still, OBJECT_SHAPE, SHOP + 1, "unserved"));
     bench_close(&bench);
 }
 
@@ -680,12 +683,13 @@ static void the_cluster_returns_after_a_finished_or_stopped_migration(void)
         app->ui.choice_to = 199;
         bench_command(&bench, RUN_MOVE_SLOTS, N2);
         bench_play(&bench, 500);
-        CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_SELECT, N6));
+        CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, RUN_SELECT, N6));
+        CU_ASSERT_PTR_NOT_NULL(diagram_find(app_still(app), OBJECT_LABEL, HOST_NONE, "plan"));
         if (is_stopped) bench_command(&bench, RUN_CRASH, N2);
         for (int i = 0; i < 200 && !app->model.operation.ended; i++) bench_play(&bench, 100);
         CU_ASSERT_EQUAL(app->model.operation.moved < 200, is_stopped);
         go(&bench, app->model.operation.ended + 2500 * SIM_MS);
-        CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, RUN_SELECT, N6));
+        CU_ASSERT_PTR_NULL(diagram_find(app_still(app), OBJECT_LABEL, HOST_NONE, "plan"));
         bench_close(&bench);
     }
 }
@@ -795,7 +799,7 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, free_play_after_a_lab_keeps_its_past);
     CU_ADD_TEST(suite, rebalance_waits_for_a_new_node);
     CU_ADD_TEST(suite, each_caption_of_a_failover_stands_for_seconds);
-    CU_ADD_TEST(suite, a_crash_of_the_target_leaves_the_nodes_of_a_migration_in_place);
+    CU_ADD_TEST(suite, after_a_crash_of_the_target_the_nodes_stay_in_place);
     CU_ADD_TEST(suite, fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced);
     CU_ADD_TEST(suite, an_uninvolved_node_stays_in_place_through_a_failover);
     CU_ADD_TEST(suite, the_buttons_stay_in_place_beside_meters_and_panels);

@@ -16,16 +16,17 @@ void test_stage_figure_suite(void);
 #define THIRTY                                                                                     \
     "local c = cluster { primaries = 15, replicas = 1, node_timeout = '2s', formed = true }\n"
 
-/* The migration figure draws two nodes, but any node may get the next slots. */
-static void selected_slots_bring_all_nodes_back(void)
+/* Any node may get the next slots, and the selection is drawn on the usual slot bar. */
+static void selected_slots_bring_the_slot_bar_back(void)
 {
     Bench bench;
     bench_open_at(&bench, SIX "wait '3s' c:move_slot(5, c.n2, { pace = '1s' })\n", 6 * SIM_SEC);
-    CU_ASSERT_EQUAL(still_count(app_still(&bench.app), OBJECT_NODE), 2);
+    CU_ASSERT_EQUAL(still_count(app_still(&bench.app), OBJECT_NODE), 6);
     bench.app.ui.has_choice = true;
     bench.app.ui.choice_from = 100;
     bench.app.ui.choice_to = 200;
     frame(&bench);
+    CU_ASSERT(still_count(app_still(&bench.app), OBJECT_RANGE) >= 3);
     for (HostId host = 0; host < 6; host++)
         CU_ASSERT_PTR_NOT_NULL(hit_find(&bench.app.lesson.screen.surface.hits, RUN_SELECT, host));
     bench_close(&bench);
@@ -144,7 +145,7 @@ static void many_shards_have_hues_and_no_early_suspicion(void)
 void test_stage_figure_suite(void)
 {
     CU_pSuite suite = CU_add_suite("stage: figures", NULL, NULL);
-    CU_ADD_TEST(suite, selected_slots_bring_all_nodes_back);
+    CU_ADD_TEST(suite, selected_slots_bring_the_slot_bar_back);
     CU_ADD_TEST(suite, node_lens_draws_beliefs);
     CU_ADD_TEST(suite, client_lens_draws_its_slot_map);
     CU_ADD_TEST(suite, both_owners_show_their_epochs);

@@ -1,5 +1,6 @@
 /* test_walkthrough.c -- the walkthrough as a viewer uses it: playing, keys, the mouse and changes to the run. */
 #include "tests/viz/app_bench.h"
+#include "tests/viz/draw_expect.h"
 
 #include "lua/host/script_slice.h"
 #include "sim/world/slices.h"
@@ -393,7 +394,7 @@ static void drained_sources_stand_in_slot_order_and_are_explained(void)
     work();
     run_seek(app, app->index.facts->migrations.list.items[0].end.time);
     CU_ASSERT(rect_of(RUN_SELECT, 38).x < rect_of(RUN_SELECT, 39).x);
-    CU_ASSERT(has_text(&app_still(app)->list, "has become a replica"));
+    CU_ASSERT(draw_occurs(&app_still(app)->list, "2 are replicas now") == 1);
     bench_close(&bench);
 }
 

@@ -205,7 +205,7 @@ export async function testTouch(setup: Setup): Promise<void> {
   await buttonNamed(page, "Actions for n7").waitFor();
   await tab.checkTouchTargets("free play");
   await page.getByLabel("Menu").tap();
-  await buttonNamed(page, "Script").tap();
+  await page.getByRole("button", { name: "Script", exact: true }).tap();
   await page.locator(".cm-content", { hasText: /add_node/ }).waitFor();
   await tab.picture("script-on-a-phone");
   await tab.close();

@@ -132,6 +132,13 @@ static void draw_side(const Reshard *self, const ReshardSide *side, const char *
                             : bands_count(side->host_count, noun);
     FigureText brief = bands_text("%s: %s → %s", who.chars, before.chars, after.chars);
     FigureText forms[] = {bands_text("%s slots%s", brief.chars, is_one ? "" : " each"), brief, who};
+    uint32_t drained = 0; /* a primary that loses its last slot replicates the target */
+    for (uint32_t i = 0; i < side->host_count && side == &self->sources; i++)
+        drained += figure_node_look(self->input->model, side->hosts[i]).role == NODE_REPLICATES;
+    if (drained > 0 && is_one) forms[0] = bands_text("%s slots; it is a replica now", brief.chars);
+    else if (drained > 0)
+        forms[0] = bands_text("%s slots each; %u %s now", brief.chars, drained,
+                              drained == 1 ? "is a replica" : "are replicas");
     TextStyle style = {figure_is_narrow(self->input) ? RESHARD_TEXT : 20,
                        .color = diagram->colors.text2};
     if (side == &self->targets && !figure_is_narrow(self->input))
@@ -186,7 +193,7 @@ static void draw_all(Reshard *self)
     Rect legend = rect_take_bottom(room, LEGEND_ROW);
     draw_side(self, &self->sources, "source",
               figure_is_narrow(self->input) ? rect_take_bottom(room, LEGEND_ROW)
-                                            : rect_take_left(&legend, legend.w / 2));
+                                            : rect_take_left(&legend, legend.w * 0.55F));
     draw_side(self, &self->targets, "target", legend);
     rect_take_bottom(room, room->h / 20);
     reshard_draw_arrows(self, reshard_draw_nodes(self, *room));

@@ -29,8 +29,7 @@ static void fill_answer(const Model *model, TableTexts *table, const RealNow *no
         text_append(&text, "%u connection%s lost", now->lost, now->lost == 1 ? "" : "s");
         tone = TABLE_DANGER;
     } else if (now->waiting > 0) {
-        text_append(&text, "%u request%s waiting for %.1f s", now->waiting,
-                    now->waiting == 1 ? "" : "s", (double)now->waits / 1e9);
+        text_append(&text, "%u waiting for %.1f s", now->waiting, (double)now->waits / 1e9);
         tone = TABLE_DANGER;
     } else if (reply.size > 0) {
         talk_reply(model, reply, &text);

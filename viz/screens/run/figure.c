@@ -40,9 +40,9 @@ static void choose_slot(FigureInput *input, const SlotWalk *slot)
 {
     uint64_t first = slot->steps[0].at.seq;
     input->kind = FIGURE_MIGRATION;
-    input->area = figure_is_portrait(input) ? portrait_area(input->area)
-                  : figure_is_narrow(input) ? FIGURE_NARROW
-                                            : FIGURE_AREA;
+    input->area = input->area.w < 1.2F * input->area.h ? portrait_area(input->area)
+                  : figure_is_narrow(input)            ? FIGURE_NARROW
+                                                       : FIGURE_AREA;
     input->rows = trace_text(slot->rows);
     input->messages = first > COMMAND_RECORDS ? first - COMMAND_RECORDS : 0;
     input->begin = slot->steps[0].at;

@@ -30,14 +30,20 @@ static void split_migration(WalkSteps *steps, const Episode *episode, const RunI
         step->slot = *slot;
         reached = slot->steps[slot->count - 1].at;
     }
-    /* A migration that is interrupted before its middle also returns from the one slot to all of them. */
-    if (!split(steps, reached, slides.middle) &&
-        migration_status(migration, slides.result) == MIGRATION_RUNNING)
+    const SlotMigration *last = migrations_last(&index->facts->migrations, episode->shown.seq);
+    /* A migration has no middle if it is atomic, has one slot or is interrupted. Its close-up must end all the same. */
+    bool is_close_up = !split(steps, reached, slides.middle) && step;
+    if (is_close_up && last && last != migration) is_close_up = !split(steps, reached, last->begin);
+    else if (is_close_up && migration_status(migration, slides.result) == MIGRATION_RUNNING)
         split(steps, reached, slides.result);
     /* If the episode covers several migrations, its last step shows the episode's moment, after all of them. */
     bool is_late = migration->end.seq > 0 && moment_is_after(episode->shown, migration->end);
     Moment result = is_late ? episode->shown : slides.result;
-    step = split(steps, result, result);
+    Moment done = moment_is_after(migration->end, reached) ? migration->end : reached;
+    step = split(steps,
+                 is_close_up && migration->end.seq > 0 && !moment_is_after(done, result) ? done
+                                                                                         : result,
+                 result);
     if (step) step->is_result = true;
 }
 
