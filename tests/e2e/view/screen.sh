@@ -32,5 +32,5 @@ for folder in examples defects drills experiments; do
     done
 done
 passes "$root/tests/beats/random-screen.lua" --seeds "$runs"
-[ -z "${THOROUGH:-}" ] || passes "$root/tests/beats/random-screen.lua" --set primaries=500
+for primaries in ${THOROUGH:+500 1000}; do passes "$root/tests/beats/random-screen.lua" --set primaries="$primaries"; done
 verdict "screens"

@@ -32,7 +32,7 @@ static void draw_numbers(ProtocolLayer *layer, const Diagram *still, HostId host
     const HostState *process = &layer->model->state.hosts.items[host];
     TextStyle style = {PROTOCOL_TEXT_SIZE, .align = ALIGN_CENTER, .color = diagram->colors.text2,
                        .on = diagram_tinted(diagram)};
-    FigureText lines[2];
+    FigureText lines[2] = {0};
     uint32_t count = 0;
     if (host == layer->ui->selected)
         snprintf(lines[count++].chars, sizeof(lines->chars), "epoch %s",
