@@ -59,44 +59,44 @@ open_window
 xdotool key m # without motion, each node is in its place at once
 
 # The setup: Valkey with a node timeout of 15 s. Then the speed 1/100, so that the picture waits for the next action.
-click 350 27 && click 596 232 && click 472 282 && click 712 382
+click 250 27 && click 596 232 && click 472 282 && click 712 382
 began=$(date +%s)
-click 158 680 && click 140 348
+click 120 696 && click 140 362
 
-click 118 362 && click 218 354
+click 242 432 && click 350 413
 prints "Crash" 'n4:kill'
-click 118 362 && click 218 390
+click 242 432 && click 350 449
 prints "Restart" 'n4:restart'
 
-drag 570 160 570 450
+drag 840 170 840 500
 prints "A drawn cut" 'isolate \{ c.n3, c.n6 \}'
-click 1038 504
+click 1208 307
 prints "Heal" ':heal\(\)'
 holds "the speed 1/100 has no effect" is_true "$(time_of heal) - $(time_of kill) <= ($(date +%s) - $began + 1) / 100"
 
 # One node's view has that node's table beside it, and a click on Details closes the panel again.
-click 415 220 && click 515 464
+click 640 268 && click 750 501
 xdotool key k
 prints "The selection of a node's view" 'n2:kill'
 xdotool key Escape sleep 0.3 key Escape sleep 0.3
-click 1115 504
+click 792 26
 prints "Undo" 'undone'
 
 # An action in the past replaces the later ones.
-drag 900 668 300 668
-click 711 362 && click 811 354
+drag 900 693 300 693
+click 1036 432 && click 900 413
 prints "An action in the past" 'rewound'
 prints "An action in the past" 'n6:kill'
 holds "the action is not in the past" is_true "$(time_of n6:kill) <= $(time_of n4:kill)"
 
-click 158 680 && click 140 312
-click 750 504
+click 120 696 && click 140 326
+click 684 26
 prints "Add a node" 'add_node.*node_timeout = "15s"'
-drag 100 140 767 235
+drag 100 136 1086 268
 prints "Dragged slots" '(reshard|move).*n7'
 
 # Only the setup of five shards has a node n10, which is the last host before the client.
-click 350 27 && click 416 82 && click 712 382
+click 250 27 && click 416 82 && click 712 382
 xdotool key shift+Tab sleep 0.3 key shift+Tab sleep 0.3 key k
 prints "A setup of five shards" 'n10:kill'
 xdotool key ctrl+q
