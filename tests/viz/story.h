@@ -10,6 +10,7 @@
 #include "sim/trace/state/state.h"
 #include "sim/trace/trace.h"
 #include "viz/panels/dock/tabs.h"
+#include "viz/screens/lesson/screen.h"
 #include "viz/screens/run/screen.h"
 
 #define STORY_SETS_MAX 32

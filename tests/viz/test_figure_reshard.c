@@ -287,7 +287,8 @@ static void moves_without_a_plan_are_drawn_and_can_be_clicked(void)
     CU_ASSERT(still_has_text(&play.still, "21 slots moved") &&
               !still_has_text(&play.still, "plan"));
     CU_ASSERT(still_has_text(&play.still, "5,461 → 5,440"));
-    Point at = rect_center(diagram_find(&play.still, OBJECT_SHAPE, 1, RESHARD_MOVING)->bounds);
+    Point at =
+        rect_center(diagram_find(&play.still, OBJECT_SHAPE, HOST_NONE, RESHARD_MOVING)->bounds);
     CU_ASSERT_EQUAL(reshard_slot_at(&play.still, at), 710);
     CU_ASSERT_EQUAL(reshard_slot_at(&play.still, (Point){at.x + 50, at.y}), -1);
     CU_ASSERT(slot_walk_find(&play.index, play.migration, 710, &walk));

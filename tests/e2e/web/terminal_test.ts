@@ -158,7 +158,7 @@ async function checkPhone(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, PHONE),
     { page } = tab;
   await tab.open("free-play");
-  await press(page, "Terminal");
+  await useMenu(page, "Terminal");
   await enter(page, "redis-cli -h n1 cluster nodes", "myself");
   assert.doesNotMatch(await row(page, "myself").innerText(), /[0-9a-f]{40}/);
   await useMenu(page, "Show full IDs and times");

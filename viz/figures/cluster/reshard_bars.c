@@ -98,7 +98,7 @@ static void draw_runs(const Bar *bar, bool moving)
                 &rect, fminf(fmaxf(roundf(rect.h * moving_share(bar, rect)), 3), rect.h));
         if (moving) {
             DiagramObject *object =
-                diagram_object(self->diagram, OBJECT_SHAPE, owners[slot], RESHARD_MOVING);
+                diagram_object(self->diagram, OBJECT_SHAPE, HOST_NONE, RESHARD_MOVING);
             object->id += slot * BAR_COUNT + bar->which;
             object->state = bar->which;
             object->first_slot = (uint16_t)slot;
@@ -196,7 +196,7 @@ static bool draw_unserved(const Bar *bar)
         Rect rect = {slot_x(bar->rect, range->first), bar->rect.y, 0, bar->rect.h};
         rect.w = slot_x(bar->rect, range->last + 1U) - rect.x;
         if (range->state < SERVICE_PAUSED || rect.w < 2) continue;
-        diagram_object(diagram, OBJECT_SHAPE, range->host, "unserved")->id += range->first;
+        diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "unserved")->id += range->first;
         symbol_availability(diagram, rect, range_state_of(range->state), COLOR_NONE);
         has_any = true;
     }

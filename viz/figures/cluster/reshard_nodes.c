@@ -154,7 +154,7 @@ static void draw_unnamed(Diagram *diagram, NodeLook look, Rect rect)
     object->state = look.role | (look.is_down ? NODE_STATE_DOWN : 0);
     object->bounds = rect;
     Color edge = look.is_down ? diagram->colors.ghost : diagram_stroke(diagram, look.shard);
-    draw_rect(&diagram->list, rect, rect.h / (look.role == NODE_REPLICATES ? 2 : 6),
+    draw_rect(&diagram->list, rect, rect.h / (look.role == NODE_REPLICATES ? 2.0F : 6.0F),
               object->state == NODE_OWNS_SLOTS ? diagram_fill(diagram, look.shard) : COLOR_NONE,
               stroke_solid(edge, fminf(rect.h / 6, 2)));
     if (look.is_down)
