@@ -444,7 +444,7 @@ void bands_draw_bar(Bands *self, Band *band)
     if (is_gathered(self)) gather(self, &segments, band->bar);
     /* The narrowest segments overlap their neighbours, so they are drawn last. */
     for (uint32_t i = 0; i < 2 * segments.count; i++) {
-        Segment *segment = &segments.items[i % segments.count];
+        Segment *segment = &segments.items[i < segments.count ? i : i - segments.count];
         ServiceState state = segment->range.state;
         if (!is_gathered(self))
             segment->rect = range_rect(band->bar, segment->range.first, segment->range.last);

@@ -182,6 +182,8 @@ void bands_draw_footer(Bands *self)
 {
     const Model *model = self->model;
     const Vantages *vantages = &self->bands->vantages;
+    if (self->is_zoomed)
+        put(self, "zoom", (Remark){TONE_PLAIN, {bands_text("%s", self->diagram->zoom_title)}});
     put_keys(self);
     uint32_t unowned = SLOT_COUNT;
     for (uint32_t i = 0; i < self->owning_shards; i++) unowned -= self->shards.items[i].slots;

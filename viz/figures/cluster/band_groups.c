@@ -47,10 +47,10 @@ static Condition condition_of(const Bands *self, const Member *member)
     }
     if (member->look.is_down) return member->is_silent ? REPLICA_DOWN : CONDITION_KINDS;
     if (member->side > 0) return REPLICA_CUT_OFF;
-    if (!member->is_silent && bands_primary(self, member) == owner &&
-        (owner->is_silent || owner->side > 0))
-        return owner->flag == FLAG_FAIL && !self->input->is_question ? REPLICA_NOT_ELECTED
-                                                                     : REPLICA_WAITING;
+    bool is_due = owner->flag == FLAG_FAIL && !self->input->is_question;
+    if (!member->is_silent && (owner->is_silent || owner->side > 0) &&
+        bands_primary(self, member) == owner)
+        return is_due ? REPLICA_NOT_ELECTED : REPLICA_WAITING;
     return member->was_replica ? CONDITION_KINDS : PRIMARY_DEMOTED;
 }
 

@@ -51,7 +51,7 @@ static float place_head(const Bands *self, Band *band, float top)
     for (uint32_t i = 0; i < self->band_count; i++) has_words &= !self->bands[i].has_clients;
     has_words |= band->has_clients;
     if (has_meter && !is_beside) rect_take_top(&room, self->meter.h);
-    float title = is_beside ? 52 : self->is_tight ? 36 : 44;
+    float title = is_beside ? 52.0F : self->is_tight ? 36.0F : 44.0F;
     band->header = band->title =
         rect_take_top(&room, title + (has_words && !self->is_tight ? 14.0F : 0.0F));
     band->title.h = title;
@@ -127,7 +127,8 @@ static void count_cells(Bands *self, Grid *grid)
 {
     const Member *longest = self->members.items;
     for (uint32_t i = 0; i < 2 * self->members.count; i++) {
-        Member *member = &self->members.items[i % self->members.count];
+        Member *member =
+            &self->members.items[i < self->members.count ? i : i - self->members.count];
         uint16_t column = bands_column(self, member);
         if (column == INDEX_NONE || member->was_owner != (i < self->members.count)) continue;
         uint16_t *counts = grid->counts[column][member->band];
@@ -291,7 +292,7 @@ static int by_value(const void *a, const void *b)
 static void place_nodes(Bands *self, const Grid *grid)
 {
     uint16_t used[BAND_COLUMNS_MAX][BANDS_MAX][BAND_ROWS_MAX] = {0};
-    int order[HOSTS_MAX];
+    int order[HOSTS_MAX] = {0};
     for (uint32_t i = 0; i < self->members.count; i++) {
         const Member *member = &self->members.items[i];
         order[i] = (int)(((member->was_owner ? 0U : HOSTS_MAX) + member->home) * HOSTS_MAX +

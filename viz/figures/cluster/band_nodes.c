@@ -80,7 +80,7 @@ static Color draw_mark(const Bands *self, const Member *member, Color hue)
         diagram_object(self->diagram, OBJECT_NODE, member->look.host, member->look.name);
     object->state = member->look.role | (member->look.is_down ? NODE_STATE_DOWN : 0);
     object->bounds = member->rect;
-    object->zoom = bands_zoom_of(self, &self->shards.items[member->shard]);
+    if (!member->has_name) object->zoom = bands_zoom_of(self, &self->shards.items[member->shard]);
     return draw_symbol(self->diagram, symbol_of(self, member), member->rect, hue);
 }
 
@@ -101,9 +101,7 @@ static void draw_named(const Bands *self, const Member *member)
     while (look.name_size > BAND_TEXT && diagram_node_width(diagram, look, 0) + 8 > rect.w)
         look.name_size--;
     if (symbol < SYMBOL_REPLACED || symbol >= SYMBOL_DOWN) {
-        DiagramObject *object = diagram_node(diagram, look, rect_center(rect), rect.h);
-        object->bounds = rect;
-        object->zoom = bands_zoom_of(self, &self->shards.items[member->shard]);
+        diagram_node(diagram, look, rect_center(rect), rect.h)->bounds = rect;
         return;
     }
     Color inside = draw_mark(self, member, COLOR_NONE);

@@ -105,8 +105,8 @@ static Remark election_remark(const Bands *self, const Member *member)
 static Remark flag_remark(const Member *member)
 {
     if (!member->flag) return (Remark){0};
-    return member->flag == FLAG_FAIL ? (Remark){TONE_HARM, {{"marked FAIL"}, {"FAIL"}}}
-                                     : (Remark){TONE_PLAIN, {{"suspected"}}};
+    if (member->flag == FLAG_FAIL) return (Remark){TONE_HARM, {{"marked FAIL"}, {"FAIL"}}};
+    return (Remark){TONE_PLAIN, {{"suspected"}}};
 }
 
 static Remark role_remark(const Bands *self, const Member *member)
@@ -288,7 +288,7 @@ static void draw_writes(Bands *self, bool are_lost, uint64_t *done)
     bool are_few = bitset_count(hosts, BITSET_WORDS_HOSTS) <= (are_lost ? 1U : 2U);
     for (uint32_t host = bitset_next(hosts, HOSTS_MAX, 0); host < HOSTS_MAX && are_few;
          host = bitset_next(hosts, HOSTS_MAX, host + 1)) {
-        const Member *member = bands_member(self, host);
+        const Member *member = &self->members.items[self->member_of[host]];
         Remark note = data_remark(self, member);
         if (!member->has_name || !draw_note(self, member, &note)) continue;
         total -= count_writes(self, member, are_lost);
