@@ -80,9 +80,13 @@ void run_time_caption(App *app, uint32_t wall_ms)
     if (begin != run->episode_begin) run->slowed_ms = 0;
     run->episode_begin = begin;
     if (wall_ms == 0) return;
-    run->screen.step_caption.shown_ms += wall_ms;
+    StepCaption *caption = &run->screen.step_caption;
+    caption->shown_ms += wall_ms;
     run_caption_read(&run->screen);
-    run->screen.step_caption.is_playing = true;
+    /* A user who starts playback in the middle of a step does not wait for its caption. */
+    if (!caption->is_playing && app->time > caption->begin.time + EPISODES_DELAY)
+        caption->shown_ms = run_caption_reading_ms(&run->screen);
+    caption->is_playing = true;
 }
 
 void run_measure_speed(App *app, SpeedSample frame)

@@ -188,8 +188,8 @@ FigureText controls_clock(const RunScreen *screen)
 {
     const WalkStep *step = &screen->steps.items[screen->step];
     int64_t speed = screen->ui->speed_permille;
-    bool is_short = step->end.time - step->begin.time < SIM_SEC / 2 && !run_screen_is_end(screen) &&
-                    !screen->is_endless;
+    bool is_short = step->end.time - step->begin.time < SIM_SEC / 2 &&
+                    screen->step + 1 < screen->steps.count && !screen->is_endless;
     bool is_exact = is_short || run_screen_slot(screen) || (speed > 0 && speed <= 100);
     bool is_slowed = screen->protocol.model && protocol_is_in_wave(&screen->protocol);
     FigureText text;

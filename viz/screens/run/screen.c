@@ -76,11 +76,11 @@ static RunLayout phone_layout(RunScreen *screen)
     bool has_buttons = !screen->surface->is_export;
     Rect room = rect_inset(screen->grid, 8, 4);
     RunLayout layout = {.is_phone = true};
-    layout.title = rect_inset(rect_take_top(&room, RUN_BUTTON + 2), 20, 1);
-    layout.buttons = rect_inset(rect_take_top(&room, has_buttons ? RUN_BUTTON + 4 : 4), 0, 2);
-    layout.steps = rect_take_bottom(&room, has_buttons ? STEP_BUTTON : 0);
-    layout.bar = rect_inset(rect_take_bottom(&room, screen->ui->question_open ? 170 : 34), 8, 0);
-    layout.caption = rect_inset(rect_take_bottom(&room, 98), 8, 3);
+    layout.title = rect_inset(rect_take_top(&room, screen->setup[0] ? RUN_BUTTON : 26), 20, 0);
+    layout.buttons = rect_inset(rect_take_top(&room, has_buttons ? RUN_BUTTON + 2 : 4), 0, 2);
+    layout.steps = rect_take_bottom(&room, has_buttons ? STEP_BUTTON + 2 : 0);
+    layout.bar = rect_inset(rect_take_bottom(&room, screen->ui->question_open ? 170 : 33), 8, 0);
+    layout.caption = rect_inset(rect_take_bottom(&room, 94), 8, 1);
     if (screen->ui->has_panel)
         screen->panel = rect_inset(rect_take_bottom(&room, room.h * 0.6F), 0, 4);
     layout.figure = rect_inset(room, FIGURE_BLEED, 8);
@@ -120,7 +120,7 @@ static void draw_titles(RunScreen *screen, Rect row, bool is_phone)
         diagram_text_width(page, style, title) + diagram_text_width(page, style, second) + 16 <
         row.w;
     bool is_stacked = !fits && second[0] && !is_phone && !screen->setup[0];
-    if (!fits) style.size = RUN_TEXT_MIN;
+    if (!fits) style.size -= 2;
     if (is_stacked) row.y += 11;
     take_label(page, is_stacked ? &upper : &row, style, title);
     draw_row(screen, controls_add_setup, &row, ALIGN_LEFT);
@@ -137,7 +137,7 @@ static void draw_header(RunScreen *screen, RunLayout *layout)
     char beat[32];
     snprintf(beat, sizeof(beat), "Beat %u", screen->step + 1);
     if (screen->surface->is_export) take_label(page, row, style, beat);
-    if (screen->surface->is_export || layout->is_phone)
+    if (screen->surface->is_export)
         take_label(page, row, (TextStyle){style.size, .is_mono = true, .align = ALIGN_RIGHT},
                    controls_clock(screen).chars);
     if (screen->surface->is_export && screen->speed > 0 && screen->speed < 0.8)
@@ -145,7 +145,6 @@ static void draw_header(RunScreen *screen, RunLayout *layout)
     draw_row(screen, controls_add_panels, buttons, ALIGN_RIGHT);
     rect_take_right(buttons, 16);
     draw_row(screen, controls_add_actions, buttons, layout->is_phone ? ALIGN_LEFT : ALIGN_RIGHT);
-    if (layout->is_phone) draw_row(screen, controls_add_context, row, ALIGN_RIGHT);
 
     draw_titles(screen, *row, layout->is_phone);
 }
@@ -220,13 +219,16 @@ static void draw_transport(RunScreen *screen, RunLayout *layout)
     }
     if (!layout->is_phone) rect_take_left(&bar, surface->is_export ? 8 : 240);
     Rect context = {bar.x, bar.y - 4, bar.w, 30};
-    if (!layout->is_phone) draw_row(screen, controls_add_context, &context, ALIGN_RIGHT);
-    if (!screen->hides_time_bar) time_bar_draw(screen, bar, bar.w - context.w);
+    draw_row(screen, controls_add_context, layout->is_phone ? &bar : &context, ALIGN_RIGHT);
+    if (!screen->hides_time_bar) time_bar_draw(screen, bar, fmaxf(bar.w - context.w, 0));
     if (surface->is_export) return;
     if (layout->is_phone) {
         Point play = rect_center(rect_take_left(row, 48));
         draw_play_and_speed(surface, screen->ui, controls_speed(screen).chars, play,
-                            rect_inset(*row, 0, 6));
+                            rect_take_bottom(row, 30));
+        diagram_label(&surface->page, (Point){row->x + 12, rect_center(*row).y},
+                      (TextStyle){TEXT_SIZE_DENSE, .is_mono = true}, "%s",
+                      controls_clock(screen).chars);
     } else {
         run_transport_draw(surface, screen->ui, controls_clock(screen).chars,
                            controls_speed(screen).chars, screen->grid.h);

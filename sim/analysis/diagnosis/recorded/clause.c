@@ -8,6 +8,7 @@
 #include "sim/base/slice.h"
 
 #define ZONES_MAX 3U
+#define MANY      20U
 
 /* --- hosts --- */
 
@@ -135,7 +136,8 @@ static void append_subject(const TraceState *state, const Subject *subject, uint
             text_append(out, "%s ", noun);
         list_names(&list, subject->nodes, items);
     } else if (subject->omits_count && subject->zone_count == 0) {
-        text_append(out, "several %s", noun ? noun : "nodes");
+        text_append(out, "%s %s", subject->node_count >= MANY ? "many" : "several",
+                    noun ? noun : "nodes");
         end_item(&list);
     } else if (subject->node_count < subject->total) {
         text_append(out, "%s of %s %s %s", count_text(subject->node_count).chars,

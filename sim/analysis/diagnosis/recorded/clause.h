@@ -43,7 +43,7 @@ typedef struct Clause {
     uint32_t totals[2];
     bool is_paired, names_zones;
     bool
-        omits_counts; /* nodes that are not named are "several", because their number still grows */
+        omits_counts; /* nodes that are not named are "several" or "many", as their number still grows */
     uint32_t names_max; /* the most hosts to list by name; 0 means CLAUSE_NAMES_MAX */
 } Clause;
 
