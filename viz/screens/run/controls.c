@@ -62,6 +62,8 @@ FigureText controls_state(const RunScreen *screen)
 {
     TraceRecord record;
     const Model *model = model_of(screen);
+    const char *zoom = cluster_zoom_title(&screen->figure.still);
+    if (zoom) return figure_text(trace_text(zoom));
     if (screen->is_paused_lesson) return (FigureText){"Lesson paused"};
     if (model->state.step_seq == 0 || screen->is_endless) return (FigureText){""};
     trace_get(model->trace, model->state.step_seq, &record);

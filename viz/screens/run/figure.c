@@ -36,11 +36,11 @@ static Rect portrait_area(Rect room)
     return area;
 }
 
-static void choose_slot(FigureInput *input, const SlotWalk *slot)
+static void choose_slot(FigureInput *input, const SlotWalk *slot, Rect room)
 {
     uint64_t first = slot->steps[0].at.seq;
     input->kind = FIGURE_MIGRATION;
-    input->area = input->area.w < 1.2F * input->area.h ? portrait_area(input->area)
+    input->area = input->area.w < 1.2F * input->area.h ? portrait_area(room)
                   : figure_is_narrow(input)            ? FIGURE_NARROW
                                                        : FIGURE_AREA;
     input->rows = trace_text(slot->rows);
@@ -224,7 +224,7 @@ static Rect draw_cluster(RunScreen *screen, FigureInput input, Rect room)
         area = area_for(screen, room, screen->figure.terminal ? FIGURE_TERMINAL.h : FIGURE_AREA.h);
         input = live_figure_input(&screen->figure, screen->source, area);
     } else {
-        if (slot) choose_slot(&input, slot);
+        if (slot) choose_slot(&input, slot, room);
         else choose_cluster(&input, screen);
         figure_input_prepare(&input);
         if (slot) area = input.area;

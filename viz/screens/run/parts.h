@@ -36,7 +36,7 @@ FigureText controls_speed(const RunScreen *screen); /* the label of the speed's 
 /* Adds the buttons for the previous and the next step, or that back to a paused lesson. */
 void controls_add_steps(const RunScreen *screen, Content *content);
 FigureText controls_clock(const RunScreen *screen);
-/* Returns "Lesson paused", the script's current `step`, or "". */
+/* Returns the shards that are zoomed in on, "Lesson paused", the script's current `step`, or "". */
 FigureText controls_state(const RunScreen *screen);
 
 /* Adds Heal, Fix or Rebalance if the cluster needs it, and if the stage does not have its button. */
