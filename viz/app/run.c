@@ -377,6 +377,8 @@ static void write_status(App *app)
                  learner_replayed_percent(app));
     else if (app->ui.is_served && app->ui.paused)
         snprintf(status, size, "Paused: the real clients wait");
+    else if (app->ui.is_served && run->screen.cpu_limit > 0)
+        snprintf(status, size, "Slower than real time");
     else if (is_seeking(run) || run->target.is_set) snprintf(status, size, "Seeking");
     else if (run->wants_time && run->wanted_time < SIM_TIME_MAX)
         snprintf(status, size, "%s: %.1f of %.1f s", work, read, (double)run->wanted_time / 1e9);

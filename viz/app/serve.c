@@ -97,9 +97,14 @@ static int work(void *self, Shell *shell)
     uint64_t busy =
         serving->left_at ? shell->wall.milliseconds(shell->wall.state) - serving->left_at : 0;
     uint32_t frame_ms = 3 * busy > FRAME_MS ? (uint32_t)(3 * busy) : FRAME_MS;
-    if (!serve_frame(serving->app, serving->gateway, frame_ms, &shell->problem))
-        shell->wants_quit = true;
-    serving->left_at = shell->wall.milliseconds(shell->wall.state);
+    App *app = serving->app;
+    SimTime before = source_end(&app->source);
+    if (!serve_frame(app, serving->gateway, frame_ms, &shell->problem)) shell->wants_quit = true;
+    uint64_t now = shell->wall.milliseconds(shell->wall.state);
+    uint32_t ms = serving->left_at ? (uint32_t)(now - serving->left_at) : 0;
+    if (!app->ui.paused && !app->ui.question_open)
+        run_measure_speed(app, (SpeedSample){ms * SIM_MS, source_end(&app->source) - before, ms});
+    serving->left_at = now;
     return 0;
 }
 

@@ -59,7 +59,7 @@ typedef enum ViewAction {
     RUN_FASTER, /* 1 or -1 */
     RUN_ZOOM,
     RUN_TRUTH, /* ends one node's view */
-    RUN_LEAVE, /* leads from that view to the tour, or after the tour to the course */
+    RUN_LEAVE, /* leads a newcomer to the tour, or after the tour to the course */
     RUN_TOGGLE_MESSAGES,
     RUN_EXAMINE, /* the key of a message on the stage (message.h) */
     RUN_TOGGLE_DATA,

@@ -36,7 +36,8 @@ void controls_add_setup(const RunScreen *screen, Content *content)
 
 void controls_add_actions(const RunScreen *screen, Content *content)
 {
-    content_add_switch(content, "Cut", RUN_CUT_MODE, 0, screen->cut.is_choosing);
+    content_add_switch(content, "Cut", RUN_CUT_MODE, screen->cut.is_choosing ? CUT_CANCEL : 0,
+                       screen->cut.is_choosing);
     if (!is_narrow(screen)) content_add_button(content, "Add a node", RUN_ADD_NODE, 0);
     content_add_button(content, "Undo", screen->can_undo ? RUN_UNDO : 0, 0);
     add_menu(content, "More", MENU_CLUSTER);
@@ -93,7 +94,8 @@ void run_screen_add_views(const RunScreen *screen, Content *content)
 {
     uint32_t zoom;
     content_add_switch(content, "Messages", RUN_TOGGLE_MESSAGES, 0, !screen->hides_protocol);
-    if (cluster_zoom_default(&screen->figure.still, &zoom))
+    if (screen->ui->question_open) controls_add_context(screen, content);
+    if (!screen->is_zoomed && cluster_zoom_default(&screen->figure.still, &zoom))
         content_add_button(content, "Zoom in", RUN_ZOOM, 0);
     else if (screen->is_endless && !screen->ui->has_panel)
         content_add_switch(content, "Stored keys", RUN_TOGGLE_DATA, 0, screen->shows_data);
