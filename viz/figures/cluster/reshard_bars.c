@@ -81,7 +81,6 @@ static float moving_share(const Bar *bar, Rect rect)
 static void draw_runs(const Bar *bar, bool moving)
 {
     const Reshard *self = bar->reshard;
-    const HostId *owners = self->owners[bar->which];
     float painted = 0; /* right edge so far; several slot ranges may share a pixel */
     for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {
         end = end_of_run(self, bar->which, slot);
