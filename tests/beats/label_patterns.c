@@ -115,8 +115,8 @@ static const LabelPattern patterns[] = {
         FLAG_FAIL),
     SET("# primary is cut off|# primaries are cut off", AT_LEAST, is_primary, 0),
     SET("# replica is cut off|# replicas are cut off", AT_LEAST, is_replica, 0),
-    SET("# waiting|# replica waits|# replicas wait|# replica is not elected|# replicas are not "
-        "elected|# not "
+    SET("# waiting|# replica waits|# replicas wait|# replica is not yet elected|# replicas are not "
+        "elected|# not yet "
         "elected",
         AT_LEAST, lacks_primary, 0),
     SET("# down", AT_LEAST, is_down, 0),
@@ -140,6 +140,12 @@ static const LabelPattern patterns[] = {
     HEADER("#* no reply|#* new keys wait|no reply|no reply for @", matches_bar, RANGE_WAITING),
     HEADER("#* refused|all #* refused|refused|refused for @|refused by @|no owner", matches_bar,
            RANGE_REFUSED),
+    HEADER("all slots are refused", refuses_all, 0),
+    HEADER("no majority", fails_because, REASON_MINORITY),
+    HEADER("a primary is marked FAIL", fails_because, REASON_FAILED_OWNER),
+    HEADER("a slot has no owner", fails_because, REASON_UNCOVERED),
+    HEADER("just started", fails_because, REASON_STARTING),
+    HEADER("just rejoined", fails_because, REASON_REJOIN_DELAY),
     HEADER("earlier requests still wait", has_waiting_requests, 0)};
 
 /* --- matching --- */

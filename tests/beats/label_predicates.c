@@ -470,6 +470,23 @@ bool matches_bar(const Claim *claim)
                : is_number(claim, 0, (uint64_t)slots);
 }
 
+bool refuses_all(const Claim *claim)
+{
+    return claim->label->bar[RANGE_REFUSED] == SLOT_COUNT;
+}
+
+/* The argument is the reason of a node that refuses. A client can also reach a node of another side. */
+bool fails_because(const Claim *claim)
+{
+    for (uint32_t i = 0; i < claim->state->hosts.count; i++) {
+        const HostState *process = process_of(claim, (HostId)i);
+        if (is_running(claim, (HostId)i) && process->state == STATE_FAIL &&
+            process->observed.reasons[DECISION_STATE].id == claim->argument)
+            return true;
+    }
+    return false;
+}
+
 /* The waiting requests are counted once in each tick. */
 bool has_waiting_requests(const Claim *claim)
 {

@@ -44,7 +44,7 @@ HostPredicate is_down, is_frozen, has_condition, is_silent, has_exited, has_rest
     has_link_fault, is_in_zone, is_down_as, is_member, is_replica, is_primary, is_promoted,
     is_demoted, reaches_no_majority;
 
-LabelPredicate counts_shards, counts_voters, are_cut_off, matches_bar, has_waiting_requests,
-    reaches_two_sides, has_isolated_client, has_zones, has_stalled;
+LabelPredicate counts_shards, counts_voters, are_cut_off, matches_bar, refuses_all, fails_because,
+    has_waiting_requests, reaches_two_sides, has_isolated_client, has_zones, has_stalled;
 
 #endif

@@ -99,7 +99,7 @@ static void each_state_has_its_words(void)
         {SIX "cut(c:client { name = 'mail', rate = 9 }, c.n2)", {"shop", "no reply for mail"}},
         {SIX "c.n5:failover()", {"new primary", "now replicates n5"}},
         {SIX "for i = 1, 6 do c[i]:call 'CLUSTER DELSLOTSRANGE 0 2999' end",
-         {"no owner", "all 16,384 slots are refused"}},
+         {"no owner", "refused: a slot has no owner"}},
         {SIX "cluster { name = 'm', primaries = 4, formed = true }", {"Cluster 1", "Cluster 2"}},
         {SIX "for m in ('abcd'):gmatch '.' do c = cluster { name = m, formed = true } end "
              "isolate(c[1])",
@@ -203,7 +203,9 @@ static void later_stages_of_a_fault_have_their_words(void)
         {SIX "c.n4:kill() for _, n in ipairs(c:running()) do n:call('CLUSTER FORGET ' .. "
              "c.n4:id()) end",
          "removed"},
-        {CLUSTER("primaries = 12") "c.n1:kill()", "all 16,384 slots are refused"},
+        {CLUSTER("primaries = 12") "c.n1:kill()",
+         "all slots are refused: a primary is marked FAIL"},
+        {SIX "isolate { c.n1, shop }", "refused by n1: no majority"},
         {SIX "isolate { c.n1, shop }", "only here"},
         {SIX "c.n4:restart { wipe = true }", "a new ID"},
         {SIX "c.n4:restart { wipe = true }", "no slots"},
@@ -519,7 +521,7 @@ static void marks_change_in_place_and_only_the_affected_turn_orange(void)
     static const char *const labels[] = {"12 primaries are cut off",
                                          "12 replicas wait",
                                          "12 primaries are suspected",
-                                         "12 replicas are not elected",
+                                         "12 replicas are not yet elected",
                                          "12 new primaries",
                                          "12 old primaries",
                                          "70% refused"};

@@ -183,6 +183,28 @@ static Segment widest_run(const Segments *segments, ServiceState state)
 
 /* --- labels --- */
 
+/* Returns the recorded reason of the nodes that reply CLUSTERDOWN to these clients, if they agree on one; else NULL. */
+static const char *refusal_reason(const Bands *self, const Availability *availability)
+{
+    ReasonId common = REASON_NONE;
+    for (uint32_t i = 0; i < availability->ranges.count && !self->input->is_question; i++) {
+        const ServiceRange *range = &availability->ranges.items[i];
+        const Member *member = bands_member(self, range->host);
+        if (!member || range->result != RESULT_CLUSTERDOWN) continue;
+        ReasonId own = bands_reason(self, member, DECISION_STATE);
+        if (own == REASON_NONE || (common != REASON_NONE && own != common)) return NULL;
+        common = own;
+    }
+    switch ((int)common) {
+    case REASON_MINORITY: return "no majority";
+    case REASON_FAILED_OWNER: return "a primary is marked FAIL";
+    case REASON_UNCOVERED: return "a slot has no owner";
+    case REASON_STARTING: return "just started";
+    case REASON_REJOIN_DELAY: return "just rejoined";
+    default: return NULL;
+    }
+}
+
 static Remark describe_state(const Bands *self, const Band *band, ServiceRange range)
 {
     const Vantage *vantage = band->vantages.items;
@@ -194,8 +216,8 @@ static Remark describe_state(const Bands *self, const Band *band, ServiceRange r
         200 * slots < SLOT_COUNT
             ? bands_count(slots, "slot")
             : bands_text("%u%%", availability_percent(&vantage->availability, range.state));
-    Remark label = {.forms = {[1] = bands_text("%s", word)}};
-    FigureText *full = label.forms;
+    Remark label = {.forms = {[2] = bands_text("%s", word)}};
+    FigureText *full = &label.forms[1];
     if (self->owning_shards == 0 && !band->has_clients) return (Remark){.forms = {{"no owner"}}};
     if (slots == vantage->availability.partial[range.state])
         *full =
@@ -213,6 +235,15 @@ static Remark describe_state(const Bands *self, const Band *band, ServiceRange r
         *full = bands_text("%s by %s", word, host->look.name);
     if (band->vantages.count > 1 && range.state != SERVICE_SERVED)
         *full = bands_text("%s for %s", word, vantage->clients[0].name);
+    const char *reason =
+        range.state == SERVICE_REFUSED ? refusal_reason(self, &vantage->availability) : NULL;
+    if (reason)
+        label.forms[0] =
+            bands_text("%s: %s",
+                       self->is_narrow || !full->chars[0]                 ? word
+                       : slots == SLOT_COUNT && band->vantages.count == 1 ? "all slots are refused"
+                                                                          : full->chars,
+                       reason);
     return label;
 }
 
@@ -253,17 +284,17 @@ static void draw_state(Bands *self, const Band *band, const Segments *segments, 
 {
     Diagram *diagram = self->diagram;
     Remark label = describe_state(self, band, run.range);
-    for (uint32_t i = 0; i < (run.range.state == SERVICE_SERVED ? 2U : 6U); i++) {
-        const char *text = label.forms[i % 2].chars;
-        TextStyle style = style_on(self, &run, i < 2);
+    for (uint32_t i = 0; i < (run.range.state == SERVICE_SERVED ? 3U : 9U); i++) {
+        const char *text = label.forms[i % 3].chars;
+        TextStyle style = style_on(self, &run, i < 3);
         style.size = self->is_narrow || self->is_tight || run.rect.w < 240 ? BAND_TEXT : 22;
         style.weight = WEIGHT_BOLD;
         style.align = ALIGN_CENTER;
         float width = diagram_text_width(diagram, style, text) + (self->is_narrow ? 6.0F : 16.0F);
         const float lefts[] = {rect_center(run.rect).x - width / 2, rect_right(run.rect),
                                run.rect.x - width};
-        Rect plate = {lefts[i / 2], run.rect.y + 4, width, run.rect.h - 8};
-        if ((i < 2 ? width > run.rect.w : !hides_little(segments, plate)) ||
+        Rect plate = {lefts[i / 3], run.rect.y + 4, width, run.rect.h - 8};
+        if ((i < 3 ? width > run.rect.w : !hides_little(segments, plate)) ||
             bands_is_taken(self, plate) || !bands_spend(self, text))
             continue;
         diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "service")->id += run.range.state;
@@ -339,8 +370,8 @@ static ServiceState worst_state(const Vantage *vantage)
     return state;
 }
 
-/* Draws an arrow from the clients to the worst slots on their left (`way` -1) or right (1). It prefers another state than the
- * one that is `shown` at the other side. Returns the state at its tip. */
+/* Draws an arrow from the clients to the worst slots on their left (`way` -1) or right (1). It prefers another state
+ * than the one that is `shown` at the other side. Returns the state at its tip. */
 static ServiceState draw_request(const Bands *self, const Band *band, const Segments *segments,
                                  Rect clients, float way, ServiceState shown)
 {

@@ -69,7 +69,7 @@ static FigureText subtitle_of(const Bands *self, const Band *band)
     if (voters.has_quorum && band != self->bands && !self->has_no_majority)
         return bands_text("by its own table");
     if (zones.chars[0]) return zones;
-    if (voters.all > 0 &&
+    if (voters.all > 0 && (voters.present < voters.all || self->sides.count == 1) &&
         (band == self->bands || (self->has_no_majority && voters.present == side->owners)))
         return bands_text("%s of %s primaries", count_text(voters.present).chars,
                           count_text(voters.all).chars);

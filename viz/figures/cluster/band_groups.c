@@ -26,7 +26,7 @@ static const struct {
     {"primary is cut off", "primaries are cut off", "cut off"},
     {"primary is suspected", "primaries are suspected", "suspected"},
     {"primary is marked FAIL", "primaries are marked FAIL", "marked FAIL"},
-    {"replica is not elected", "replicas are not elected", "not elected"},
+    {"replica is not yet elected", "replicas are not yet elected", "not yet elected"},
     {"replica waits", "replicas wait", "waiting"},
     {"new primary", "new primaries", "promoted"},
     {"primary is now a replica", "primaries are now replicas", "demoted"},
@@ -107,10 +107,12 @@ static void draw_group(Bands *self, uint32_t band, ShardGroup group)
             label = (Remark){TONE_MINOR, {bands_text("%s", bands_spare_word(self))}};
     }
     Rect line = {lane.x + 10, lane.y, lane.w - 12, self->label_height};
-    TextStyle style = {self->is_narrow                                  ? BAND_TEXT
-                       : is_affected && !self->is_tight && line.w > 370 ? 26
-                                                                        : 22,
+    TextStyle style = {self->is_narrow                  ? BAND_TEXT
+                       : is_affected && !self->is_tight ? 26
+                                                        : 22,
                        .weight = is_affected ? WEIGHT_BOLD : WEIGHT_MEDIUM};
+    if (style.size > 22 && diagram_text_width(diagram, style, label.forms[0].chars) > line.w)
+        style.size = 22;
     bands_put(self, "group label", &line, style, &label);
 }
 

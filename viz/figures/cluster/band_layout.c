@@ -29,7 +29,7 @@ typedef struct Grid {
 
 FigureText bands_zone_label(const Bands *self, uint32_t zone)
 {
-    TextStyle style = {BAND_TEXT, WEIGHT_BOLD, .width = self->is_narrow ? 64 : 130};
+    TextStyle style = {BAND_TEXT, WEIGHT_BOLD, .width = self->is_narrow ? 80 : 130};
     return zone_label(self->diagram, style, self->zones, self->zone_count, zone);
 }
 

@@ -136,7 +136,7 @@ static void draw_funnel(const Bands *self, const Member *member)
                               mouth.h > 0 ? 0.16F : 0.25F));
 }
 
-/* Draws the link from a replica's primary, unless another node is in its way. One from another side ends at the wall. */
+/* Draws the link from a replica's primary, unless a node is in its way. One from another side ends at the wall. */
 static void draw_link(Bands *self, const Member *replica)
 {
     const Member *primary = bands_primary(self, replica);
@@ -216,8 +216,8 @@ void bands_draw_key(Bands *self)
         [BADGE_DOWN] = "down",           [BADGE_FROZEN] = "frozen",
         [BADGE_IMPAIRED] = "impaired",   [BADGE_LINK] = "faulty link",
         [BADGE_SUSPECTED] = "suspected", [BADGE_STOPPED] = "stopped"};
-    const char *words[SYMBOL_COUNT] = {"primary",     "no slots",    "replica", "replaced",
-                                       "unreachable", "not elected", "down",    "stopped"};
+    const char *words[SYMBOL_COUNT] = {"primary",     "no slots",        "replica", "replaced",
+                                       "unreachable", "not yet elected", "down",    "stopped"};
     Diagram *diagram = self->diagram;
     uint32_t symbols = 0, badges = 0;
     for (const Member *member = self->members.items;

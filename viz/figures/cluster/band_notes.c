@@ -66,7 +66,12 @@ static Remark data_remark(const Bands *self, const Member *member)
 {
     uint64_t at_risk = writes_at_risk(self, member);
     if (member->lost > 0) return writes_remark(member->lost, "lost");
-    if (member->emptied)
+    /* One loss has one number, so the keys of a shard are not counted beside its lost writes. */
+    const BandShard *shard = &self->shards.items[member->shard];
+    bool counts_keys = member->emptied != NULL;
+    for (uint32_t i = 0; i < shard->count && counts_keys; i++)
+        counts_keys = shard->members[i].lost == 0;
+    if (counts_keys)
         return (Remark){bands_has_lost_keys(member) ? TONE_HARM : TONE_PLAIN,
                         {keys_text(self, member)}};
     if (at_risk == 0 || member->look.is_down) return (Remark){0};
@@ -78,7 +83,7 @@ static Remark data_remark(const Bands *self, const Member *member)
          remark.forms[0]}};
 }
 
-/* Returns a replica's recorded obstacle, or its part in a manual failover. The meter and the timers have the numbers. */
+/* Returns a replica's recorded obstacle, or its part in a manual failover. The meter has the numbers. */
 static Remark election_remark(const Bands *self, const Member *member)
 {
     if (!sides_is_responsive(bands_process(self, member)) || member->look.role != NODE_REPLICATES)
