@@ -115,9 +115,8 @@ static const LabelPattern patterns[] = {
         FLAG_FAIL),
     SET("# primary is cut off|# primaries are cut off", AT_LEAST, is_primary, 0),
     SET("# replica is cut off|# replicas are cut off", AT_LEAST, is_replica, 0),
-    SET("# waiting|# replica waits|# replicas wait|# replica is not yet elected|# replicas are not "
-        "elected|# not yet "
-        "elected",
+    SET("# waiting|# replica waits|# replicas wait|# replica is not yet elected|"
+        "# replicas are not yet elected|# not yet elected",
         AT_LEAST, lacks_primary, 0),
     SET("# down", AT_LEAST, is_down, 0),
     SET("# cut off", AT_LEAST, is_member, 0),

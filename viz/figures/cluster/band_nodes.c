@@ -216,8 +216,8 @@ void bands_draw_key(Bands *self)
         [BADGE_DOWN] = "down",           [BADGE_FROZEN] = "frozen",
         [BADGE_IMPAIRED] = "impaired",   [BADGE_LINK] = "faulty link",
         [BADGE_SUSPECTED] = "suspected", [BADGE_STOPPED] = "stopped"};
-    const char *words[SYMBOL_COUNT] = {"primary",     "no slots",        "replica", "replaced",
-                                       "unreachable", "not yet elected", "down",    "stopped"};
+    const char *words[SYMBOL_COUNT] = {"primary",     "no slots", "replica", "replaced",
+                                       "unreachable", "waiting",  "down",    "stopped"};
     Diagram *diagram = self->diagram;
     uint32_t symbols = 0, badges = 0;
     for (const Member *member = self->members.items;
