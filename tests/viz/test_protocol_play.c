@@ -271,6 +271,17 @@ static void several_failovers_share_one_gauge(void)
     bench_close(&bench);
 }
 
+static void no_meter_counts_where_no_side_can_decide(void)
+{
+    bench_open_at(
+        &bench,
+        "local c = cluster { primaries = 4, replicas = 1, node_timeout = '1s', formed = true } "
+        "isolate { c.n1, c.n2 } wait '4s'",
+        3 * SIM_SEC);
+    CU_ASSERT(layer->mode != PROTOCOL_OFF && layer->meter.kind == METER_NONE);
+    bench_close(&bench);
+}
+
 static void the_meter_has_the_tally_of_a_split_vote(void)
 {
     bench_open_at(&bench,
@@ -321,6 +332,7 @@ void test_protocol_play_suite(void)
     CU_ADD_TEST(suite, offsets_appear_only_if_they_decide_the_election);
     CU_ADD_TEST(suite, no_served_request_travels_to_a_node_that_refuses);
     CU_ADD_TEST(suite, several_failovers_share_one_gauge);
+    CU_ADD_TEST(suite, no_meter_counts_where_no_side_can_decide);
     CU_ADD_TEST(suite, the_meter_has_the_tally_of_a_split_vote);
     CU_ADD_TEST(suite, a_selected_node_of_a_large_cluster_shows_its_unanswered_ping);
     CU_ADD_TEST(suite, an_open_question_hides_the_protocol);

@@ -14,9 +14,9 @@
 #define ARROWS_MAX      8U
 #define LISTED_MAX      24U
 #define LABEL_HEIGHT    28.0F
-#define HEAD            16.0F  /* the length of the arrow that forms the head of a route */
-#define CROWD_HOSTS     14U    /* among more hosts, an arrow must be nearly whole */
-#define VISIBLE_LEAST   0.7F   /* the share of an arrow that must be visible otherwise */
+#define HEAD            16.0F /* the length of the arrow that forms the head of a route */
+#define CROWD_HOSTS     14U
+#define VISIBLE_LEAST   0.97F  /* the share of a still arrow that must be visible */
 #define LABELLED_LENGTH 130.0F /* in a crowd, a label would hide most of a shorter arrow */
 #define FLIGHT_MAX      ((SimSpan)12 * SIM_SEC)
 /* An episode begins with the effect of a message, so the messages from this time before it belong to it too. */
@@ -234,12 +234,11 @@ static unsigned choose_purposes(const ProtocolLayer *layer, uint32_t first, uint
     return purposes & BIT(REQUEST) ? BIT(REQUEST) : purposes;
 }
 
-/* An arrow that passes many nodes and texts falls into pieces, and would seem to join other nodes. */
+/* An arrow that passes behind a node or a text falls into pieces, and would seem to join other nodes. */
 static bool is_legible(const ProtocolLayer *layer, const Shown *shown)
 {
     Point end = route_point(&shown->route, 0.92F);
-    return route_visible_share(layer, &shown->route) >=
-               (layer->places.count > CROWD_HOSTS ? 0.97F : VISIBLE_LEAST) &&
+    return route_visible_share(layer, &shown->route) >= VISIBLE_LEAST &&
            protocol_is_free(layer, diagram_box(end, end, 2));
 }
 
@@ -267,7 +266,16 @@ static void draw_arrow(ProtocolLayer *layer, const Shown *shown)
     else arrow_draw(&diagram->list, head, 2, style, 1);
 }
 
-/* Draws the latest messages of the episode. Those of one broadcast share a number and a label. */
+static bool is_other_election(const ProtocolMeter *meter, const Transit *message)
+{
+    HostId candidate = message->purpose == PURPOSE_VOTE ? message->to : message->from;
+    return meter->kind != METER_NONE &&
+           (message->purpose == PURPOSE_VOTE || message->purpose == PURPOSE_REQUEST) &&
+           (meter->kind != METER_VOTES || candidate != meter->failover.candidate ||
+            message->sent < meter->failover.asked.time);
+}
+
+/* Draws the latest messages of the episode. Consecutive ones with the same purpose share a number and a label. */
 static void draw_arrows(ProtocolLayer *layer)
 {
     const Transit *all = layer->index->decisive.messages.items;
@@ -281,6 +289,7 @@ static void draw_arrows(ProtocolLayer *layer)
         bool is_unrelated = (all[i].purpose == PURPOSE_UPDATE || all[i].purpose == PURPOSE_OWNER) &&
                             layer->kind == EPISODE_HEALING && !hosts_has(&layer->named, all[i].to);
         if (!(purposes >> all[i].purpose & 1) || is_unrelated ||
+            is_other_election(&layer->meter, &all[i]) ||
             !find_route(layer, &all[i], &chosen[count]))
             continue;
         tried++;
@@ -288,8 +297,7 @@ static void draw_arrows(ProtocolLayer *layer)
     }
     uint32_t numbers[ARROWS_MAX] = {0}, labelled = 0, steps = 0;
     for (uint32_t i = count; i-- > 0;) {
-        steps += i + 1 == count || chosen[i].message->purpose != chosen[i + 1].message->purpose ||
-                 chosen[i].message->sent > transit_flight(chosen[i + 1].message, 0).to;
+        steps += i + 1 == count || chosen[i].message->purpose != chosen[i + 1].message->purpose;
         numbers[i] = steps;
     }
     bool is_labelled[ARROWS_MAX] = {false};

@@ -158,7 +158,11 @@ static void take_voters(ProtocolMeter *meter, Voters voters)
 static void read_reports(ProtocolMeter *meter, const FigureInput *input)
 {
     const Failover *failover = &meter->failover;
-    if (failover->observer == HOST_NONE) return;
+    const Model *model = input->model;
+    bool can_decide = model->islands.count <= 1;
+    for (uint32_t i = 0; i < model->islands.count; i++)
+        can_decide |= model->islands.items[i].has_majority;
+    if (failover->observer == HOST_NONE || !can_decide) return;
     meter->kind = METER_REPORTS;
     uint32_t size = input->model->state.hosts.items[failover->observer].size;
     /* The search for the reporters of a FAIL is slow in a large cluster, and a gauge needs only their number. */
@@ -186,8 +190,8 @@ static void read_delay(ProtocolMeter *meter, const Model *model)
     SET_TEXT(meter->value, "%s", duration_text(meter->total * SIM_MS, DURATION_EXACT).chars);
 }
 
-/* Turns a meter of votes into two tallies, if another replica has asked in the same epoch. The vote is split once all
- * `possible` votes have arrived, and nobody has a quorum. */
+/* Turns a meter of votes into two tallies if the vote is split: all `possible` votes of the epoch have arrived, and none
+ * of its candidates has a quorum. */
 static void read_tallies(ProtocolMeter *meter, const Model *model, uint32_t possible)
 {
     const HostState *hosts = model->state.hosts.items;
@@ -199,14 +203,13 @@ static void read_tallies(ProtocolMeter *meter, const Model *model, uint32_t poss
         if (host != own && (rival == HOST_NONE || hosts[host].votes > hosts[rival].votes))
             rival = (HostId)host;
     }
-    if (rival == HOST_NONE || !hosts[own].auth_sent) return;
-    bool is_split =
-        all >= possible && hosts[own].votes < meter->total && hosts[rival].votes < meter->total;
+    if (rival == HOST_NONE || !hosts[own].auth_sent || all < possible ||
+        hosts[own].votes >= meter->total || hosts[rival].votes >= meter->total)
+        return;
     meter->kind = METER_TALLIES;
     meter->rivals[own > rival] = own;
     meter->rivals[own < rival] = rival;
-    SET_TEXT(meter->title, "%s in epoch %" PRIu64, is_split ? "Split vote" : "Votes",
-             meter->failover.epoch);
+    SET_TEXT(meter->title, "Split vote in epoch %" PRIu64, meter->failover.epoch);
     SET_TEXT(meter->value, "%u needed", meter->total);
 }
 
@@ -247,18 +250,20 @@ static void count_failovers(const ProtocolLayer *layer, uint32_t *done, uint32_t
     *total = hosts_count(&primaries);
 }
 
-/* Several failovers share a gauge, unless the user or the caption singles one out, or only lost elections are left. */
-static bool read_failovers(ProtocolLayer *layer, const Caption *caption)
+/* Several failovers share a gauge, unless the user selects one, or a split vote is the caption's cause or all that is
+ * left. */
+static bool read_failovers(ProtocolLayer *layer, const FigureInput *input, const Caption *caption)
 {
     ProtocolMeter *meter = &layer->meter;
     const Failover *failover = &meter->failover;
     uint32_t done, total;
     count_failovers(layer, &done, &total);
-    bool is_lost = failover->asked.seq && !failover->promoted.seq &&
-                   layer->model->time > failover->asked.time + ELECTION_SPAN;
-    if (total < 2 || subject_for(layer, layer->ui->selected) != HOST_NONE ||
-        (is_lost && (total - done <= 2 || names_defeat(caption, failover->candidate))))
-        return false;
+    if (total < 2 || subject_for(layer, layer->ui->selected) != HOST_NONE) return false;
+    if (failover->asked.seq && !failover->promoted.seq &&
+        (total - done <= 2 || names_defeat(caption, failover->candidate)))
+        read_votes(meter, input);
+    if (meter->kind == METER_TALLIES) return true;
+    meter->voter_count = 0;
     meter->kind = METER_FAILOVERS;
     meter->count = done;
     meter->total = total;
@@ -283,7 +288,7 @@ static void read_meter(ProtocolLayer *layer, const FigureInput *input, const Cap
     bool is_replacing = has_asked || (runs && is_detecting) || layer->kind == EPISODE_FAILOVER;
     for (uint32_t host = 0; host < model->hosts.count; host++)
         is_replacing |= delay_of(model, (HostId)host) > 0;
-    if (failover->failed.seq && is_replacing && read_failovers(layer, caption)) return;
+    if (failover->failed.seq && is_replacing && read_failovers(layer, input, caption)) return;
     if (waits) read_delay(meter, model);
     else if (has_asked) read_votes(meter, input);
     else if (is_detecting) read_reports(meter, input);

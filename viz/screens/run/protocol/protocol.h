@@ -50,7 +50,7 @@ typedef enum MeterKind {
     METER_REPORTS,
     METER_DELAY, /* before an election, in ms */
     METER_VOTES,
-    METER_TALLIES, /* the votes of two candidates in one epoch */
+    METER_TALLIES, /* of a split vote */
     METER_FAILOVERS
 } MeterKind;
 

@@ -2,6 +2,7 @@
 #include "viz/screens/run/protocol/protocol.h"
 
 #include "sim/world/query/bus_log.h"
+#include "viz/scene/panel.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -108,8 +109,13 @@ static void draw_timer(ProtocolLayer *layer, const DrawnTimer *timer)
     array_push(NULL, &layer->obstacles, diagram_box(timer->center, timer->center, radius + 2));
 }
 
+static const char *peer_of(const ProtocolLayer *layer, const DrawnTimer *timer)
+{
+    return panel_host(layer->model, figure_host_of(layer->model, timer->peer));
+}
+
 /* One label explains the rings of pings: that of the selected node, or else of the oldest ping with room for it. */
-static void draw_label(ProtocolLayer *layer, const Diagram *still)
+static const DrawnTimer *draw_label(ProtocolLayer *layer, const Diagram *still)
 {
     Diagram *diagram = &layer->diagram;
     TextStyle style = {PROTOCOL_TEXT_SIZE, .color = diagram->colors.text2,
@@ -119,19 +125,22 @@ static void draw_label(ProtocolLayer *layer, const Diagram *still)
     for (uint32_t i = 0; i < layer->timers.count && !(best && best->host == layer->ui->selected);
          i++) {
         const DrawnTimer *timer = &layer->timers.items[i];
+        if (timer->kind != DEADLINE_PONG) continue;
         Rect room = {timer->center.x + radius_of(layer, timer->host) + 6, timer->center.y - 8,
-                     diagram_text_width(diagram, style, "no PONG: 00.0 s"), 20};
-        if (timer->kind != DEADLINE_PONG ||
-            (best && best->from <= timer->from && timer->host != layer->ui->selected) ||
+                     diagram_text_width(diagram, style, "waits for ") +
+                         diagram_text_width(diagram, style, peer_of(layer, timer)),
+                     20};
+        if ((best && best->from <= timer->from && timer->host != layer->ui->selected) ||
             !protocol_is_free(layer, room) || diagram_covers(still, PROTOCOL_AVOIDED, room))
             continue;
         best = timer;
         place = room;
     }
-    if (!best) return;
-    diagram_label(diagram, (Point){place.x, rect_center(place).y}, style, "no PONG: %.1f s",
-                  (double)waited(layer, best) / 1e9);
+    if (!best) return NULL;
+    diagram_label(diagram, (Point){place.x, rect_center(place).y}, style, "waits for %s",
+                  peer_of(layer, best));
     array_push(NULL, &layer->obstacles, rect_inset(place, -3, -3));
+    return best;
 }
 
 void protocol_draw_timers(ProtocolLayer *layer, const Diagram *still)
@@ -147,10 +156,18 @@ void protocol_draw_timers(ProtocolLayer *layer, const Diagram *still)
             !find_corner(layer, (HostId)host, radius_of(layer, (HostId)host) + 1, &timer.center))
             continue;
         array_push(NULL, &layer->timers, timer);
-        draw_timer(layer, &timer);
     }
     /* After the detection the pings no longer matter, and the labels of a wave need the room. */
-    if (layer->meter.kind <= METER_REPORTS && !protocol_is_in_wave(layer)) draw_label(layer, still);
+    const DrawnTimer *labelled = layer->meter.kind <= METER_REPORTS && !protocol_is_in_wave(layer)
+                                     ? draw_label(layer, still)
+                                     : NULL;
+    /* A ring that does not move cannot be understood without a label. */
+    for (uint32_t i = 0; i < layer->timers.count; i++) {
+        const DrawnTimer *timer = &layer->timers.items[i];
+        if (layer->mode != PROTOCOL_STILL || timer == labelled ||
+            timer->host == layer->ui->selected)
+            draw_timer(layer, timer);
+    }
 }
 
 void protocol_draw_pings(ProtocolLayer *layer)
