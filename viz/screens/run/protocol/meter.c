@@ -121,6 +121,9 @@ void protocol_draw_meter(ProtocolLayer *layer, const Diagram *still, const Trave
 {
     Rect rect = figure_meter_rect(layer->frame);
     float size = rect.w < FIGURE_METER_WIDTH ? PROTOCOL_TEXT_SIZE : TEXT_SIZE_SMALL;
+    /* In the layout of a reshard, its progress is the one meter. */
+    const DiagramObject *progress = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "progress");
+    if (progress && progress->bounds.y < rect_bottom(rect)) layer->meter.kind = METER_NONE;
     if (layer->meter.kind == METER_NONE) return;
     /* The figure of a paused lesson, and that beside the terminal, may need the upper corner themselves. */
     if (!is_free(layer, still, rect)) rect.y = rect_bottom(layer->frame) - rect.h;
