@@ -190,8 +190,8 @@ static void read_delay(ProtocolMeter *meter, const Model *model)
     SET_TEXT(meter->value, "%s", duration_text(meter->total * SIM_MS, DURATION_EXACT).chars);
 }
 
-/* Turns a meter of votes into two tallies if the vote is split: all `possible` votes of the epoch have arrived, and none
- * of its candidates has a quorum. */
+/* Turns a meter of votes into two tallies if the vote is split: all `possible` votes of the epoch have arrived, and
+ * none of its candidates has a quorum. */
 static void read_tallies(ProtocolMeter *meter, const Model *model, uint32_t possible)
 {
     const HostState *hosts = model->state.hosts.items;
