@@ -45,7 +45,9 @@ static uint32_t check_reading_times(void)
         snprintf(next, sizeof(next), " %s %s", text_chars(&screen->caption.event),
                  text_chars(&screen->caption.effect));
         if (strcmp(shown, next) == 0) continue;
-        CU_assertImplementation(stood + 100 >= needed, __LINE__, shown, __FILE__, "", CU_FALSE);
+        bool is_continued = strncmp(shown, next, strlen(shown)) == 0; /* by its second sentence */
+        CU_assertImplementation(is_continued || stood + 100 >= needed, __LINE__, shown, __FILE__,
+                                "", CU_FALSE);
         memcpy(shown, next, sizeof(shown));
         needed = stood = 0;
         count++;
@@ -70,6 +72,33 @@ static void a_caption_stays_until_it_can_be_read(void)
     bench_close(&bench);
 }
 
+/* A cause may change within a step, as when a client loads the new slot map. */
+static void free_play_shows_no_cause_that_has_passed(void)
+{
+    uint32_t causes = 0;
+    open_free_play();
+    bench_command(&bench, RUN_CRASH, N1);
+    for (uint32_t ms = 0; ms < 45000; ms += 100) {
+        bench_play(&bench, 100);
+        causes += screen->step_caption.words.cause.form != RECORDED_NONE;
+        CU_ASSERT_FALSE(screen->step_caption.is_outdated);
+    }
+    CU_ASSERT(causes > 0 && bench_says(&bench, "served again"));
+    bench_close(&bench);
+}
+
+static void an_unfinished_migration_goes_beyond_its_first_slot(void)
+{
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true, keys = 20000 } "
+                       "c:reshard { slots = 2000, to = c.n3 }");
+    source_run(&app->source, 300 * SIM_MS);
+    run_read_to(app, (Moment){trace_count(app->source.trace), 300 * SIM_MS});
+    run_seek(app, 250 * SIM_MS);
+    CU_ASSERT(app->model.operation.moved > 20 && app->model.operation.moved < 1000);
+    CU_ASSERT_PTR_NULL(run_screen_slot(screen));
+    bench_close(&bench);
+}
+
 static void a_growing_count_is_left_to_the_meter(void)
 {
     bench_open(&bench, "local c = cluster { primaries = 15, replicas = 1, node_timeout = '1s', "
@@ -89,9 +118,11 @@ static void a_refusal_is_as_large_as_the_caption(void)
 {
     open_free_play();
     bench_command(&bench, RUN_ISOLATE, N1);
+    press(&bench, ' ');
     click_on(&bench, RUN_ADD_NODE, 0);
     finish_command(&bench);
     frame(&bench);
+    CU_ASSERT(app->ui.paused);
     CU_ASSERT(size_of("before") == 28);
     CU_ASSERT(bench_says(&bench, "Heal the network before you add a node."));
     bench_close(&bench);
@@ -147,6 +178,7 @@ static void the_label_of_a_zone_chooses_it(void)
         const DiagramObject *label = diagram_find(app_still(app), OBJECT_LABEL, HOST_NONE, "zone");
         Point at = label ? rect_center(label->bounds) : (Point){0};
         click(&bench, transform_point(run_screen_figure_transform(screen), at), BUTTON_LEFT);
+        CU_ASSERT(bench_says(&bench, "Cut off zone "));
         const HostState *hosts = app->model.state.hosts.items;
         for (uint32_t host = 0; host < app->model.hosts.count; host++)
             CU_ASSERT_EQUAL(bitset_has(screen->cut.side, host),
@@ -202,6 +234,8 @@ void test_run_screen_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the run screen", NULL, NULL);
     CU_ADD_TEST(suite, a_caption_stays_until_it_can_be_read);
+    CU_ADD_TEST(suite, free_play_shows_no_cause_that_has_passed);
+    CU_ADD_TEST(suite, an_unfinished_migration_goes_beyond_its_first_slot);
     CU_ADD_TEST(suite, a_growing_count_is_left_to_the_meter);
     CU_ADD_TEST(suite, a_refusal_is_as_large_as_the_caption);
     CU_ADD_TEST(suite, an_action_stands_on_its_object);

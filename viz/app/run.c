@@ -485,6 +485,12 @@ static void advance(App *app, SimSpan span, Moment end)
     move_to(app, next);
 }
 
+static bool awaits_reader(const App *app)
+{
+    const RunScreen *screen = &app->run.screen;
+    return screen->is_endless && app->ui.speed_permille == 0 && screen->step_caption.is_overdue;
+}
+
 /* Simulates the present of an endless run. The speed that it reaches is averaged over some frames. */
 static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
 {
@@ -499,8 +505,9 @@ static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
     screen->speed = screen->speed > 0 ? 0.9 * screen->speed + 0.1 * speed : speed;
     screen->is_slide = false;
     settle(app);
+    if (screen->step == step) run_caption_read(screen);
     /* The picture stays one frame behind the simulation if that frame has something that must be shown slowly. */
-    if ((screen->step > step && run_must_hold(app, step + 1)) ||
+    if ((screen->step > step && run_must_hold(app, step + 1)) || awaits_reader(app) ||
         run_slowed_span(app, before, app->time - before, wall_ms) < app->time - before)
         move_to(app, shown);
 }
@@ -614,6 +621,7 @@ void run_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
     /* Play and seek first, so that simulating ahead gets only the wall time that is left in this frame. */
     bool plays = wall_ms > 0 && is_playing(app) && !learner_is_replaying(app);
     run_time_caption(app, plays ? wall_ms : 0);
+    plays &= !awaits_reader(app);
     if (plays && screen->is_endless && screen->followed.count == 0 && run_is_at_present(app))
         play_present(app, wall_ms, wall);
     else if (plays) play(app, wall_ms);

@@ -46,6 +46,7 @@ void run_carry_out(App *app)
         return;
     }
     bool was_paused = app->ui.paused;
+    uint32_t earlier = source->by_hand.count;
     play_pass_over(app);
     run->pending.action = 0;
     run->has_jumped = false; /* the nodes travel to where the action puts them */
@@ -58,6 +59,7 @@ void run_carry_out(App *app)
     else if (command.action == RUN_UNDO)
         run_notify(app, "Your last action is undone. Press Play to continue.");
     else if (!run_act(app, command)) run->pending = command;
+    else if (source->by_hand.count == earlier) app->ui.paused = was_paused; /* it was refused */
     uint32_t count = run->replayed = source->by_hand.count;
     run->run_until = count > 0 ? source->by_hand.items[count - 1].time + AFTERMATH : 0;
 }

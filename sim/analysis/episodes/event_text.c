@@ -8,6 +8,7 @@
 #define CAPTION_VERBS_MAX 4U /* the first sentence names at most this many kinds of event */
 #define SUBJECT           "{who}"
 #define ESSENTIAL         7U /* events of at least this weight are named even if the line gets too long */
+#define FEW_HOSTS         24U
 
 typedef struct VerbList {
     Verb items[VERB_COUNT]; /* kinds of event, in the order in which they first occur */
@@ -236,7 +237,9 @@ void event_text(Captioning *self, Moment until)
                    first[1].number == first->number;
     if (is_over) list = (VerbList){{first[1].verb}, 1};
     while (list.count > CAPTION_VERBS_MAX) drop_lightest(&list, UINT32_MAX);
-    write_verbs(self, &list, events, until, CLAUSE_NAMES_MAX);
+    /* In a large cluster, a list of names grows as quickly as a count. */
+    bool omits_names = self->omits_counts && episodes->hosts.count > FEW_HOSTS;
+    write_verbs(self, &list, events, until, omits_names ? 1 : CLAUSE_NAMES_MAX);
     if (template_length(out) <= LINE_LENGTH) return;
     do write_verbs(self, &list, events, until, 2);
     while (template_length(out) > LINE_LENGTH && list.count > 2 && drop_lightest(&list, ESSENTIAL));

@@ -171,7 +171,10 @@ static void read_step(RunScreen *screen)
                                kept->words.effect.size) != 0;
     /* What belongs to an event, such as the loss of keys at a restart, is recorded a moment later. */
     bool is_unseen = kept->shown_ms < WORD_MS && now.time <= begin.time + EPISODES_DELAY;
-    if (has_changed && stays && !is_unseen) {
+    stays &= has_changed && !is_unseen;
+    kept->is_overdue = stays && kept->words.cause.form != RECORDED_NONE &&
+                       next.cause.form != kept->words.cause.form;
+    if (stays) {
         caption_deinit(&next);
         return;
     }
@@ -179,6 +182,19 @@ static void read_step(RunScreen *screen)
     caption_deinit(&kept->words);
     kept->words = next;
     kept->begin = begin;
+}
+
+static bool is_outdated(const RunScreen *screen)
+{
+    const Model *model = screen->source->model;
+    const StepCaption *kept = &screen->step_caption;
+    Caption now = {.has_picture = true};
+    if (kept->words.cause.form == RECORDED_NONE || screen->is_slide ||
+        model->time <= kept->begin.time + EPISODES_DELAY)
+        return false;
+    episodes_caption_at(screen->episodes, &model->state, model->time, &now);
+    caption_deinit(&now);
+    return now.cause.form != kept->words.cause.form;
 }
 
 void run_caption_read(RunScreen *screen)
@@ -198,7 +214,9 @@ void run_caption_read(RunScreen *screen)
     if (!screen->is_loading && !screen->ui->question_open)
         text_append(&caption->effect, "%s", text_chars(&words->effect));
     caption->is_harmful = words->is_harmful;
-    if (read_preview(screen)) text_append(&screen->note, "%s", text_chars(&screen->event));
+    bool is_preview = read_preview(screen);
+    screen->step_caption.is_outdated = !is_preview && !screen->is_loading && is_outdated(screen);
+    if (is_preview) text_append(&screen->note, "%s", text_chars(&screen->event));
     else read_note(screen);
 }
 
@@ -302,8 +320,10 @@ void run_caption_draw(RunScreen *screen, Rect room)
     prose_draw(screen->surface, layout.prose, at, live_text(first));
     at.y += height_of(screen, layout.prose, first);
     if (layout.has_effect) {
-        prose_draw_emphasized(screen->surface, layout.prose, at, live_text(&caption->effect),
-                              caption->is_harmful ? colors->danger_text : colors->text);
+        Prose prose = layout.prose;
+        Color emphasis = caption->is_harmful ? colors->danger_text : colors->text;
+        if (screen->step_caption.is_outdated) prose.color = emphasis = colors->text3;
+        prose_draw_emphasized(screen->surface, prose, at, live_text(&caption->effect), emphasis);
         at.y += height_of(screen, layout.prose, &caption->effect);
     }
     draw_note(screen, layout.prose, at);

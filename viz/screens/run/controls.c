@@ -172,8 +172,9 @@ void controls_add_steps(const RunScreen *screen, Content *content)
         next = content_add_button(
             content, screen->has_next_lesson ? "Take the tour" : "Start the course", RUN_LEAVE, 0);
     } else if (screen->is_endless || screen->setup[0]) {
-        bool is_past = model_of(screen)->time + RUN_TRAIL_MAX < screen->ui->known_to;
-        content_add_button(content, "Present", is_past ? LESSON_GO_TO : 0, -1);
+        bool is_past = model_of(screen)->time + (screen->ui->paused ? 0 : RUN_TRAIL_MAX) <
+                       screen->ui->known_to;
+        content_add_button(content, "Go to now", is_past ? LESSON_GO_TO : 0, -1);
         return;
     } else {
         content_add_button(content, "Back", LESSON_BACK, 0)->kind = CONTENT_BACK;

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/facts/sides.h"
 #include "viz/figures/cluster/figure.h"
+#include "viz/scene/markup.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -171,6 +172,17 @@ static void count_voters(const Cut *cut, const Model *model, VoterCount counts[2
     }
 }
 
+/* Returns the name of the zone whose hosts are exactly the side, or NULL. */
+static const char *whole_zone(const Cut *cut, const Model *model)
+{
+    const HostState *hosts = model->state.hosts.items;
+    const char *zone = hosts[bitset_next(cut->side, HOSTS_MAX, 0)].zone;
+    for (uint32_t host = 0; host < model->hosts.count; host++) {
+        if ((strcmp(hosts[host].zone, zone) == 0) != bitset_has(cut->side, host)) return NULL;
+    }
+    return zone[0] ? zone : NULL;
+}
+
 void cut_describe(const Cut *cut, const Model *model, Text *who, Text *voters)
 {
     if (!cut_is_ready(cut, model)) {
@@ -183,7 +195,14 @@ void cut_describe(const Cut *cut, const Model *model, Text *who, Text *voters)
         return;
     }
     text_append(who, cut->is_one_way ? "Drop all packets from " : "Cut off ");
-    cut_append_names(cut, model, who);
+    const char *zone = whole_zone(cut, model);
+    if (zone) {
+        char name[ZONE_NAME_SIZE];
+        model_zone_name(zone, name);
+        markup_escape(name, who);
+    } else {
+        cut_append_names(cut, model, who);
+    }
     text_append(who, cut->is_one_way ? " to the others." : ".");
     if (cut->is_choosing) text_append(who, " Press **X** to cut now.");
     VoterCount counts[2] = {{0}};

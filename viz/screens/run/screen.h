@@ -24,6 +24,9 @@ typedef struct StepCaption {
     Moment begin;      /* of its episode */
     uint32_t shown_ms; /* the wall time for which these words have been shown */
     bool is_playing;   /* the moment was reached by playback, and not by a jump or an action */
+    bool
+        is_overdue; /* the simulation has another cause already, so the clock waits for the reader */
+    bool is_outdated; /* its cause does not hold at the moment that is shown */
 } StepCaption;
 
 /* The tab of the side panel that is drawn with the widgets of viz/ui, at a scale of its own. */
