@@ -279,7 +279,7 @@ static bool is_other_election(const ProtocolMeter *meter, const Transit *message
 static void draw_arrows(ProtocolLayer *layer)
 {
     const Transit *all = layer->index->decisive.messages.items;
-    Shown chosen[ARROWS_MAX];
+    Shown chosen[ARROWS_MAX] = {0};
     uint32_t end, first = find_sent(layer, layer->since > LEAD ? layer->since - LEAD : 0, &end),
                   count = 0;
     if (end > first + EXAMINED_MAX) first = end - EXAMINED_MAX;
