@@ -164,7 +164,7 @@ void protocol_draw_timers(ProtocolLayer *layer, const Diagram *still)
     /* A ring that does not move cannot be understood without a label. */
     for (uint32_t i = 0; i < layer->timers.count; i++) {
         const DrawnTimer *timer = &layer->timers.items[i];
-        if (layer->mode != PROTOCOL_STILL || timer == labelled ||
+        if (layer->mode != PROTOCOL_STILL || (labelled && timer == labelled) ||
             timer->host == layer->ui->selected)
             draw_timer(layer, timer);
     }
