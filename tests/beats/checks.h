@@ -60,7 +60,7 @@ const DiagramObject *band_around(const Diagram *still,
 /* Returns a simulator into which the commands of the opened run can be replayed. The caller destroys it. */
 Sim *create_replay(const App *app);
 
-/* Compares the chips and node labels of a walkthrough's cluster figure with a replay of the run, at each slide and at
+/* Compares the labels of a walkthrough's cluster figure with a replay of the run, at each slide and at
  * many moments between them. */
 void check_labels(Checker *checker);
 

@@ -392,6 +392,30 @@ bool is_down_as(const Claim *claim, HostId host)
            (claim->argument == NODE_REPLICATES ? is_replica(claim, host) : is_primary(claim, host));
 }
 
+/* Whether the host is a primary that has not been replaced, and is frozen or else down, as the argument says. */
+bool is_owner_in(const Claim *claim, HostId host)
+{
+    return is_primary(claim, host) && !is_replaced(claim, host) &&
+           (claim->argument == PROCESS_IS_FROZEN ? is_frozen(claim, host) : is_down(claim, host));
+}
+
+bool is_failed_owner(const Claim *claim, HostId host)
+{
+    return is_primary(claim, host) && !is_replaced(claim, host) &&
+           count_flags(claim->truth, host, FLAG_FAIL) > 0;
+}
+
+/* The argument has a bit for each role that counts. */
+bool is_cut_off_as(const Claim *claim, HostId host)
+{
+    NodeRole role = is_primary(claim, host) ? NODE_OWNS_SLOTS : NODE_REPLICATES;
+    for (uint32_t other = 0; other < claim->state->hosts.count; other++)
+        if (is_primary(claim, (HostId)other) &&
+            !state_reachable_both_ways(claim->state, host, (HostId)other))
+            return claim->argument >> role & 1;
+    return false;
+}
+
 /* A group has a shard for each of its voters, and none for a voter outside it, unless that is cut off. */
 bool counts_shards(const Claim *claim)
 {

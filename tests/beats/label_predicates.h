@@ -41,8 +41,8 @@ HostPredicate is_down, is_frozen, has_condition, is_silent, has_exited, has_rest
     compares_epochs, has_link_state, has_new_id, lacks_primary, has_no_replica, is_removed,
     is_flagged, accepts_writes, is_candidate, waits_for_election, has_decided, is_blocked_by,
     cannot_replace, has_writes_at_risk, has_lost_writes, stores_keys, had_keys, has_open_slot,
-    has_link_fault, is_in_zone, is_down_as, is_member, is_replica, is_primary, is_promoted,
-    is_demoted, reaches_no_majority;
+    has_link_fault, is_in_zone, is_down_as, is_owner_in, is_failed_owner, is_cut_off_as, is_member,
+    is_replica, is_primary, is_promoted, is_demoted, reaches_no_majority;
 
 LabelPredicate counts_shards, counts_voters, are_cut_off, matches_bar, refuses_all, fails_because,
     has_waiting_requests, reaches_two_sides, has_isolated_client, has_zones, has_stalled;

@@ -9,7 +9,7 @@
  *                                           write the last frame of each beat. Also with --faults and --strip.
  *   build/beats FILE --area all             the lesson screen and both of these areas, from one run
  *   build/beats FILE --bands any|planned    the bands of the cluster figure at each episode instead
- *   build/beats FILE --labels FIRST         the chips and node labels of a walkthrough instead, from seed FIRST on
+ *   build/beats FILE --labels FIRST         the labels of a walkthrough instead, from seed FIRST on
  *   build/beats FILE --screen FIRST         the whole run screen instead, from seed FIRST on. With --damaged as
  *                                           the last option, one frame breaks each rule.
  *   build/beats FILE --times                measures the lesson for the teaching plan instead

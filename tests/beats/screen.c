@@ -33,8 +33,8 @@ typedef struct ShownText {
 } ShownText;
 
 typedef struct ShownNode {
-    Rect rect;         /* empty if the node was not drawn */
-    uint64_t standing; /* a hash of its role, its primary and its membership */
+    Rect rect;          /* empty if the node was not drawn */
+    uint64_t role_hash; /* a hash of its role, its primary and its membership */
 } ShownNode;
 
 typedef struct ScreenCheck {
@@ -277,7 +277,7 @@ static bool is_known_to_others(const TraceState *state, HostId host)
 }
 
 /* A primary that has been replaced belongs to its latest successor, even if it does not know that. */
-static uint64_t standing_of(const App *app, HostId host)
+static uint64_t role_hash_of(const App *app, HostId host)
 {
     const TraceState *state = &app->model.state;
     const Belief *own = state_belief(state, host, state->hosts.items[host].node);
@@ -338,8 +338,8 @@ static void check_nodes(ScreenCheck *self)
             state->hosts.items[host].node == NODE_NONE)
             continue;
         ShownNode old = self->nodes.items[host];
-        ShownNode now = {check_presence(self, (HostId)host), standing_of(app, (HostId)host)};
-        if (old.rect.w > 0 && now.rect.w > 0 && !has_acted && old.standing == now.standing &&
+        ShownNode now = {check_presence(self, (HostId)host), role_hash_of(app, (HostId)host)};
+        if (old.rect.w > 0 && now.rect.w > 0 && !has_acted && old.role_hash == now.role_hash &&
             point_distance(rect_center(old.rect), rect_center(now.rect)) > 1 && count++ == 0)
             moved = state->hosts.items[host].name;
         self->nodes.items[host] = now;

@@ -1,6 +1,7 @@
 /* test_figure_bands.c -- what the bands of the cluster figure say. tests/beats/bands.c checks their general rules. */
 #include "tests/viz/figure_bench.h"
 
+#include "viz/model/exits.h"
 #include "viz/figures/cluster/figure.h"
 #include "viz/figures/motion/figures.h"
 #include "viz/ui/rect.h"
@@ -598,6 +599,45 @@ static void a_mark_in_the_caption_gets_its_name_in_place(void)
     bench_close(&bench);
 }
 
+#define FORMED(options) "local c = cluster { formed = true, node_timeout = '1s', " options " } "
+
+static void a_shard_that_is_cut_off_whole_stays_behind_the_wall(void)
+{
+    Bench bench;
+    expect_text(open_at(&bench, FORMED("primaries = 30, replicas = 0") "isolate(c.n1) wait '1s'",
+                        SIM_SEC / 2),
+                "no replica on this side");
+    const Diagram *still = draw(&bench, "show\tservice\nzoom\t16384\n");
+    const DiagramObject *wall = diagram_find(still, OBJECT_PARTITION, HOST_NONE, NULL);
+    const DiagramObject *node = diagram_find(still, OBJECT_NODE, 0, NULL);
+    CU_ASSERT(cluster_zoom_title(still) && wall && node && node->bounds.y > wall->bounds.y);
+    bench_close(&bench);
+}
+
+static void the_columns_return_when_the_fault_has_ended(void)
+{
+    Bench bench;
+    const Diagram *still = open_at(
+        &bench,
+        FORMED("primaries = 12, replicas = 1") "c.n20:kill() wait '1s' c.n20:restart() wait '2s'",
+        2 * SIM_SEC);
+    CU_ASSERT_EQUAL(still_count(still, OBJECT_RANGE), 12);
+    bench_close(&bench);
+}
+
+static void a_wiped_replica_has_no_primary(void)
+{
+    Bench bench;
+    NodeId primaries[HOSTS_MAX];
+    open_at(&bench,
+            FORMED("primaries = 3, replicas = 1") "wait '1s' c.n4:restart { wipe = true } "
+                                                  "c.n5:restart() wait '2s'",
+            2 * SIM_SEC);
+    model_primaries_at(&bench.app.model, bench.app.model.state.seq, primaries);
+    CU_ASSERT(primaries[3] == NODE_NONE && primaries[4] != NODE_NONE);
+    bench_close(&bench);
+}
+
 void test_figure_bands_suite(void)
 {
     CU_pSuite suite = CU_add_suite("figure_bands", NULL, NULL);
@@ -626,6 +666,9 @@ void test_figure_bands_suite(void)
     CU_ADD_TEST(suite, a_migrating_replica_moves_no_other_node);
     CU_ADD_TEST(suite, a_mark_in_the_caption_gets_its_name_in_place);
     CU_ADD_TEST(suite, new_nodes_share_columns);
+    CU_ADD_TEST(suite, a_shard_that_is_cut_off_whole_stays_behind_the_wall);
+    CU_ADD_TEST(suite, the_columns_return_when_the_fault_has_ended);
+    CU_ADD_TEST(suite, a_wiped_replica_has_no_primary);
     CU_ADD_TEST(suite, writes_at_risk_are_shown_where_they_are);
     CU_ADD_TEST(suite, a_real_client_is_drawn_once_it_has_connected);
     CU_ADD_TEST(suite, served_slots_do_not_hide_waiting_requests);

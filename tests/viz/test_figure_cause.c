@@ -177,8 +177,21 @@ static void migrated_writes_are_at_risk_in_the_shard_of_the_target(void)
     const Diagram *still = shown_at(2500 * SIM_MS);
 
     CU_ASSERT_EQUAL(app->model.state.hosts.items[0].observed.at_risk, 1);
-    CU_ASSERT(still_has_text(still, "still has 1 key") &&
+    HostId holder = holders_find(app->index.facts, &app->model.state, 0).first;
+    CU_ASSERT_EQUAL(state_own_entry(&app->model.state, holder)->primary,
+                    app->model.state.hosts.items[1].node);
+    CU_ASSERT(diagram_find(still, OBJECT_FLAG, holder, "note") &&
+              still_has_text(still, "still has 1 key") &&
               !diagram_find(still, OBJECT_FLAG, 0, "note"));
+    bench_close(&bench);
+}
+
+static void a_candidate_with_too_few_votes_has_lost_the_election(void)
+{
+    open_run(
+        "local c = cluster { formed = true, node_timeout = '1s', primaries = 5, replicas = 1 } "
+        "firewall(c.n2, { port = 'bus' }) wait '1s' c.n1:kill() c.n4:kill() wait '6s'");
+    CU_ASSERT(still_has_text(shown_at(5900 * SIM_MS), "lost the"));
     bench_close(&bench);
 }
 
@@ -209,5 +222,6 @@ void test_figure_cause_suite(void)
     CU_ADD_TEST(suite, an_open_slot_still_serves_its_remaining_keys);
     CU_ADD_TEST(suite, a_slot_counts_as_moved_once_its_target_owns_it);
     CU_ADD_TEST(suite, migrated_writes_are_at_risk_in_the_shard_of_the_target);
+    CU_ADD_TEST(suite, a_candidate_with_too_few_votes_has_lost_the_election);
     CU_ADD_TEST(suite, writes_follow_a_failover_and_then_a_migration);
 }

@@ -500,7 +500,7 @@ static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
     uint32_t step = screen->step;
     bool is_real = live_run_for(app, wall_ms, 0, wall) == PACE_REAL;
     SimSpan wanted = is_real ? (SimSpan)(run_fixed_speed(app) * wall_ms * SIM_MS) : 0;
-    run_measure_speed(app, (SpeedSample){wanted, app->time - before, wall_ms});
+    run_measure_speed(app, wanted, app->time - before, wall_ms);
     double speed = (double)(app->time - before) / SIM_MS / wall_ms;
     screen->speed = screen->speed > 0 ? 0.9 * screen->speed + 0.1 * speed : speed;
     screen->is_slide = false;
@@ -539,8 +539,7 @@ static void play(App *app, uint32_t wall_ms)
         SimTime before = app->time;
         if (moment_is_after(step->end, now_of(app))) advance(app, slowed, step->end);
         bool is_over = !moment_is_after(step->end, now_of(app));
-        run_measure_speed(
-            app, (SpeedSample){is_over && !is_last ? 0 : slowed, app->time - before, wall_ms});
+        run_measure_speed(app, is_over && !is_last ? 0 : slowed, app->time - before, wall_ms);
         if (is_over && !is_last && !run_must_hold(app, run->screen.step + 1)) play_next(app);
     }
 }

@@ -47,10 +47,10 @@ typedef enum Gesture { GESTURE_NONE, GESTURE_SCRUB, GESTURE_CUT, GESTURE_SLOTS }
 /* How the user confirms that unsaved actions may be discarded. */
 typedef enum LeaveWarning { LEAVE_UNWARNED, LEAVE_BY_ESCAPE, LEAVE_BY_REPEAT } LeaveWarning;
 
-/* The virtual time that playback should have covered in some frames, and the time that it has covered. */
+/* The virtual time that playback has covered in some frames, and the wall time of those that covered too little. */
 typedef struct SpeedSample {
-    SimSpan wanted, played;
-    uint32_t wall_ms;
+    SimSpan played;
+    uint32_t wall_ms, lagging_ms;
 } SpeedSample;
 
 typedef struct RunPlayer {
@@ -147,7 +147,7 @@ SimSpan run_slowed_span(const App *app, SimTime now, SimSpan span, uint32_t wall
 bool run_must_hold(const App *app, uint32_t step);
 void run_time_caption(App *app, uint32_t wall_ms); /* counts how long the caption has stood */
 /* Adds a frame to the measurement of whether the machine keeps up with playback. */
-void run_measure_speed(App *app, SpeedSample frame);
+void run_measure_speed(App *app, SimSpan wanted, SimSpan played, uint32_t wall_ms);
 void run_bind_protocol(App *app); /* sets how the next frame draws messages, to match the pace */
 
 /* Simulating the run and dividing it into episodes, in run_ahead.c. */

@@ -89,14 +89,15 @@ void run_time_caption(App *app, uint32_t wall_ms)
     caption->is_playing = true;
 }
 
-void run_measure_speed(App *app, SpeedSample frame)
+void run_measure_speed(App *app, SimSpan wanted, SimSpan played, uint32_t wall_ms)
 {
     SpeedSample *sum = &app->run.sample;
-    *sum = (SpeedSample){sum->wanted + frame.wanted, sum->played + frame.played,
-                         sum->wall_ms + frame.wall_ms};
+    sum->played += played;
+    sum->wall_ms += wall_ms;
+    sum->lagging_ms += played < wanted / 5 * 4 ? wall_ms : 0;
     if (sum->wall_ms < SAMPLE_MS) return;
     double speed = fmax((double)sum->played / SIM_MS / sum->wall_ms, 1.0 / 99);
-    app->run.screen.cpu_limit = sum->played < sum->wanted / 5 * 4 ? speed : 0;
+    app->run.screen.cpu_limit = sum->lagging_ms > sum->wall_ms / 2 ? speed : 0;
     *sum = (SpeedSample){0};
 }
 

@@ -103,7 +103,7 @@ static int work(void *self, Shell *shell)
     uint64_t now = shell->wall.milliseconds(shell->wall.state);
     uint32_t ms = serving->left_at ? (uint32_t)(now - serving->left_at) : 0;
     if (!app->ui.paused && !app->ui.question_open)
-        run_measure_speed(app, (SpeedSample){ms * SIM_MS, source_end(&app->source) - before, ms});
+        run_measure_speed(app, ms * SIM_MS, source_end(&app->source) - before, ms);
     serving->left_at = now;
     return 0;
 }

@@ -100,6 +100,7 @@ static void read_process(History *history, const TraceRecord *record)
     switch ((int)record->type) {
     case TRACE_PROCESS_STARTED:
         host->node = record->u.PROCESS_STARTED.node;
+        history_mark(history, MARK_FOLLOWS, record, NODE_NONE, 0);
         set_process(history, record, PROCESS_RUNNING);
         break;
     case TRACE_IDENTIFIED: host->node = record->u.IDENTIFIED.node; break;

@@ -107,7 +107,7 @@ static void say_second(const Captioning *self, const Harm *harm)
     else if (!rule_text(self) && has_risk) say_cause(self, risk, out);
 }
 
-/* Beside a picture, the rule of full coverage is given in plain words instead of by its directive (protocol.md §5.6). */
+/* Beside a picture, the rule of full coverage is given in plain words, without its directive (protocol.md §5.6). */
 static void reword_coverage(Caption *out)
 {
     static const char directive[] = " (`cluster-require-full-coverage yes`)";

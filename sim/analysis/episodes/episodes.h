@@ -96,8 +96,8 @@ void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, 
 /* Replaces *out with the caption of episode `index` at its moment `shown`. Only the first episode needs the `state` of
  * that moment; otherwise it may be NULL. */
 void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out);
-/* Replaces *out with the caption of the whole unmerged episode that contains `moment`, as far as it has been read. While
- * that episode lasts, the caption has no counts that would grow. */
+/* Replaces *out with the caption of the whole unmerged episode that contains `moment`, as far as it has been read.
+ * While that episode lasts, the caption has no counts that would grow. */
 void episodes_caption_around(Episodes *self, Moment moment, const TraceState *state, Caption *out);
 /* Replaces *out with the harm of the run so far, and its cause. That is also the caption of EPISODE_END. */
 void episodes_verdict(Episodes *self, Caption *out);

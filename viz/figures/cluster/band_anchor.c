@@ -90,7 +90,7 @@ void bands_find_anchor(Bands *self)
 }
 
 /* Finds the hosts with a fault of their own, and those whose fault or cut has ended at the anchor. */
-static void find_faulty(const Bands *self, uint64_t *hosts)
+static void find_faulty(Bands *self, uint64_t *hosts)
 {
     const RunFacts *facts = self->model->is_belief ? NULL : self->input->index->facts;
     for (uint32_t i = facts ? array_until(&facts->faults.all, self->anchor.seq) : 0; i-- > 0;) {
@@ -99,6 +99,7 @@ static void find_faulty(const Bands *self, uint64_t *hosts)
         bool is_active = fault_is_active(fault, self->anchor.seq);
         if (!regroups(fault) || (!is_active && fault->to + ONE_ACTION < self->anchor.time))
             continue;
+        self->has_fault |= is_active;
         if (!rule) bitset_add(hosts, fault->host);
         if (!rule || is_active) continue;
         const uint64_t *fewer = bitset_count(rule->from, BITSET_WORDS_HOSTS) <=

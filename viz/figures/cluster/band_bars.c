@@ -295,7 +295,7 @@ static void draw_state(Bands *self, const Band *band, const Segments *segments, 
                                run.rect.x - width};
         Rect plate = {lefts[i / 3], run.rect.y + 4, width, run.rect.h - 8};
         if ((i < 3 ? width > run.rect.w : !hides_little(segments, plate)) ||
-            bands_is_taken(self, plate) || !bands_spend(self, text))
+            bands_is_taken(self, plate) || !bands_reserve_words(self, text))
             continue;
         diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "service")->id += run.range.state;
         draw_rect(&diagram->list, plate, 3, style.on, STROKE_NONE);
@@ -330,7 +330,7 @@ void bands_draw_slot_numbers(Bands *self)
                            .on = diagram_fill(diagram, shard)};
         FigureText text =
             owner ? bands_text("%u–%u", range.first_slot, range.last_slot) : bands_text("no owner");
-        if (!bands_spend(self, bands_fitting(diagram, style, range.bounds.w - 6, &text, 1)))
+        if (!bands_reserve_words(self, bands_fitting(diagram, style, range.bounds.w - 6, &text, 1)))
             continue;
         diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "slot numbers")->id += range.first_slot;
         diagram_text(diagram, rect_center(range.bounds), style, text.chars);
@@ -433,7 +433,8 @@ static void draw_clients(Bands *self, Band *band, const Segments *segments)
                 !strstr(look.name, "client"))
                 look.name = single.chars;
             float own = diagram_client_width(diagram, look) + CLIENT_GAP;
-            if (width + own > (count > 0 ? room : band->title.w) || !bands_spend(self, look.name))
+            if (width + own > (count > 0 ? room : band->title.w) ||
+                !bands_reserve_words(self, look.name))
                 continue;
             width += own;
             vantages[count] = vantage;

@@ -257,7 +257,7 @@ void bands_draw_arrows(Bands *self)
                         .is_dashed = look->kind == PILL_ASK};
     for (uint32_t i = find_pairs(self, party_hosts(self, look->sender)->words,
                                  opposite_hosts(self, look->sender)->words, pairs);
-         i-- > 0 && bands_spend(self, look->message);) {
+         i-- > 0 && bands_reserve_words(self, look->message);) {
         Rect place =
             draw_between(self, pairs[i][0], pairs[i][1], style, diagram_pill_width(diagram, pill));
         if (place.w > 0) diagram_pill(diagram, pill, (Point){place.x, rect_center(place).y});

@@ -99,7 +99,7 @@ static void draw_zone(Bands *self, uint32_t zone)
     FigureText text = bands_zone_label(self, zone);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "zone row");
     draw_rect(&diagram->list, row, 8, style.on, STROKE_NONE);
-    if (!bands_spend(self, text.chars)) return;
+    if (!bands_reserve_words(self, text.chars)) return;
     DiagramObject *label = diagram_object(diagram, OBJECT_LABEL, HOST_NONE, CLUSTER_ZONE);
     snprintf(label->value, sizeof(label->value), "%s", self->zones[zone]);
     label->bounds = rect_take_left(&row, self->left - row.x);

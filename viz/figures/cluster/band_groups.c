@@ -67,9 +67,14 @@ static Remark describe(const Bands *self, uint32_t band, ShardGroup group)
     if (band > 0 && owners > 0 && counts[PRIMARY_CUT_OFF] + counts[PRIMARY_OLD] > 0)
         counts[PRIMARY_CUT_OFF] = owners + counts[PRIMARY_OLD];
     if (counts[PRIMARY_SUSPECTED] > 0) counts[PRIMARY_SUSPECTED] += counts[PRIMARY_FAILED];
-    if (counts[REPLICA_NOT_ELECTED] > 0) counts[REPLICA_NOT_ELECTED] += counts[REPLICA_WAITING];
+    if (counts[REPLICA_WAITING] > 0) {
+        counts[REPLICA_WAITING] += counts[REPLICA_NOT_ELECTED];
+        counts[REPLICA_NOT_ELECTED] = 0;
+    }
     Condition worst = PRIMARY_DOWN;
     while (worst < CONDITION_KINDS && counts[worst] == 0) worst++;
+    if (worst == CONDITION_KINDS && band == 0 && counts[worst] == 0)
+        return (Remark){TONE_HARM, {{"no replica on this side"}, {"no replica"}}};
     if (worst == CONDITION_KINDS) return (Remark){0};
     CountText count = count_text(counts[worst]);
     Tone tone = worst <= REPLICA_NOT_ELECTED ? TONE_HARM

@@ -208,7 +208,8 @@ static bool fits(Bands *self, const Grid *grid)
         needs[i] = heights[i] > 0 ? above + heights[i] : 4;
     }
     bool has_room = place_bands(self, needs);
-    for (uint32_t i = 0; i < self->band_count && heights[i] > 0; i++) {
+    for (uint32_t i = 0; i < self->band_count; i++) {
+        if (heights[i] <= 0) continue;
         Band *band = &self->bands[i];
         float spare = fmaxf(band->body.h - needs[i], 0), funnel = self->is_grouped ? 0 : spare / 4;
         float y = band->body.y + above + funnel;

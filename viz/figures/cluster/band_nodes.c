@@ -38,7 +38,7 @@ static Symbol symbol_of(const Bands *self, const Member *member)
         return SYMBOL_FAILING;
     if (look.role == NODE_REPLICATES &&
         (is_faulty || (!member->has_name && member->side == 0 && owner->flag == FLAG_FAIL &&
-                       !self->model->is_belief)))
+                       !self->model->is_belief && !self->input->is_question)))
         return SYMBOL_BLOCKED;
     return (Symbol)look.role;
 }
@@ -202,7 +202,8 @@ static Rect add_entry(Bands *self, const char *text)
 {
     TextStyle style = {BAND_TEXT, .align = ALIGN_RIGHT, .color = self->diagram->colors.text2};
     float width = diagram_text_width(self->diagram, style, text) + KEY_SYMBOL + 7;
-    if (self->footer.h <= 0 || width > self->footer.w || !bands_spend(self, text)) return (Rect){0};
+    if (self->footer.h <= 0 || width > self->footer.w || !bands_reserve_words(self, text))
+        return (Rect){0};
     Point end = {rect_right(self->footer), rect_center(self->footer).y};
     rect_take_right(&self->footer, width + 18);
     diagram_text(self->diagram, end, style, text);
@@ -216,8 +217,8 @@ void bands_draw_key(Bands *self)
         [BADGE_DOWN] = "down",           [BADGE_FROZEN] = "frozen",
         [BADGE_IMPAIRED] = "impaired",   [BADGE_LINK] = "faulty link",
         [BADGE_SUSPECTED] = "suspected", [BADGE_STOPPED] = "stopped"};
-    const char *words[SYMBOL_COUNT] = {"primary",     "no slots", "replica", "replaced",
-                                       "unreachable", "waiting",  "down",    "stopped"};
+    const char *words[SYMBOL_COUNT] = {"primary", "no slots", "replica", "replaced",
+                                       "cut off", "waiting",  "down",    "stopped"};
     Diagram *diagram = self->diagram;
     uint32_t symbols = 0, badges = 0;
     for (const Member *member = self->members.items;

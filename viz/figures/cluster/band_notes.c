@@ -209,7 +209,7 @@ static bool try_note(Bands *self, const Member *member, TextStyle style, const c
         if (style.align == ALIGN_CENTER &&
             (self->is_grouped || width > 1.3F * self->columns[0].width))
             continue;
-        if (!is_free(self, member, rect) || !bands_spend(self, text)) continue;
+        if (!is_free(self, member, rect) || !bands_reserve_words(self, text)) continue;
         array_push(NULL, &self->taken, rect);
         /* The worst background is the yellow link from a slot range to its owner. */
         style.on = color_mix(diagram_tinted(diagram), diagram->colors.text,
@@ -260,7 +260,7 @@ static void draw_name(Bands *self, const Member *member)
         if (!is_free(self, member, rect)) continue;
         if ((leader.h > 0 &&
              diagram_covers(diagram, 1U << OBJECT_LABEL | 1U << OBJECT_FLAG, leader)) ||
-            !bands_spend(self, member->look.name))
+            !bands_reserve_words(self, member->look.name))
             return;
         draw_rect(&diagram->list, leader, 0, style.color, STROKE_NONE);
         diagram_object(diagram, OBJECT_LABEL, member->look.host, "name");

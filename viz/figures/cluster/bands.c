@@ -15,7 +15,7 @@
 #include <string.h>
 
 #define ZOOMED_SHARDS  12U
-#define MANY_NODES     24U    /* from this many nodes, a fault groups the shards */
+#define MANY_NODES     24U    /* from this many nodes, an active fault groups the shards */
 #define WORDS_MAX      40U    /* in the whole figure, without the names of nodes */
 #define NARROW_FRAME   720.0F /* a narrower frame has smaller texts and margins */
 #define CLUSTER_WIDTH  370.0F /* least width of each of several clusters */
@@ -47,7 +47,7 @@ FigureText bands_count(uint64_t count, const char *noun)
     return bands_text("%s %s%s", count_text(count).chars, noun, plural_s(count));
 }
 
-bool bands_spend(Bands *self, const char *text)
+bool bands_reserve_words(Bands *self, const char *text)
 {
     uint32_t words = 1;
     for (const char *at = text; *at; at++) words += *at == ' ';
@@ -64,7 +64,7 @@ bool bands_put(Bands *self, const char *name, Rect *room, TextStyle style, const
     if (remark->tone == TONE_MINOR) style.color = diagram->colors.text2;
     for (size_t i = 0; i < ARRAY_LENGTH(remark->forms) && room->h > 0; i++) {
         const char *text = bands_fitting(diagram, style, room->w, &remark->forms[i], 1);
-        if (!bands_spend(self, text)) continue;
+        if (!bands_reserve_words(self, text)) continue;
         diagram_object(diagram, OBJECT_LABEL, HOST_NONE, name);
         diagram_text(diagram, (Point){room->x, rect_center(*room).y}, style, text);
         rect_take_left(room, diagram_text_width(diagram, style, text) + 16);
@@ -156,7 +156,7 @@ static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
 static void fit_all(Bands *self)
 {
     if (self->shards.count <= BAND_COLUMNS_MAX &&
-        (self->members.count < MANY_NODES || self->affected_shards == 0)) {
+        (self->members.count < MANY_NODES || self->affected_shards == 0 || !self->has_fault)) {
         clear_columns(self);
         for (uint32_t i = 0; i < self->shards.count; i++) add_column(self, &self->shards.items[i]);
         if (bands_fit_columns(self)) return;

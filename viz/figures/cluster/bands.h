@@ -113,6 +113,7 @@ typedef struct Bands {
     HostId holder[SLOT_COUNT];
     const char *zones[BAND_ROWS_MAX];
     uint32_t zone_count, range_count, owning_shards, affected_shards;
+    bool has_fault; /* a fault was active at the anchor */
     Band bands[BANDS_MAX];
     uint32_t band_count;
     HostId crossing;      /* a client that reaches the first two partition sides, or HOST_NONE */
@@ -192,7 +193,7 @@ FigureText bands_count(uint64_t count, const char *noun); /* "1 slot", "5,461 sl
 const char *bands_fitting(const Diagram *diagram, TextStyle style, float width,
                           const FigureText *texts, size_t count);
 /* Takes the words of `text` from the figure's budget. Returns false if it is empty, or too few are left. */
-bool bands_spend(Bands *self, const char *text);
+bool bands_reserve_words(Bands *self, const char *text);
 /* Draws the first form that fits the room and the budget, as a label called `name`, and takes its width from the left
  * of *room. Returns false if none fits. */
 bool bands_put(Bands *self, const char *name, Rect *room, TextStyle style, const Remark *remark);

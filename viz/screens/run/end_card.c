@@ -358,7 +358,7 @@ int run_end_spare_words(const RunScreen *screen)
     return WORDS_MAX - (int)words;
 }
 
-/* A card with too many words leaves out the owners, the heading of the charts and what went well, and then its last rows. */
+/* A card with too many words leaves out the owners, the heading of the charts and what went well, and then rows. */
 void run_end_draw(Diagram *diagram, const RunScreen *screen, Rect frame)
 {
     ResultTable table = read_table(screen);

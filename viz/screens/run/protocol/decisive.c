@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define LABELS_MAX      8U   /* further messages in flight are discs */
-#define DRAWN_MAX       120U /* of a larger broadcast, a sample is drawn */
+#define LABELS_MAX      8U  /* further messages in flight are discs */
+#define DRAWN_MAX       40U /* of a larger broadcast, a sample is drawn */
 #define EXAMINED_MAX    20000U
 #define ARROWS_MAX      8U
 #define LISTED_MAX      24U
@@ -151,8 +151,8 @@ static void draw_unlabelled(ProtocolLayer *layer, const Shown *shown, bool is_cr
                                                : part < 1 ? 0.9F
                                                           : 0.45F),
                             is_crowd ? 1 : 2.5F));
-    if (shown->is_blocked && part >= 1)
-        symbol_cross(diagram, at, is_crowd ? 4 : 8, diagram->colors.danger_text, 3);
+    if (shown->is_blocked && part >= 1 && !is_crowd)
+        symbol_cross(diagram, at, 8, diagram->colors.danger_text, 3);
     else draw_disc(&diagram->list, at, is_crowd ? 3.5F : 6, color, STROKE_NONE);
     array_push(NULL, &layer->messages,
                ((DrawnMessage){*shown->message, diagram_box(at, at, 6), shown->is_blocked}));
@@ -163,7 +163,7 @@ static void draw_flying(ProtocolLayer *layer, Shown *flying, uint32_t count)
 {
     bool is_crowd = count > 12;
     uint32_t discs = layer->messages.count, first = discs + count,
-             end = first + (is_crowd ? 2 : LABELS_MAX);
+             end = first + (is_crowd ? 1 : LABELS_MAX);
     qsort(flying, count, sizeof(*flying), by_last_arrival);
     for (uint32_t i = 0; i < count; i++) draw_unlabelled(layer, &flying[i], is_crowd);
     for (uint32_t i = 0; i < count && layer->messages.count < end; i++) {

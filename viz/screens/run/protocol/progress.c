@@ -198,7 +198,9 @@ static void read_tallies(ProtocolMeter *meter, const Model *model, uint32_t poss
     HostId own = meter->failover.candidate, rival = HOST_NONE;
     uint32_t all = 0;
     for (uint32_t host = 0; host < model->hosts.count; host++) {
-        if (!hosts[host].auth_sent || hosts[host].auth_epoch != meter->failover.epoch) continue;
+        if (!hosts[host].auth_sent || hosts[host].auth_epoch != meter->failover.epoch ||
+            model->hosts.items[host].cluster != model->hosts.items[own].cluster)
+            continue;
         all += hosts[host].votes;
         if (host != own && (rival == HOST_NONE || hosts[host].votes > hosts[rival].votes))
             rival = (HostId)host;
