@@ -79,7 +79,7 @@ END
     done
     for name in exam outages drill futures odds; do publish $name 1920; done
     for name in upgrade reshard plot; do publish $name 1280; done
-    label failover run 300,20 490,335 780,320 680,378 770,425 170,485
+    label failover run 300,20 60,370 780,370 405,20 880,440 180,515
     label drill drill 600,85 560,270 290,480 720,420
     label exam exam 400,50 330,76 420,230 300,385 800,100 800,425 500,490
     label odds odds 220,120 510,100 380,395 800,400 115,460

@@ -14,7 +14,7 @@ local a, b = c[first], c[first % 3 + 1]
 local replica = c:replicas_of(a)[1]
 local slot = ({ 2000, 8000, 13000 })[first]
 
--- Some faults are commands from another machine: the Requests tab lists them for the node.
+-- Some faults are commands from another machine: the Commands tab lists them for the node.
 local admin = client { name = "admin" }
 local function command(node, line)
   local conn = admin:connect(node)

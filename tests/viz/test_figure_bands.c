@@ -522,7 +522,7 @@ static void marks_change_in_place_and_only_the_affected_turn_orange(void)
     static const char *const labels[] = {"12 primaries are cut off",
                                          "12 replicas wait",
                                          "12 primaries are suspected",
-                                         "12 replicas are not yet elected",
+                                         "not yet elected",
                                          "12 new primaries",
                                          "12 old primaries",
                                          "70% refused"};

@@ -220,6 +220,34 @@ static void the_speed_button_says_that_the_machine_is_too_slow(void)
     bench_close(&bench);
 }
 
+static void commands_shows_the_elements_of_a_reply(void)
+{
+    bench_open_at(&bench,
+                  "local shop = cluster { primaries = 3, formed = true }:client { rate = 0 } "
+                  "shop:set('{a}1', 'tea') shop:call('MGET', '{a}1', '{a}2') wait '2s'",
+                  SIM_SEC);
+    run_show_panel(app, DOCK_COMMANDS);
+    frame(&bench);
+    CU_ASSERT(size_of("2 rows: tea, (nil)") > 0 && size_of("at all") == 0);
+    bench_close(&bench);
+}
+
+static void a_reshard_keeps_real_clients_and_after_a_crash_its_ranges(void)
+{
+    bench_open_at(&bench,
+                  "local c = cluster { primaries = 12, replicas = 1, formed = true } "
+                  "c:reshard { slots = 1300, from = c.n1, to = c.n3, background = true } "
+                  "wait '200ms' c.n3:kill() wait '2s'",
+                  150 * SIM_MS);
+    array_push(NULL, &app->index.real.programs, (RealProgram){1, "redis-py"});
+    run_seek(app, app->time);
+    frame(&bench);
+    CU_ASSERT(size_of("plan") > 0 && size_of("redis-py") > 0);
+    go(&bench, SIM_SEC);
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(app_still(app), OBJECT_RANGE, N2, NULL));
+    bench_close(&bench);
+}
+
 static void only_the_buttons_fade(void)
 {
     open_free_play();
@@ -243,5 +271,7 @@ void test_run_screen_suite(void)
     CU_ADD_TEST(suite, the_label_of_a_zone_chooses_it);
     CU_ADD_TEST(suite, every_shape_of_window_is_filled);
     CU_ADD_TEST(suite, the_speed_button_says_that_the_machine_is_too_slow);
+    CU_ADD_TEST(suite, commands_shows_the_elements_of_a_reply);
+    CU_ADD_TEST(suite, a_reshard_keeps_real_clients_and_after_a_crash_its_ranges);
     CU_ADD_TEST(suite, only_the_buttons_fade);
 }

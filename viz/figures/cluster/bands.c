@@ -153,10 +153,19 @@ static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
 
 /* --- one cluster --- */
 
+/* After a fault that interrupts a migration, the columns show which slots have moved. */
+static bool prefers_groups(const Bands *self)
+{
+    if (self->members.count < MANY_NODES || self->affected_shards == 0 || !self->has_fault)
+        return false;
+    const SlotMigration *last =
+        migrations_last(&self->input->index->facts->migrations, self->anchor.seq);
+    return !last || migration_status(last, self->anchor) != MIGRATION_RUNNING;
+}
+
 static void fit_all(Bands *self)
 {
-    if (self->shards.count <= BAND_COLUMNS_MAX &&
-        (self->members.count < MANY_NODES || self->affected_shards == 0 || !self->has_fault)) {
+    if (self->shards.count <= BAND_COLUMNS_MAX && !prefers_groups(self)) {
         clear_columns(self);
         for (uint32_t i = 0; i < self->shards.count; i++) add_column(self, &self->shards.items[i]);
         if (bands_fit_columns(self)) return;

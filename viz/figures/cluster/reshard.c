@@ -59,13 +59,17 @@ static FigureText obstacle_of(const Reshard *self)
     return bands_text("stopped; slot %u is open", self->progress.open_slot);
 }
 
-/* Draws the first clients that fit, from the right of `row`. */
+/* Draws the first clients that fit, from the right of `row`. Real clients go first. */
 static void draw_clients(const Reshard *self, Rect row)
 {
     const Model *model = self->input->model;
-    for (uint32_t host = 0, count = 0; host < model->hosts.count && count < 3; host++) {
-        if (!figure_is_client(self->input, (HostId)host)) continue;
-        ClientLook look = figure_client_look(model, (HostId)host);
+    const RealIndex *real = &self->input->index->real;
+    uint32_t programs = array_until(&real->programs, model->state.seq);
+    for (uint32_t i = 0, count = 0; i < programs + model->hosts.count && count < 3; i++) {
+        if (i >= programs && !figure_is_client(self->input, (HostId)(i - programs))) continue;
+        ClientLook look = i < programs ? (ClientLook){(HostId)(REAL_FIRST + i),
+                                                      real->programs.items[i].name, false}
+                                       : figure_client_look(model, (HostId)(i - programs));
         float width = diagram_client_width(self->diagram, look) + 32;
         if (width > row.w) return;
         diagram_client(self->diagram, look, rect_inset(rect_take_right(&row, width), 16, 6));

@@ -103,6 +103,24 @@ static bool has_subcommand(const CommandRow *row, const char *name)
     return request_is_word(request_word(trace_text(row->line), 1), name);
 }
 
+/* Appends the elements of an array, as far as they fit. Each has an indented line with its kind in front. */
+static void append_elements(TraceText reply, char *out, size_t size)
+{
+    Text text = {0};
+    text_append_bytes(&text, reply.chars, reply.size);
+    const char *separator = ": ";
+    for (const char *at = text.chars; (at = strchr(at, '\n')) != NULL;) {
+        at += strspn(at, "\n ");
+        if (*at == '\0' || !strchr("+-:$_", *at)) continue;
+        const char *value = *at == '_' ? "(nil)" : at + 1;
+        size_t used = strlen(out), length = strcspn(value, "\r\n");
+        if (used + length + 3 > size) break;
+        snprintf(out + used, size - used, "%s%.*s", separator, (int)length, value);
+        separator = ", ";
+    }
+    text_deinit(&text);
+}
+
 /* "OK", "12 keys", "ERR ...", or why none came; true: it is an error. */
 static bool tell_reply(const Model *model, const CommandRow *row, char *out, size_t size)
 {
@@ -121,6 +139,7 @@ static bool tell_reply(const Model *model, const CommandRow *row, char *out, siz
         sscanf(reply.chars + 1, "%5d", &count);
         snprintf(out, size, has_subcommand(row, "getkeysinslot") ? "%d key%s" : "%d row%s", count,
                  count == 1 ? "" : "s");
+        if (!has_subcommand(row, "getkeysinslot")) append_elements(reply, out, size);
     } else if (reply.chars[0] == '_') {
         snprintf(out, size, "(nil)");
     } else if (is_text) {
@@ -209,10 +228,13 @@ static void draw_row(const Scene *scene, Rect line, const CommandRow *row, bool 
     snprintf(time, sizeof(time), "%.3f", (double)row->time / 1e9);
     label_in(ui, rect_take_left(&rest, TIME_WIDTH), ALIGN_LEFT, 0, TYPE_TABLE, theme->text3, time);
     char prompt[64];
-    bool has_client = row->client != HOST_NONE;
+    bool has_client = row->client != HOST_NONE, has_host = row->host != HOST_NONE;
     snprintf(prompt, sizeof(prompt), "%s%s%s>",
-             has_client ? panel_host(scene->model, row->client) : "", has_client ? " at " : "",
-             row->host == HOST_NONE ? "all" : panel_host(scene->model, row->host));
+             has_client ? panel_host(scene->model, row->client) : "",
+             has_client && has_host ? " at " : "",
+             has_host     ? panel_host(scene->model, row->host)
+             : has_client ? ""
+                          : "all");
     Rect host = rect_take_left(&rest, fmaxf(HOST_WIDTH, label_width(ui, TYPE_TABLE, prompt) + 8));
     label_in(ui, host, ALIGN_LEFT, 0, TYPE_TABLE, theme->text3, prompt);
     float reply = label_width(ui, TYPE_TABLE, words);
