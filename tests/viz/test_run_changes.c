@@ -114,7 +114,7 @@ static void a_replaced_primary_is_no_voter_in_a_preview_or_a_meter(void)
     frame(&bench);
     CU_ASSERT(bench_says(&bench, "This side has 1 of 3 primaries, the other side 2."));
 
-    act(&bench, RUN_CUT_MODE, 0);
+    act(&bench, RUN_CUT_MODE, CUT_CANCEL);
     bench_command(&bench, RUN_CRASH, N3);
     bench_play(&bench, 1000);
     frame(&bench);

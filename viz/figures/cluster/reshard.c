@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/reshard_parts.h"
 
 #include "viz/figures/input/areas.h"
+#include "viz/scene/real.h"
 
 #include <math.h>
 #include <string.h>
