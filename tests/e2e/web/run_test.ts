@@ -129,7 +129,7 @@ async function checkGestures(tab: Tab): Promise<void> {
 async function checkSetup(tab: Tab): Promise<void> {
   const { page } = tab;
   const start = async (shards: string): Promise<void> => {
-    await page.getByRole("button", { name: /shards, 1 replica/ }).click();
+    await page.getByRole("button", { name: /^\d+ shards/ }).click();
     await page.getByRole("button", { name: shards, exact: true }).first().click();
     await tab.checkAccessibility("the setup");
     await press(page, "Start");
