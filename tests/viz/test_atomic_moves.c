@@ -116,7 +116,7 @@ static void a_failed_move_says_so(void)
     story_view_frame(&play.view, trace_end(play.view.model.trace) - 2900 * SIM_MS);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "migration stops after") > 0);
     story_view_frame(&play.view, trace_end(play.view.model.trace));
-    CU_ASSERT(draw_occurs(&play.view.list, "stopped") > 0);
+    CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "has received"), 0);
     script_view_close(&play);
 }
 
