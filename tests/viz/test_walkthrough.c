@@ -190,7 +190,8 @@ static void a_migration_has_four_steps_and_a_click_follows_a_slot(void)
 
 static void a_large_cluster_zooms(void)
 {
-    open_run("cluster { primaries = 40, replicas = 1, formed = true } wait '10ms'");
+    open_run("cluster { primaries = 100, replicas = 1, formed = true } wait '10ms'");
+    work();
     type(&bench, "z");
     click_on(&bench, RUN_ZOOM, 0);
     CU_ASSERT_FALSE(screen->is_zoomed);
