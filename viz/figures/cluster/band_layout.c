@@ -202,7 +202,9 @@ static float measure_rows(Bands *self, const Grid *grid, uint32_t band)
 static bool fits(Bands *self, const Grid *grid)
 {
     float needs[BANDS_MAX] = {0}, heights[BANDS_MAX] = {0};
-    float above = self->is_grouped ? self->label_height + 4 : 6;
+    /* The figure around an overview draws flags above the nodes that have names. */
+    float gap = self->is_overview && grid->sizes[GROUP_AFFECTED] >= BAND_NODE_LEAST ? 22 : 4;
+    float above = self->is_grouped ? self->label_height + gap : 6;
     for (uint32_t i = 0; i < self->band_count; i++) {
         heights[i] = measure_rows(self, grid, i);
         needs[i] = heights[i] > 0 ? above + heights[i] : 4;

@@ -1,6 +1,7 @@
 /* band_nodes.c -- draws the nodes, their links to their slots and replicas, and the key to them; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
+#include "viz/draw/contrast.h"
 #include "viz/figures/cluster/cluster.h"
 
 #include <math.h>
@@ -164,7 +165,7 @@ void bands_draw_nodes(Bands *self)
 {
     Diagram *diagram = self->diagram;
     const Member *end = self->members.items + self->members.count;
-    Color fill = COLOR_NONE, hue = COLOR_NONE;
+    Color fill = COLOR_NONE, hue = COLOR_NONE, dim = COLOR_NONE;
     for (const Member *member = self->members.items; member < end && !self->is_grouped; member++) {
         if (member->rect.w <= 0) continue;
         if (member->look.role == NODE_OWNS_SLOTS && !member->look.is_down)
@@ -190,8 +191,10 @@ void bands_draw_nodes(Bands *self)
             diagram_fill(diagram, member->look.shard)) { /* a contrast is costly to compute */
             fill = diagram_fill(diagram, member->look.shard);
             hue = diagram_stroke(diagram, member->look.shard);
+            dim = color_readable(color_mix(hue, diagram->background, DIMMED), diagram->background,
+                                 CONTRAST_SHAPE);
         }
-        draw_mark(self, member, is_dim ? color_mix(hue, diagram->background, DIMMED) : hue);
+        draw_mark(self, member, is_dim ? dim : hue);
     }
 }
 

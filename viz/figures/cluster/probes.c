@@ -19,6 +19,7 @@
 #define MEMBERS       2U /* the first two rows hold the nodes of the shard */
 #define EXCHANGES_MAX 16U
 #define MEMBER_HEIGHT 98.0F
+#define CARD_WIDTH    220.0F /* the least width, at which a key fits with its value */
 #define VOTER_HEIGHT  58.0F
 #define LANE_OFFSET   15.0F
 
@@ -232,7 +233,7 @@ bool probes_figure_draw(Diagram *diagram, const FigureInput *input, Rect area)
     rect_take_bottom(&area, 8);
     area = draw_client(&self, area);
     self.left = area.x + 4;
-    Rect column = rect_take_right(&area, fminf(area.w / 2 + 8, 350));
+    Rect column = rect_take_right(&area, fminf(fmaxf(area.w / 2 + 8, CARD_WIDTH), 350));
     float spare = fmaxf(column.h - MEMBERS * MEMBER_HEIGHT - (ROWS - MEMBERS) * VOTER_HEIGHT, 0);
     static const float gaps[ROWS] = {0.04F, 0.64F, 0.2F,
                                      0.1F}; /* share of the spare height put above each row */
