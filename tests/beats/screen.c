@@ -276,6 +276,21 @@ static bool is_known_to_others(const TraceState *state, HostId host)
     return false;
 }
 
+/* Whether a second replica has been elected in place of the same primary, while this winner still claims the slots. */
+static bool is_superseded(const App *app, HostId host)
+{
+    const Failovers *failovers = &app->index.facts->failovers;
+    const Promotion *own = NULL;
+    bool has_rival = false;
+    for (uint32_t i = 0, end = array_until(&failovers->promotions, app->model.state.seq); i < end;
+         i++) {
+        const Promotion *next = &failovers->promotions.items[i];
+        if (next->host == host) own = next;
+        if (own && next->replaced == own->replaced) has_rival = next != own;
+    }
+    return has_rival && state_own_entry(&app->model.state, host)->slots != SLOTS_EMPTY;
+}
+
 /* A primary that has been replaced belongs to its latest successor, even if it does not know that. */
 static uint64_t role_hash_of(const App *app, HostId host)
 {
@@ -285,8 +300,9 @@ static uint64_t role_hash_of(const App *app, HostId host)
     for (HostId next; (next = failovers_successor(&app->index.facts->failovers, successor,
                                                   state->seq)) != HOST_NONE;)
         successor = next;
-    const uint64_t facts[] = {own->flags & FLAG_REPLICA, own->primary, own->slots != SLOTS_EMPTY,
-                              is_known_to_others(state, host), successor};
+    const uint64_t facts[] = {
+        own->flags & FLAG_REPLICA,       own->primary, own->slots != SLOTS_EMPTY,
+        is_known_to_others(state, host), successor,    is_superseded(app, host)};
     return hash_bytes(HASH_START, facts, sizeof(facts));
 }
 

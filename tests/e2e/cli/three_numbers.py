@@ -15,8 +15,10 @@ from pathlib import Path
 PROGRAM = Path(sys.argv[1]).resolve() / "slotscope"
 SENTENCE = re.compile(r"(?:no outage|outage ([\d.]+) s)(?:, still open)?; (\d+) of \d+ requests failed; (\d+) writes? discarded")
 END_CARD = re.compile(r"Outage (?:none|([\d.]+) s) .*?(\d+) of \d+ requests.*?Lost writes (\d+)")
-METRICS = re.compile(r"Outage ([\d.]+) ?s Failed requests (\d+) Discarded writes (\d+)")
+METRICS = re.compile(r"Outage ([\d.]+) ?s Served requests \d+ Waiting requests \d+ Failed requests (\d+) Discarded writes (\d+)")
 ALARM = re.compile(r"split-brain|both writable|election has failed|at risk|writes? lost|keys? lost|refuses|seen by \d", re.IGNORECASE)
+# What a slide leaves to its picture: the share of unserved slots, and the name of a directive.
+DRAWN = re.compile(r"(, and|, but|;) (no slot|(at least )?\d+% of the slots|\d+ slots? accept).*| \(cluster-require-full-coverage yes\)")
 PLANNED = ("manual-failover", "rolling-restart", "scale")
 # The acknowledgements of the replaced primaries since they were cut off.
 DISCARDED = {"one-way-6": 242, "split-12": 207}
@@ -46,7 +48,11 @@ def numbers_of(row: dict[str, float], failed: str = "operations_failed") -> tupl
 
 def compare_episodes(story: str, slides: list[str]) -> list[str]:
     """Each episode and the verdict have a slide, in the same order. Only a migration has several."""
-    sentences = re.findall(r"^(?: *\d+\.\d+ s  |(?=The outage|No request failed))(.*)", story, re.MULTILINE)
+    steps = re.findall(r"^ *\d+\.\d+ s  (.*(?:\n {9}.*)*)", story, re.MULTILINE)
+    sentences = [DRAWN.sub("", " ".join(step.split()).split(". ")[0]) for step in steps]
+    # The end card has the figures of the harm, so its caption is the cause, if there is one.
+    verdict = re.findall(r"(?:The main cause|No request failed).*?\. ", " ".join(story.split()))[-1]
+    sentences.append(re.sub(r" at [\d.]+ s", "", verdict))
     pages = (re.sub(r"\s", "", slide) for slide in slides)
     missing = [f"no slide says {text!r}" for text in sentences if not any(re.sub(r"\s", "", text) in page for page in pages)]
     migrations = sum(bool(re.search(r"\b(gives?|moves?)\b", text)) for text in sentences)
