@@ -130,8 +130,8 @@ static Remark role_remark(const Bands *self, const Member *member)
     if (member->is_restarted) return (Remark){TONE_PLAIN, {{"restarted"}}};
     if (process->open_slots.count > 0)
         return (Remark){TONE_PLAIN, {remark_on_open_slot(process->open_slots.items[0]).forms[0]}};
-    return self->has_no_majority ? (Remark){0}
-                                 : flag_remark(member); /* then all suspect each other */
+    if (self->has_no_majority) return (Remark){0}; /* then all suspect each other */
+    return flag_remark(member);
 }
 
 /* Returns the most important remark on a node. Without a caption, the figure is about all nodes. */

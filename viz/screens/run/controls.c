@@ -152,7 +152,7 @@ FigureText controls_speed(const RunScreen *screen)
     else if (limit > 0)
         snprintf(text.chars, sizeof(text.chars), "CPU limit: 1/%.*f", limit > 0.5, 1 / limit);
     else if (ui->speed_permille == 0 && screen->speed > 0 && screen->speed < 0.8)
-        return is_narrow(screen) ? (FigureText){"Slow"} : (FigureText){"Slow motion"};
+        return figure_text(trace_text(is_narrow(screen) ? "Slow" : "Slow motion"));
     return text;
 }
 
