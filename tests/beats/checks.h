@@ -51,6 +51,8 @@ void check_shapes(Checker *checker, const Diagram *still);
 /* These compare a still with what its sentence names, and with the trace. The model must be at the still's moment. */
 void check_marks(Checker *checker, const Diagram *still, TraceText sentence);
 void check_facts(Checker *checker, const Diagram *still, FigureKind kind);
+/* Compares each sentence of a still's description with the trace, and requires one for each message that is drawn. */
+void check_description(Checker *checker, const Diagram *still, FigureKind kind);
 
 /* Runs a scenario without beats, and checks each episode's cluster figure. `is_planned` forbids the danger colour. */
 void check_bands(Checker *checker, bool is_planned);

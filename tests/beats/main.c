@@ -12,6 +12,7 @@
  *   build/beats FILE --labels FIRST         the labels of a walkthrough instead, from seed FIRST on
  *   build/beats FILE --screen FIRST         the whole run screen instead, from seed FIRST on. With --damaged as
  *                                           the last option, one frame breaks each rule.
+ *   build/beats FILE --pictures PREFIX      also writes the last frame of each beat, and prints its description
  *   build/beats FILE --times                measures the lesson for the teaching plan instead
  *   build/beats COURSE.txt                  checks the terms of its parts, and measures it for the teaching plan
  *   build/beats FILE --strip BEAT PREFIX    writes PREFIX-1.png to PREFIX-9.png: the motion of a beat,
@@ -128,8 +129,16 @@ static void check_panels(Checker *checker, const MotionSource *source, const Dia
             panel.objects.items += side == 0 ? 0 : split;
             panel.objects.count = side == 0 ? split : still->objects.count - split;
         }
+        Description *statements = &panel.description;
+        while (statements->statements.items[0].section != side + 1) {
+            statements->statements.items++;
+            statements->statements.count--;
+        }
+        while (statements->statements.items[statements->statements.count - 1].section != side + 1)
+            statements->statements.count--;
         model_seek_moment(model, moment.seq, moment.time);
         check_facts(checker, &panel, pair[side].kind);
+        check_description(checker, &panel, pair[side].kind);
     }
     model_seek_moment(model, now.seq, now.time);
 }
@@ -150,9 +159,12 @@ static void check_still(Checker *checker, const MotionSource *source, const Diag
                 least_text_size(checker, still));
     check_shapes(checker, still);
     LessonBranch pair[2];
-    if (branches_read(&source->index->records, figure, pair))
+    if (branches_read(&source->index->records, figure, pair)) {
         check_panels(checker, source, still, pair);
-    else check_facts(checker, still, record.u.FIGURE.kind);
+        return;
+    }
+    check_facts(checker, still, record.u.FIGURE.kind);
+    check_description(checker, still, record.u.FIGURE.kind);
 }
 
 /* Checks the duration of the beat's motion, and each still through which the motion passes. */
@@ -316,6 +328,10 @@ static bool write_beats(Checker *checker, Painter *painter, const char *prefix)
         app_frame(app, checker->metrics);
         painter_paint(painter, &app->list, theme_get(app->ui.theme)->stage);
         snprintf(name, sizeof(name), "%s-%02u.png", prefix, i + 1);
+        Text description = {0};
+        description_write(&app->lesson.screen.motion.to.description, " ", &description);
+        printf("%s: %s\n", text_file_name(name), text_chars(&description));
+        text_deinit(&description);
         if (!painter_save_png(painter, name, &err)) return false;
     }
     return true;

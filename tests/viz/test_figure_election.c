@@ -3,7 +3,6 @@
 
 #include "sim/trace/record.h"
 #include "tests/support/script_run.h"
-#include "viz/figures/diagram/describe.h"
 #include "viz/figures/election/voters.h"
 #include "viz/ui/rect.h"
 
@@ -215,13 +214,13 @@ static void a_portrait_area_has_room_for_both_votes(void)
     CU_ASSERT(diagram_find(still, OBJECT_PILL, N2, "V") &&
               diagram_find(still, OBJECT_PILL, N3, "V"));
     Text words = {0};
-    diagram_describe(still, &bench.app.model, &words);
+    description_write(&still->description, " ", &words);
     CU_ASSERT(strstr(words.chars, "A vote from n2.") && !strstr(words.chars, "Message V"));
     text_clear(&words);
     expect_meter(still, "suspects", "ccs");
     expect_meter(still, "votes", "ccs");
     CU_ASSERT(still_has_text(still_of_beat(&bench, 10), "Vote: "));
-    diagram_describe(still_of_beat(&bench, 1), &bench.app.model, &words);
+    description_write(&still_of_beat(&bench, 1)->description, " ", &words);
     CU_ASSERT(strstr(words.chars, "n1 is a primary") && !strstr(words.chars, "primary, primary"));
     text_deinit(&words);
     bench_close(&bench);

@@ -3,7 +3,6 @@
 #include "tests/support/script_run.h"
 #include "tests/viz/figure_bench.h"
 #include "tests/viz/legible.h"
-#include "viz/figures/diagram/describe.h"
 #include "viz/figures/input/areas.h"
 #include "viz/figures/input/terminal.h"
 #include "viz/screens/run/parts.h"
@@ -115,7 +114,7 @@ static bool has_pill(const Diagram *still, const char *text)
 static bool describes(const Play *play, const char *part)
 {
     Text text = {0};
-    diagram_describe(&play->live.figure.still, &play->model, &text);
+    description_write(&play->live.figure.still.description, " ", &text);
     bool has_part = strstr(text_chars(&text), part) != NULL;
     text_deinit(&text);
     return has_part;

@@ -1,7 +1,6 @@
 /* content.c -- texts, figures and colours as JSON, for viz/web/player/content.ts. */
 #include "viz/web/web.h"
 
-#include "viz/figures/diagram/describe.h"
 #include "viz/figures/motion/panels.h"
 #include "viz/ui/rich.h"
 
@@ -129,7 +128,7 @@ void web_add_figure(cJSON *object, const Diagram *still, const Model *model, Tra
 {
     Text description = {0};
     uint64_t added[BITSET_WORDS_HOSTS] = {0};
-    diagram_describe(still, model, &description);
+    description_write(&still->description, " ", &description);
     cJSON_AddStringToObject(object, "description", text_chars(&description));
     text_deinit(&description);
     cJSON *hosts = cJSON_AddArrayToObject(object, "hosts");

@@ -8,6 +8,7 @@
 #include "viz/figures/cluster/probes.h"
 #include "viz/figures/cluster/reshard.h"
 #include "viz/figures/diagram/paragraph.h"
+#include "viz/figures/input/describe.h"
 
 #define TITLE_HEIGHT 44.0f
 
@@ -117,6 +118,9 @@ void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
     }
     if (self.side_count == 0) return;
     draw_nodes_and_slots(&self);
+    describe_nodes(diagram, input);
+    describe_ranges(diagram, input);
+    describe_keys(diagram, input);
     cluster_draw_writes(&self);
     cluster_draw_ballots(&self);
     for (uint32_t i = 0; i < self.client_count; i++)

@@ -23,6 +23,7 @@ void diagram_begin(Diagram *diagram, const TextMetrics *metrics, const ShardPale
     draw_clear(&diagram->list);
     array_clear(&diagram->objects);
     array_clear(&diagram->paths);
+    description_clear(&diagram->description);
     diagram->metrics = metrics;
     diagram->is_dense = false;
     diagram->default_zoom = 0;
@@ -38,6 +39,7 @@ void diagram_deinit(Diagram *diagram)
     draw_deinit(&diagram->list);
     array_deinit(NULL, &diagram->objects);
     array_deinit(NULL, &diagram->paths);
+    description_deinit(&diagram->description);
 }
 
 /* --- objects --- */

@@ -7,6 +7,7 @@
 #define DIAGRAM_DIAGRAM_H
 
 #include "sim/base/text/count.h"
+#include "viz/figures/diagram/description.h"
 #include "viz/scene/shard.h"
 
 typedef enum ObjectKind {
@@ -58,6 +59,7 @@ typedef struct DiagramObject {
     Point origin;          /* for ENTRANCE_FLY: where the object's centre starts */
     Rect bounds;           /* computed by diagram_finish unless the figure sets it */
     uint32_t first, count; /* the object's items in Diagram.list */
+    uint64_t message;      /* the id of the message that an arrow or its label shows; else 0 */
     ArrowStyle arrow;      /* the arrow's style, for ENTRANCE_GROW */
     uint32_t path_first, path_count;
 } DiagramObject;
@@ -66,6 +68,7 @@ typedef struct Diagram {
     DrawList list;
     ARRAY_OF(DiagramObject) objects; /* in painting order */
     ARRAY_OF(Point) paths;           /* the points of all arrows */
+    Description description;         /* the text alternative */
     const TextMetrics *metrics;
     ShardPalette palette;
     Theme colors;     /* the theme, with weaker text colours while in_focus is false */

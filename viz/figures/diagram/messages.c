@@ -103,6 +103,7 @@ DiagramObject *diagram_arrow(Diagram *diagram, uint64_t message, const Point *po
     if (!style.color) style.color = diagram->colors.text;
     if (style.width <= 0) style.width = 3;
     object->id = hash_u64(object->id, message);
+    object->message = message;
     object->entrance = message ? ENTRANCE_GROW : ENTRANCE_FADE;
     object->arrow = style;
     object->path_first = diagram->paths.count;
@@ -150,6 +151,7 @@ DiagramObject *diagram_pill(Diagram *diagram, PillLook look, Point at)
     float scale = pill_scale(look), height = PILL_HEIGHT * scale;
     Rect rect = {left_of(at, look.align, width), at.y - height / 2, width, height};
     object->id = hash_u64(object->id, look.message);
+    object->message = look.message;
     object->state = look.kind;
     object->entrance = look.message ? ENTRANCE_TRAVEL : ENTRANCE_FADE;
     object->bounds = rect;

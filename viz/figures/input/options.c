@@ -104,6 +104,7 @@ Rect figure_title(Diagram *diagram, const FigureInput *input, const char *fallba
     Paragraph lines = paragraph_wrap(diagram, style, text);
     float extra = lines.height - lines.height / (float)lines.count;
     paragraph_label(diagram, (Point){area.x, area.y + 28 + extra / 2}, style, text);
+    description_add_text(&diagram->description, TOPIC_OVERVIEW, "The title is \"%s\".", text);
     rect_take_top(&area, TITLE_HEIGHT + extra);
     return area;
 }

@@ -24,6 +24,9 @@ static void draw_step(Diagram *diagram, const FigureInput *input, uint32_t step,
     draw_rect(&diagram->list, box, is_line ? 6 : 13, style.on, stroke_solid(colors->line, 1.5F));
     diagram_text(diagram, at, style, names[step]);
     if (!has_text) return;
+    description_add_text(&diagram->description, TOPIC_VERDICT,
+                         "The operator's step %s says \"%s\".", names[step],
+                         figure_text(text).chars);
     at = is_line ? (Point){at.x + 92, at.y} : (Point){at.x, rect_center(box).y + 18};
     style.size = is_line ? TEXT_SIZE_SMALL : TEXT_SIZE_LABEL;
     style.weight = WEIGHT_MEDIUM;

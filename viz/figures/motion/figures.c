@@ -54,6 +54,10 @@ static void draw_steps(Diagram *diagram, FigureInput *input)
     }
     if (row.count < 2) return;
     step_row_draw(diagram, &row, rect_take_top(&input->area, 32));
+    if (current >= 1 && current <= row.count)
+        description_add_text(&diagram->description, TOPIC_OVERVIEW,
+                             "This is step %u of %u, \"%s\".", current, row.count,
+                             names[current - 1].chars);
     rect_take_top(&input->area, 12);
 }
 

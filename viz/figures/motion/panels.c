@@ -47,6 +47,8 @@ static void draw_folded(Diagram *diagram, Rect place, TraceText title)
                         .color = diagram->colors.ink,
                         .on = diagram->colors.text};
     diagram_text(diagram, rect_center(button), style, "Show");
+    description_add_text(&diagram->description, TOPIC_OVERVIEW,
+                         "The other outcome, \"%s\", is hidden behind a button.", text.chars);
 }
 
 const DiagramObject *panels_find_folded(const Diagram *still)
@@ -83,6 +85,7 @@ static void draw_heading(Diagram *frame, FigureInput *input, TraceText title)
     TextStyle style = {26, WEIGHT_BOLD, .width = line.w};
     FigureText text = figure_text(title);
     diagram_label(frame, (Point){line.x, line.y + 26}, style, "%s", text.chars);
+    description_add_text(&frame->description, TOPIC_OVERVIEW, "One outcome is \"%s\".", text.chars);
     if (!figure_option(input, "note", 0, &note)) return;
     TextStyle small = {TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = frame->colors.text2,
                        .width = line.w};
@@ -94,6 +97,7 @@ static void draw_heading(Diagram *frame, FigureInput *input, TraceText title)
         small.align = ALIGN_LEFT;
     }
     diagram_label(frame, at, small, "%s", text.chars);
+    description_add_text(&frame->description, TOPIC_OVERVIEW, "Its note is \"%s\".", text.chars);
 }
 
 static void draw_outcome(Diagram *frame, const FigureInput *input, Rect line)
@@ -108,6 +112,8 @@ static void draw_outcome(Diagram *frame, const FigureInput *input, Rect line)
     diagram_label(frame, (Point){line.x + 34, at.y}, style, "%s", figure_text(text).chars);
     if (is_harm) symbol_error(frame, at, 12);
     else symbol_success(frame, at, 12);
+    description_add_text(&frame->description, TOPIC_VERDICT, "It ends in %s: \"%s\".",
+                         is_harm ? "failure" : "success", figure_text(text).chars);
 }
 
 static bool has_outcome(const LessonBranch *branch)
@@ -134,6 +140,7 @@ static void append(Diagram *diagram, const Diagram *part, Transform transform, u
     for (uint32_t i = 0; i < part->paths.count; i++)
         array_push(NULL, &diagram->paths, transform_point(transform, part->paths.items[i]));
     if (part->is_dense) diagram->is_dense = true;
+    description_add_section(&diagram->description, &part->description, side + 1);
 }
 
 void panels_draw(Diagram *diagram, const MotionSource *source, const FigureInput *beat,

@@ -1,0 +1,99 @@
+/* describe.c -- see describe.h. */
+#include "viz/figures/input/describe.h"
+
+#include <stdio.h>
+
+const char *describe_host(const Model *model, HostId host)
+{
+    return host < model->state.hosts.count ? model->state.hosts.items[host].name : "redis-cli";
+}
+
+static void state_node(Diagram *diagram, const DiagramObject *node, const char *verb,
+                       const char *plural, const char *object)
+{
+    description_add(&diagram->description,
+                    (Statement){TOPIC_NODES, node->name, verb, plural, .object = object});
+}
+
+static void state_role(Diagram *diagram, const Model *model, const DiagramObject *node)
+{
+    HostId primary = figure_host_of(model, model->hosts.items[node->host].primary);
+    bool has_primary = primary != HOST_NONE && diagram_find(diagram, OBJECT_NODE, primary, NULL);
+    if (node->state == NODE_REPLICATES && has_primary)
+        state_node(diagram, node, "is a replica of", "are replicas of",
+                   describe_host(model, primary));
+    else if (node->state == NODE_REPLICATES)
+        state_node(diagram, node, "is a replica", "are replicas", NULL);
+    else if (!state_in_cluster(&model->state.hosts.items[node->host]))
+        state_node(diagram, node, "is a server", "are servers", NULL);
+    else if (node->state == NODE_OWNS_SLOTS)
+        state_node(diagram, node, "is a primary", "are primaries", NULL);
+    else state_node(diagram, node, "has no slots", "have no slots", NULL);
+}
+
+void describe_nodes(Diagram *diagram, const FigureInput *input)
+{
+    const Model *model = input->model;
+    for (uint32_t i = 0; i < diagram->objects.count; i++) {
+        const DiagramObject *node = &diagram->objects.items[i];
+        if (node->kind != OBJECT_NODE || node->zoom > 0 || node->host >= model->hosts.count)
+            continue;
+        if (node->state & NODE_STATE_DOWN) state_node(diagram, node, "is down", "are down", NULL);
+        else if (node->state & NODE_STATE_UNKNOWN)
+            state_node(diagram, node, "is in an unknown state", "are in an unknown state", NULL);
+        else state_role(diagram, model, node);
+        if (!(node->state & NODE_STATE_UNKNOWN) && figure_node_look(model, node->host).is_frozen)
+            state_node(diagram, node, "is frozen", "are frozen", NULL);
+    }
+}
+
+void describe_ranges(Diagram *diagram, const FigureInput *input)
+{
+    static const char *const tails[RANGE_REFUSED + 1] = {
+        [RANGE_OWNED] = "",
+        [RANGE_UNREACHABLE] = ", but cannot be reached from the other side",
+        [RANGE_NOT_SERVED] = ", but does not serve them",
+        [RANGE_SERVED] = "",
+        [RANGE_AT_RISK] = ", where writes are at risk",
+        [RANGE_DEGRADED] = ", where requests are slow",
+        [RANGE_PAUSED] = ", where writes are paused",
+        [RANGE_WAITING] = ", where writes get no reply",
+        [RANGE_REFUSED] = ", where writes are refused"};
+    for (uint32_t i = 0; i < diagram->objects.count; i++) {
+        const DiagramObject *range = &diagram->objects.items[i];
+        if (range->kind != OBJECT_RANGE || range->state > RANGE_REFUSED || !tails[range->state])
+            continue;
+        char slots[32];
+        if (range->first_slot == range->last_slot)
+            snprintf(slots, sizeof(slots), "slot %u", range->first_slot);
+        else snprintf(slots, sizeof(slots), "slots %u to %u", range->first_slot, range->last_slot);
+        bool has_owner = range->host != HOST_NONE;
+        description_add(
+            &diagram->description,
+            (Statement){TOPIC_SLOTS,
+                        has_owner ? describe_host(input->model, range->host) : "No node", "owns",
+                        .object = slots, .tail = has_owner ? tails[range->state] : NULL});
+    }
+}
+
+void describe_keys(Diagram *diagram, const FigureInput *input)
+{
+    static const char *const verbs[KEY_LOST + 1][2] = {
+        [KEY_SHOWN] = {"has", "have"},
+        [KEY_HIGHLIGHTED] = {"has", "have"},
+        [KEY_MISSED] = {"does not have", "do not have"},
+        [KEY_STALE] = {"has the stale value", "have the stale value"},
+        [KEY_AT_RISK] = {"has the only copy of", NULL},
+        [KEY_LOST] = {"has lost", "have lost"}};
+    for (uint32_t i = 0; i < diagram->objects.count; i++) {
+        const DiagramObject *key = &diagram->objects.items[i];
+        if (key->kind != OBJECT_KEY || key->host == HOST_NONE || !key->name[0] ||
+            key->state > KEY_LOST || !verbs[key->state][0])
+            continue;
+        char text[2 * OBJECT_TEXT_SIZE + 4];
+        snprintf(text, sizeof(text), "%s%s%s", key->name, key->value[0] ? " = " : "", key->value);
+        description_add(&diagram->description,
+                        (Statement){TOPIC_KEYS, describe_host(input->model, key->host),
+                                    verbs[key->state][0], verbs[key->state][1], .object = text});
+    }
+}
