@@ -52,7 +52,8 @@ static void check_sentence(Checker *checker, const Diagram *still, FigureKind ki
         report(checker, "no pattern checks this sentence of the description: %s", text);
         return;
     }
-    sentence.argument = row->argument;
+    sentence = (Sentence){checker, still, kind, sentence.state, .argument = row->argument};
+    sentence_match(&sentence, row->pattern, text); /* without the fields of patterns that failed */
     if (!row->holds(&sentence)) report(checker, "the description is false: %s", text);
 }
 

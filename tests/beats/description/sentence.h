@@ -55,4 +55,11 @@ Records sentence_records(const Sentence *sentence, int type);
 bool sentence_quotes_picture(const Sentence *sentence);
 bool sentence_is_of_kind(const Sentence *sentence);
 
+/* Counts the records of messages between two hosts that agree with a label: requests, replies, redirects and messages
+ * of the cluster bus. A label may shorten a message, and name a host in place of its address or ID. */
+uint32_t sentence_count_messages(const Sentence *sentence, MessageStatement message);
+/* The predicate for a pattern that begins with @ (sends|send) "*" to @, or the same with replies. `argument` is the
+ * MessageVerb. If the pattern has a number, there must be at least that many such messages. */
+bool sentence_names_messages(const Sentence *sentence);
+
 #endif

@@ -50,8 +50,10 @@ void description_add_message(Description *self, MessageStatement message)
 {
     Text verb = {0}, plural = {0};
     bool is_reply = message.verb == MESSAGE_REPLIES;
-    text_append(&verb, "%s \"%s\" to", is_reply ? "replies" : "sends", message.text);
-    text_append(&plural, "%s \"%s\" to", is_reply ? "reply" : "send", message.text);
+    bool is_quoted = message.text[0] == '"' && message.text[strlen(message.text) - 1] == '"';
+    const char *quote = is_quoted ? "" : "\"";
+    text_append(&verb, "%s %s%s%s to", is_reply ? "replies" : "sends", quote, message.text, quote);
+    text_append(&plural, "%s %s%s%s to", is_reply ? "reply" : "send", quote, message.text, quote);
     description_add(self, (Statement){TOPIC_EVENTS, message.sender, verb.chars, plural.chars,
                                       message.receiver, message.tail, message.id});
     text_deinit(&verb);

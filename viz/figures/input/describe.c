@@ -49,19 +49,13 @@ void describe_nodes(Diagram *diagram, const FigureInput *input)
 
 void describe_ranges(Diagram *diagram, const FigureInput *input)
 {
-    static const char *const tails[RANGE_REFUSED + 1] = {
+    static const char *const tails[RANGE_SERVED] = {
         [RANGE_OWNED] = "",
         [RANGE_UNREACHABLE] = ", but cannot be reached from the other side",
-        [RANGE_NOT_SERVED] = ", but does not serve them",
-        [RANGE_SERVED] = "",
-        [RANGE_AT_RISK] = ", where writes are at risk",
-        [RANGE_DEGRADED] = ", where requests are slow",
-        [RANGE_PAUSED] = ", where writes are paused",
-        [RANGE_WAITING] = ", where writes get no reply",
-        [RANGE_REFUSED] = ", where writes are refused"};
+        [RANGE_NOT_SERVED] = ", but does not serve them"};
     for (uint32_t i = 0; i < diagram->objects.count; i++) {
         const DiagramObject *range = &diagram->objects.items[i];
-        if (range->kind != OBJECT_RANGE || range->state > RANGE_REFUSED || !tails[range->state])
+        if (range->kind != OBJECT_RANGE || range->state >= RANGE_SERVED || !tails[range->state])
             continue;
         char slots[32];
         if (range->first_slot == range->last_slot)
@@ -83,7 +77,7 @@ void describe_keys(Diagram *diagram, const FigureInput *input)
         [KEY_HIGHLIGHTED] = {"has", "have"},
         [KEY_MISSED] = {"does not have", "do not have"},
         [KEY_STALE] = {"has the stale value", "have the stale value"},
-        [KEY_AT_RISK] = {"has the only copy of", NULL},
+        [KEY_AT_RISK] = {"cannot reach", NULL},
         [KEY_LOST] = {"has lost", "have lost"}};
     for (uint32_t i = 0; i < diagram->objects.count; i++) {
         const DiagramObject *key = &diagram->objects.items[i];
@@ -92,8 +86,15 @@ void describe_keys(Diagram *diagram, const FigureInput *input)
             continue;
         char text[2 * OBJECT_TEXT_SIZE + 4];
         snprintf(text, sizeof(text), "%s%s%s", key->name, key->value[0] ? " = " : "", key->value);
-        description_add(&diagram->description,
-                        (Statement){TOPIC_KEYS, describe_host(input->model, key->host),
-                                    verbs[key->state][0], verbs[key->state][1], .object = text});
+        const char *host = describe_host(input->model, key->host);
+        Statement statement = {TOPIC_KEYS, host, verbs[key->state][0], verbs[key->state][1],
+                               .object = text};
+        char place[32];
+        if (key->state == KEY_AT_RISK) { /* the node has crashed, or does not own the key's slot */
+            snprintf(place, sizeof(place), "on %s", host);
+            statement.subject = "Clients";
+            statement.tail = place;
+        }
+        description_add(&diagram->description, statement);
     }
 }

@@ -10,7 +10,7 @@ const char *describe_host(const Model *model, HostId host);
 
 /* States the role of each named node, whose replica it is, and whether it is down or frozen. */
 void describe_nodes(Diagram *diagram, const FigureInput *input);
-/* States who owns or serves each slot range. Planned ranges and those of slot maps are left to the figure. */
+/* States who owns each slot range. Planned ranges, slot maps and what a request gets are left to the figure. */
 void describe_ranges(Diagram *diagram, const FigureInput *input);
 /* States which node has each key, with its value, and which keys are missing, stale, at risk or lost. */
 void describe_keys(Diagram *diagram, const FigureInput *input);
