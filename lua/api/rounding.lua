@@ -1,5 +1,6 @@
--- about(value): numbers and durations, rounded as a speaker would round them.
-local duration, errors = require "base.duration", require "base.errors"
+-- about(value, words): numbers and durations, rounded as a speaker would round them.
+local core = require "core"
+local duration, errors, tables = require "base.duration", require "base.errors", require "base.tables"
 local format = string.format
 
 local rounding = {}
@@ -43,7 +44,7 @@ end
 
 ---@param value number|DurationLike
 ---@return string
-function rounding.about(value)
+local function in_english(value)
   if duration.is(value) or type(value) == "string" then return about_duration(duration.to_ns(value, "about")) end
   if type(value) ~= "number" or value ~= value or math.abs(value) >= 1e15 then
     errors.fail("about expects a duration or a number below 10^15, not %s", errors.shown(value))
@@ -54,6 +55,21 @@ function rounding.about(value)
   if size >= 1e9 then return sign .. digits_of(size / 1e9) .. " billion" end
   if size >= 1e6 then return sign .. digits_of(size / 1e6) .. " million" end
   return sign .. digits_of(size)
+end
+
+local WORDS = { "microsecond", "microseconds", "ms", "second", "seconds", "minute", "minutes", "hour", "hours", "million", "billion", ",", ".", " " }
+
+---@param value number|DurationLike
+---@param words table<string, string>? replacements for entries of WORDS, or for a whole result
+---@return string
+function rounding.about(value, words)
+  local text = in_english(value)
+  if type(words) ~= "table" or core.meta(words) then return text end -- about(f()) may pass further results of f
+  for _, word in ipairs(tables.names_of(words)) do
+    if not word:find "^%-?%d" and not tables.index_of(WORDS, word) then errors.fail("about never writes %s%s", errors.shown(word), errors.hint(word, WORDS)) end
+    if type(words[word]) ~= "string" then errors.fail("about: the replacement for %s must be a string, not %s", errors.shown(word), errors.shown(words[word])) end
+  end
+  return words[text] or (text:gsub("(%A?)(%a*)", function(sign, word) return (words[sign] or sign) .. (words[word] or word) end))
 end
 
 return rounding

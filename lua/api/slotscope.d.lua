@@ -196,6 +196,8 @@ function takeaway(statement) end
 ---@class TurnForecast
 ---@field [1] string The question that precedes each try.
 ---@field choices string[]
+---@field right? string Replaces "Your forecast was right."
+---@field wrong? string Replaces "Your forecast was wrong."
 
 ---@class KnobMeasure
 ---@field [1] string The title of a curve.
@@ -243,8 +245,9 @@ function challenge(options) end
 
 ---Rounds a number or a duration for a sentence, as in "57,000" or "7 seconds".
 ---@param value number|DurationLike
+---@param words? table<string, string> Replacements for its English words and separators, as in `{ seconds = "Sekunden", ["."] = "," }`.
 ---@return string
-function about(value) end
+function about(value, words) end
 
 -- Functions for labs
 

@@ -83,7 +83,7 @@ end
 ---@param forecast TurnForecast
 ---@param what string
 function turn_results.check_forecast(forecast, what)
-  check.options(forecast, { [1] = "string", choices = "table" }, what)
+  check.options(forecast, { [1] = "string", choices = "table", right = "string", wrong = "string" }, what)
   if not forecast[1] or not forecast.choices then fail("%s expects a question and choices, as in { \"Who wins?\", choices = { \"n4\", \"n5\" } }", what) end
   check.integer(#forecast.choices, 2, FORECASTS_MAX, what .. ": the number of choices")
 end
@@ -102,7 +102,8 @@ function turn_results.judge_forecast(forecast, letter, results, what)
   end
   if not letter then return true, "" end
   local chosen = choices[letter:byte() - 96]
-  return chosen == actual, chosen == actual and " Your forecast was right." or " Your forecast was wrong."
+  if chosen == actual then return true, " " .. (forecast.right or "Your forecast was right.") end
+  return false, " " .. (forecast.wrong or "Your forecast was wrong.")
 end
 
 return turn_results

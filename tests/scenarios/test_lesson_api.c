@@ -173,6 +173,8 @@ static void mistakes_are_explained(void)
          "one reason for each of the 2 choices, not 1"},
         {"predict { '?', choices = { 'a', 'b' }, answer = 1, why = { 'a', 'b\\n' } }",
          "reason 2 must be one non-empty line"},
+        {"about(1, { secnds = 'x' })", "about never writes \"secnds\""},
+        {"about(1, { ms = 1 })", "the replacement for \"ms\" must be a string"},
         {"about(nil)", "about expects a duration or a number"},
         {"on('key_changed', print)", "unknown event"},
     };
@@ -203,6 +205,79 @@ static void about_rounds_as_a_speaker(void)
     script_run_close(&run);
 }
 
+static void about_takes_the_words_of_another_language(void)
+{
+    ScriptRun run = script_run_whole(
+        "local de = { second = 'Sekunde', seconds = 'Sekunden', million = 'Millionen',\n"
+        "  ['1 million'] = '1 Million', ['.'] = ',', [','] = '.' }\n"
+        "for _, row in ipairs { { '1s', '1 Sekunde' }, { '1.4s', '1,4 Sekunden' }, { '870us', '0,9 "
+        "ms' },\n"
+        "  { -56872, '-57.000' }, { 1e6, '1 Million' }, { 2.5e6, '2,5 Millionen' } } do\n"
+        "  expect(about(row[1], de) == row[2], '%s, not %s', row[2], about(row[1], de))\n"
+        "end\n"
+        "expect(about('20s', { seconds = '秒', [' '] = '' }) == '20秒')\n"
+        "expect(about(7, 'a second result') == '7' and about(7, now()) == '7')",
+        1);
+    CU_ASSERT(script_is_well(&run));
+    script_run_close(&run);
+}
+
+/* The first part of lesson 8, translated as docs/howto/lessons.md describes, and a task with a forecast. */
+static const char german[] =
+    "local about = function(value) return about(value, { second = 'Sekunde', seconds = 'Sekunden', "
+    "['.'] = ',' }) end\n"
+    "title 'Replikation'\n" CLUSTER "c:scale { replicas = 1, together = false }\n"
+    "local lag, to_n1 = duration '1.5s', shop:connect(c.n1)\n"
+    "figure { 'sequence', c.n1, shop, c.n4, keys = 'cart:mia' }\n"
+    "beat('Wir bremsen die **Verbindung** zwischen *n1* und *n4* auf %s.', about(lag))\n"
+    "  link(c.n1, c.n4, { latency = lag })\n"
+    "predict { 'Wann hat *n4* den Tee?', name = 'copy', answer = 2,\n"
+    "  choices = { 'Mit dem OK', about(lag) .. ' danach' }, why = { 'Die Kopie ist unterwegs.', "
+    "'Genau.' } }\n"
+    "  to_n1:call 'SET cart:mia 3'\n"
+    "beat('%s später stürzt *n1* ab.', about '20s')\n"
+    "knob { 'x', 'Finde die Verzögerung.', label = 'Dauer', start = '2s', from = '1s', to = '9s', "
+    "solution = '1s',\n"
+    "  forecast = { 'Veraltet?', choices = { 'Ja', 'Nein' }, right = 'Gut geschätzt.', wrong = "
+    "'Falsch geschätzt.' },\n"
+    "  run = function(span) return ('Die Kopie braucht %s.'):format(about(span)), true, { forecast "
+    "= 1 } end }\n";
+
+static void a_translated_lesson_gets_no_english_word(void)
+{
+    static const char *const rows[][2] = {{"1s@a", "1 Sekunde. Gut geschätzt.\n"},
+                                          {"2s@b", "2 Sekunden. Falsch geschätzt.\n"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        ScriptSetting setting = {"x", rows[i][0]};
+        ScriptOptions options = {.seed = 1, .settings = &setting, .setting_count = 1};
+        Error err = {{0}};
+        Text story = {0}, expected = {0};
+        Script *script = script_create("test.lua", german, strlen(german), &options, &err);
+        CU_ASSERT_FATAL(script && script_run(script, 3600 * SIM_SEC, &err) != SCRIPT_FAILED);
+
+        const Trace *trace = sim_trace(script_sim(script));
+        for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
+            TraceRecord record;
+            TraceText text = {"", 0};
+            trace_get(trace, seq, &record);
+            if (record.type == TRACE_SAY) text = record.u.SAY.text;
+            if (record.type == TRACE_PREDICT) text = record.u.PREDICT.choices;
+            if (record.type == TRACE_VERDICT) text = record.u.VERDICT.text;
+            if (text.size > 0) text_append(&story, "%.*s\n", (int)text.size, text.chars);
+        }
+
+        text_append(&expected,
+                    "Wir bremsen die **Verbindung** zwischen *n1* und *n4* auf 1,5 Sekunden.\n"
+                    "Mit dem OK\n1,5 Sekunden danach\n20 Sekunden später stürzt *n1* ab.\n"
+                    "Die Kopie braucht %s",
+                    rows[i][1]);
+        CU_ASSERT_STRING_EQUAL(text_chars(&story), text_chars(&expected));
+        text_deinit(&story);
+        text_deinit(&expected);
+        script_destroy(script);
+    }
+}
+
 void test_lesson_api_suite(void)
 {
     CU_pSuite suite = CU_add_suite("lesson_api", NULL, NULL);
@@ -212,4 +287,6 @@ void test_lesson_api_suite(void)
     CU_ADD_TEST(suite, each_kind_of_figure_has_its_number);
     CU_ADD_TEST(suite, mistakes_are_explained);
     CU_ADD_TEST(suite, about_rounds_as_a_speaker);
+    CU_ADD_TEST(suite, about_takes_the_words_of_another_language);
+    CU_ADD_TEST(suite, a_translated_lesson_gets_no_english_word);
 }
