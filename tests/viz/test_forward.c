@@ -1,4 +1,4 @@
-/* test_forward.c -- a reader who only presses the forward key gives up no point, in any lesson of the course. */
+/* test_forward.c -- a reader who only presses the forward key gives up no point unwarned, in any lesson of the course. */
 #include "tests/viz/live_bench.h"
 
 #include "tests/support/depth.h"
@@ -37,23 +37,32 @@ static uint32_t read_lesson(const char *path)
             lesson_answer(app, 1);
             answered++;
         }
-        for (uint32_t i = 0; i < PRESSES_MAX && screen->beat == beat; i++) press_forward();
+        uint32_t cards = screen->turn.turn.cards.count, last_card = 0;
+        uint32_t presses = PRESSES_MAX + (lesson_screen_has_turn(screen) ? cards + 1 : 0);
+        uint32_t entries = app->learner->record.entries.count;
+        bool is_turn = lesson_screen_has_turn(screen), is_warned = false;
+        for (uint32_t i = 0; i < presses && screen->beat == beat; i++) {
+            is_warned = screen->warning.chars[0] != '\0';
+            last_card = screen->turn.card;
+            press_forward();
+        }
         CU_ASSERT_FATAL(screen->beat == beat + 1);
+        CU_ASSERT(cards == 0 || last_card == cards - 1);
+        CU_ASSERT_EQUAL(is_warned, is_turn && app->learner->record.entries.count > entries);
     }
     const Learner *learner = app->learner;
     CU_ASSERT(learner->questions.list.count >= answered);
     for (uint32_t i = 0; i < learner->questions.list.count; i++) {
         const WorkQuestion *question = &learner->questions.list.items[i];
         WorkMark mark = work_mark(&learner->record, question);
-        CU_ASSERT(question->kind == WORK_ASKS_PREDICTION
-                      ? mark.state > WORK_LATE
-                      : mark.state == WORK_OPEN && !mark.saw_solution);
+        CU_ASSERT(question->kind == WORK_ASKS_PREDICTION ? mark.state > WORK_LATE
+                                                         : mark.state == WORK_OPEN);
     }
     bench_close(&bench);
     return answered;
 }
 
-static void the_forward_key_forfeits_nothing(void)
+static void the_forward_key_forfeits_nothing_unwarned(void)
 {
     glob_t lessons;
     CU_ASSERT_EQUAL_FATAL(glob("scenarios/lessons/*.lua", 0, NULL, &lessons), 0);
@@ -67,5 +76,5 @@ static void the_forward_key_forfeits_nothing(void)
 void test_forward_suite(void)
 {
     CU_pSuite suite = CU_add_suite("forward key", NULL, NULL);
-    CU_ADD_TEST(suite, the_forward_key_forfeits_nothing);
+    CU_ADD_TEST(suite, the_forward_key_forfeits_nothing_unwarned);
 }

@@ -253,6 +253,168 @@ static void cards_resume_at_the_first_open_one(void)
     end();
 }
 
+/* --- looking ahead --- */
+
+#define WARNING "counts as skipped"
+
+/* Each question is followed by a sentence that gives its answer. */
+static const char explained[] =
+    CLUSTER "beat 'Start.'\n"
+            "predict { 'Which?', choices = { 'No', 'Yes' }, answer = 2 } beat 'It is yes.'\n"
+            "knob { 'size', 'Win.', choices = { 1, 2 }, start = 1, solution = 2,\n"
+            "  run = function(size) return 'Tried.', size == 2 end } beat 'Two wins.'\n"
+            "exercise { 'even', question = 'Even?', answer = 'ny', cards = { 'One', 'Two' },\n"
+            "  choices = { { 'y', 'Yes' }, { 'n', 'No' } } } beat 'Only two is even.'\n"
+            "exercise { 'sum', question = 'How many?', answer = 42 } beat 'It is 42.'\n";
+
+enum { ASKS_CHOICE = 1, ASKS_KNOB = 3, ASKS_CARDS = 5, ASKS_NUMBER = 7 };
+
+static void answer_correctly(uint32_t beat)
+{
+    lesson_go_to(app, beat);
+    type(&bench, beat == ASKS_NUMBER ? "42" : "2");
+    frame(&bench);
+    if (beat >= ASKS_CARDS) press(&bench, KEY_RETURN);
+    if (beat == ASKS_CARDS) type(&bench, "1");
+    turn_complete(app);
+    frame(&bench);
+}
+
+static bool is_at(uint32_t beat)
+{
+    frame(&bench);
+    return app->lesson.screen.beat == beat;
+}
+
+static void jump_to(uint32_t beat)
+{
+    live_bench_click(&bench, LESSON_GO_TO, beat);
+}
+
+/* The beat after the exercise marks the stale reads. */
+static void next_and_back_earn_nothing_in_lesson_8(void)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    size_t size;
+    char *script = script_read_file("scenarios/lessons/08-primaries-and-replicas.lua", &size);
+    for (int looks = 0; looks < 2; looks++) {
+        restart(script, 0);
+        while (!lesson_screen_has_turn(screen)) lesson_go_to(app, screen->beat + 1);
+        uint32_t exercise = screen->beat;
+
+        for (int i = 0; looks && i < 8 && is_at(exercise); i++) press(&bench, KEY_PAGE_DOWN);
+        if (looks) press(&bench, KEY_PAGE_UP);
+        for (uint32_t card = 0; card < 4; card++) {
+            type(&bench, screen->turn.turn.cards.items[card].answer.chars[0] == 'f' ? "1" : "2");
+            press(&bench, KEY_RETURN);
+        }
+
+        CU_ASSERT(card_says(looks ? "0 of 7 points" : "4 of 7 points"));
+        CU_ASSERT_EQUAL(handed_in_points(), looks ? 0 : 4);
+        end();
+    }
+    free(script);
+}
+
+static void next_goes_through_the_cards_and_warns_before_leaving(void)
+{
+    restart(explained, ASKS_CARDS);
+    type(&bench, "2");
+
+    press(&bench, KEY_PAGE_DOWN);
+    CU_ASSERT(draws("2 of 2") && !draws(WARNING));
+    press(&bench, KEY_PAGE_UP);
+    CU_ASSERT(draws("1 of 2"));
+    press(&bench, KEY_PAGE_DOWN);
+    press(&bench, KEY_PAGE_DOWN);
+    CU_ASSERT(is_at(ASKS_CARDS) && draws(WARNING) && live_bench_is_legible(&bench));
+    press(&bench, KEY_PAGE_DOWN);
+    CU_ASSERT(is_at(ASKS_CARDS + 1) && !draws(WARNING));
+    press(&bench, KEY_PAGE_UP);
+    CU_ASSERT(draws("only for practice"));
+    type(&bench, "1");
+
+    CU_ASSERT(card_says("1 of 5 points"));
+    end();
+}
+
+static void only_a_confirmed_jump_to_the_answer_costs_points(void)
+{
+    static const char *const all[] = {"1 of 5 points", "1 of 5 points", "2 of 5 points",
+                                      "1 of 5 points"};
+    for (uint32_t i = 0; i < 2 * ARRAY_LENGTH(all); i++) {
+        uint32_t question = 1 + i / 2 * 2;
+        bool confirms = i % 2;
+        restart(explained, 0);
+
+        jump_to(question + 1);
+        CU_ASSERT(is_at(0) && draws(WARNING) && live_bench_is_legible(&bench));
+        if (confirms) jump_to(question + 1);
+        CU_ASSERT(is_at(confirms ? question + 1 : 0));
+        restart(explained, 0);
+        answer_correctly(question);
+
+        CU_ASSERT(card_says(confirms ? "0 of 5 points" : all[i / 2]));
+        end();
+    }
+}
+
+static void a_task_is_open_until_it_is_won(void)
+{
+    restart(explained, ASKS_KNOB);
+    type(&bench, "1");
+    press(&bench, KEY_PAGE_DOWN);
+    CU_ASSERT(is_at(ASKS_KNOB) && draws(WARNING));
+
+    type(&bench, "2");
+
+    CU_ASSERT(!draws(WARNING));
+    press(&bench, KEY_PAGE_DOWN);
+    CU_ASSERT(is_at(ASKS_KNOB + 1) && card_says("1 of 5 points"));
+    end();
+}
+
+static void the_end_card_is_free_but_the_way_back_warns(void)
+{
+    restart(explained, ASKS_CHOICE);
+
+    press(&bench, KEY_END);
+    press(&bench, KEY_PAGE_UP);
+
+    CU_ASSERT(is_at(ASKS_NUMBER + 2) && draws(WARNING));
+    for (uint32_t beat = ASKS_CHOICE; beat <= ASKS_NUMBER; beat += 2) answer_correctly(beat);
+    CU_ASSERT(card_says("5 of 5 points"));
+    end();
+}
+
+static void opening_a_link_costs_nothing(void)
+{
+    restart(explained, ASKS_CARDS + 1);
+    CU_ASSERT(is_at(ASKS_CARDS + 1) && !draws(WARNING) && value_of("mine")->size == 0);
+    press(&bench, KEY_HOME);
+    answer_correctly(ASKS_CHOICE);
+
+    restart(explained, ASKS_CARDS + 1);
+
+    CU_ASSERT(is_at(ASKS_CARDS) && draws(WARNING));
+    answer_correctly(ASKS_CARDS);
+    restart(explained, ASKS_CARDS + 1);
+    CU_ASSERT(is_at(ASKS_CARDS + 1) && card_says("3 of 5 points"));
+    end();
+}
+
+static void going_back_from_a_linked_answer_earns_nothing(void)
+{
+    restart(explained, ASKS_CHOICE + 1);
+
+    press(&bench, KEY_PAGE_UP);
+
+    CU_ASSERT(draws("only for practice"));
+    type(&bench, "2");
+    CU_ASSERT(card_says("0 of 5 points"));
+    end();
+}
+
 static void asking_again_keeps_the_first_answer(void)
 {
     restart(LESSON, 0);
@@ -517,6 +679,13 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, a_try_counts_if_the_learner_does_not_wait);
     CU_ADD_TEST(suite, the_run_screen_takes_and_reveals_answers_too);
     CU_ADD_TEST(suite, cards_resume_at_the_first_open_one);
+    CU_ADD_TEST(suite, next_and_back_earn_nothing_in_lesson_8);
+    CU_ADD_TEST(suite, next_goes_through_the_cards_and_warns_before_leaving);
+    CU_ADD_TEST(suite, only_a_confirmed_jump_to_the_answer_costs_points);
+    CU_ADD_TEST(suite, a_task_is_open_until_it_is_won);
+    CU_ADD_TEST(suite, the_end_card_is_free_but_the_way_back_warns);
+    CU_ADD_TEST(suite, opening_a_link_costs_nothing);
+    CU_ADD_TEST(suite, going_back_from_a_linked_answer_earns_nothing);
     CU_ADD_TEST(suite, asking_again_keeps_the_first_answer);
     CU_ADD_TEST(suite, other_editions_and_seeds_keep_their_own_work);
     CU_ADD_TEST(suite, work_outlives_an_edit_that_keeps_the_questions);

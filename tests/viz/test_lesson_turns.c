@@ -354,7 +354,8 @@ static void cases_are_answered_one_by_one_and_then_played(void)
     const LessonScreen *screen = open_at(&bench, CASES);
     choose(&bench, TURN_PICK, 0);
     CU_ASSERT(says(&bench, "Correct: Yes. Since A."));
-    choose(&bench, TURN_GO_TO_CARD, 1);
+    press(&bench, KEY_PAGE_DOWN);
+    settle(&bench);
     choose(&bench, TURN_PICK, 0);
     CU_ASSERT(says(&bench, "Not quite. The answer is: No. Since B."));
 

@@ -3,6 +3,7 @@
 #include "viz/web/web.h"
 
 #include "viz/figures/input/areas.h"
+#include "viz/screens/lesson/control/look_ahead.h"
 #include "viz/screens/lesson/settings_strip.h"
 #include "viz/screens/run/control/lab.h"
 
@@ -24,15 +25,22 @@ EXPORT uint32_t page_beat(void)
     return app_shows(app, &lesson_screen_kind) || is_live ? lesson_position(app) + 1 : 0;
 }
 
+/* Whether the page is handling a click, as on the progress bar, rather than an address. */
+EM_JS(bool, js_is_click, (void),
+      { return Boolean(globalThis.event && globalThis.event.type == "pointerup"); });
+
 /* Shows a lesson's beat (from 1) or its closing page; the first beat if the number is too large, except for
  * BEAT_LAST. A run without beats
- * opens on the run screen instead, at that step. Returns the number of the lesson's beats that are known so far. */
+ * opens on the run screen instead, at that step. Returns the number of the lesson's beats that are known so far, or 0 if
+ * a warning about looking ahead is shown instead. */
 EXPORT uint32_t page_show_beat(uint32_t beat)
 {
     App *app = web_app();
     const LessonScreen *screen = &app->lesson.screen;
     if (beat == BEAT_LAST && (!lesson_is_available(app) || lab_is_available(app))) beat = 1;
-    if (!lesson_show(app, beat - 1)) {
+    if (app_shows(app, &lesson_screen_kind) && !app->lab && js_is_click()) {
+        look_ahead_move(app, beat - 1);
+    } else if (!lesson_show(app, beat - 1)) {
         if (!run_is_shown(app)) app_present(app, 0);
         if (page_beat() == 0 && beat > 1) run_go_to(app, beat - 1, true);
         else if (page_beat() == 0) run_play_step(app, 0);
@@ -41,7 +49,7 @@ EXPORT uint32_t page_show_beat(uint32_t beat)
         lesson_go_to(app, 0);
     }
     web_restart_clock();
-    return screen->beats.count;
+    return screen->warning.chars[0] ? 0 : screen->beats.count;
 }
 
 EXPORT bool page_hides_messages(void)

@@ -39,7 +39,7 @@ const STUDENTS: Student[] = [
 /** Each digit is the choice for one card. */
 async function answerCards(page: Page, choices: string): Promise<void> {
   for (const [i, choice] of [...choices].entries()) {
-    if (i > 0) await press(page, "Next case");
+    if (i > 0) await page.locator(".lesson > nav .next").click();
     await choose(page, Number(choice));
   }
 }

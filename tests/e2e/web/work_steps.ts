@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import type { Frame, Page } from "playwright-core";
 
-const BEATS_MAX = 40;
+const CLICKS_MAX = 80;
 
 /** Goes on until the question is shown, and skips those before it. */
 export async function reach(page: Page | Frame, question: string): Promise<void> {
@@ -17,7 +17,7 @@ export async function reach(page: Page | Frame, question: string): Promise<void>
       }
       return false;
     },
-    [question, BEATS_MAX] as const,
+    [question, CLICKS_MAX] as const,
   );
   assert.ok(isShown, `the lesson does not reach "${question}"`);
 }

@@ -46,6 +46,52 @@ async function checkTwoTabs(setup: Setup): Promise<void> {
   await tab.close();
 }
 
+/** Every way to the beat after the cards of lesson 8 warns first, and the cards then earn nothing. */
+async function checkLookingAhead(setup: Setup): Promise<void> {
+  const { build, pages } = setup;
+  execFileSync(join(build, "slotscope"), ["page", "8", "-o", join(pages, "eight.html")]);
+  for (const way of ["Next", "progress bar", "address", "new page"]) {
+    const tab = await Tab.create(setup),
+      { page } = tab,
+      warning = page.locator('.content[aria-live="polite"] .warning'),
+      next = page.locator(".lesson > nav .next");
+    await tab.open("eight");
+    await predict(page, "When does", 3);
+    await reach(page, "Fresh or stale?");
+    const after = Number(await page.locator(".beats").getAttribute("aria-valuenow")) + 1;
+    const goOn = async (): Promise<unknown> => {
+      if (way === "progress bar") return page.locator(`.beats > :nth-child(${after})`).click();
+      if (way === "address") return page.evaluate((beat) => location.replace(`#beat=${beat}`), after);
+      return page.keyboard.press("PageDown");
+    };
+    if (way === "new page") {
+      await page.goto("about:blank");
+      await tab.open("eight", `#beat=${after}`);
+    }
+    for (let i = 0; (await warning.count()) === 0; i++) {
+      assert.ok(i < 8, `${way} gives no warning`);
+      await goOn();
+      await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+    }
+    assert.match(await page.locator(".content").innerText(), /counts as skipped.*Fresh or stale\?/s, way);
+    await tab.picture(`the-warning-after-${way.replace(" ", "-")}`);
+    await reach(page, "eventually consistent");
+    await page.reload();
+    await page.locator(".lesson > nav .back").click();
+    await shows(page, ".content .warning", "only for practice");
+    for (const card of [1, 2, 3, 4]) {
+      await shows(page, ".content", `${card} of 4`);
+      await choose(page, card === 1 ? 1 : 2);
+      if (card < 4) await next.click();
+    }
+    await page.keyboard.press("End");
+    await shows(page, ".work", /1 of 7 points.*4 after the answer was shown/s);
+    await handIn(page, "Mia", join(pages, way));
+    assert.match(grade(setup, way), /on average 1\.0 of 7\.0/);
+    await tab.close();
+  }
+}
+
 async function checkFullStorage(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup),
     { page } = tab;
@@ -176,6 +222,14 @@ async function checkFreePlay(setup: Setup): Promise<void> {
 }
 
 export async function testWork(setup: Setup): Promise<void> {
-  for (const check of [checkTwoTabs, checkFullStorage, checkSandbox, checkPolicy, checkSharedLesson, checkFreePlay])
+  for (const check of [
+    checkTwoTabs,
+    checkLookingAhead,
+    checkFullStorage,
+    checkSandbox,
+    checkPolicy,
+    checkSharedLesson,
+    checkFreePlay,
+  ])
     await check(setup);
 }

@@ -65,7 +65,8 @@ uint32_t lesson_screen_limit(const LessonScreen *screen)
 
 bool lesson_screen_has_back(const LessonScreen *screen)
 {
-    return screen->beat > lesson_screen_first(screen) || screen->course.has_previous;
+    return screen->beat > lesson_screen_first(screen) || screen->turn.card > 0 ||
+           screen->course.has_previous;
 }
 
 static void draw_progress(LessonScreen *screen)

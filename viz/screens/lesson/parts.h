@@ -26,15 +26,14 @@ void prediction_content(LessonScreen *screen, const Beat *beat, bool has_motion_
                         Content *content);
 
 /* The labels on the screen of a learner's task. */
-#define TURN_WORKING_TEXT    "Simulating\xe2\x80\xa6"
-#define TURN_SOLVE_LABEL     "Show me"
-#define TURN_ANSWER_LABEL    "Show the answer"
-#define TURN_CHECK_LABEL     "Check"
-#define TURN_RUN_LABEL       "Run"
-#define TURN_RETRY_LABEL     "Try again"
-#define TURN_CHANGE_LABEL    "Change"
-#define TURN_PLAY_LABEL      "Play it"
-#define TURN_NEXT_CASE_LABEL "Next case"
+#define TURN_WORKING_TEXT "Simulating\xe2\x80\xa6"
+#define TURN_SOLVE_LABEL  "Show me"
+#define TURN_ANSWER_LABEL "Show the answer"
+#define TURN_CHECK_LABEL  "Check"
+#define TURN_RUN_LABEL    "Run"
+#define TURN_RETRY_LABEL  "Try again"
+#define TURN_CHANGE_LABEL "Change"
+#define TURN_PLAY_LABEL   "Play it"
 
 typedef struct TryVerdict {
     TraceText text;

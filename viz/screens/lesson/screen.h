@@ -51,9 +51,10 @@ typedef struct LessonScreen {
     bool is_paused;
     uint32_t first_chip; /* the index of the first server setting that the header shows */
     ARRAY_OF(Prediction) predictions;
-    uint32_t hands_at; /* the choice (from 1) whose votes of the class are being typed in, or 0 */
-    TurnScreen turn;   /* the state of the learner's task; all zero in other beats */
-    bool is_preparing; /* the cluster is being prepared for free play or the terminal */
+    uint32_t hands_at;  /* the choice (from 1) whose votes of the class are being typed in, or 0 */
+    TurnScreen turn;    /* the state of the learner's task; all zero in other beats */
+    FigureText warning; /* says that a point is or would be lost by looking ahead; or empty */
+    bool is_preparing;  /* the cluster is being prepared for free play or the terminal */
 
     /* Results of drawing the last frame. Unless noted, coordinates are px of the 1280 x 720 layout grid. */
     Motion motion;

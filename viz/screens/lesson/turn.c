@@ -75,8 +75,7 @@ bool turn_is_done(LessonScreen *screen)
     TryVerdict verdict;
     const TurnScreen *turn = &screen->turn;
     if (turn->turn.kind == TURN_EXERCISE) return turn->message.size > 0;
-    if (turn->turn.kind == TURN_CARDS)
-        return turn->card + 1 >= turn->turn.cards.count && turn->answers[turn->card] > 0;
+    if (turn->turn.kind == TURN_CARDS) return turn->answers[turn->card] > 0;
     return turn_verdict(screen, &verdict) && verdict.has_won;
 }
 

@@ -236,9 +236,7 @@ void exercise_card_draw(LessonScreen *screen)
     if (result.size > 0) {
         add_paragraph(screen, &room, colors->text, trace_text(result.chars));
         const char *play = turn->is_working ? TURN_WORKING_TEXT : TURN_PLAY_LABEL;
-        add_buttons(screen, footer, turn->turn.can_play ? play : NULL, TURN_REPLAY,
-                    turn->card + 1 < count ? TURN_NEXT_CASE_LABEL : NULL,
-                    TURN_ARGUMENT(TURN_GO_TO_CARD, turn->card + 1));
+        add_buttons(screen, footer, turn->turn.can_play ? play : NULL, TURN_REPLAY, NULL, 0);
     }
     room.h = rect_bottom(footer) - room.y;
     for (uint32_t i = 0; i < turn->turn.choices.count && result.size == 0; i++) {

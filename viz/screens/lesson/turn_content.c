@@ -95,9 +95,6 @@ static void add_case(LessonScreen *screen, Content *content)
     add_result(screen, content);
     for (uint32_t i = 0; !is_answered && i < turn->turn.choices.count; i++)
         add_choice(content, CONTENT_CHOICE, &turn->turn, i);
-    if (is_answered && turn->card + 1 < turn->turn.cards.count)
-        add_command(content, TURN_NEXT_CASE_LABEL, TURN_GO_TO_CARD, turn->card + 1)->mark =
-            CONTENT_PRIMARY;
     if (is_answered && turn->turn.can_play)
         add_command(content, turn->is_working ? TURN_WORKING_TEXT : TURN_PLAY_LABEL, TURN_REPLAY,
                     0);

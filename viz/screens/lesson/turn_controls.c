@@ -188,9 +188,6 @@ static void draw_case(LessonScreen *screen, Rect row)
     text_deinit(&text);
     if (turn->answers[turn->card] == 0)
         draw_menu(screen, rect_take_right(&row, choices_width(screen)));
-    else if (turn->card + 1 < turn->turn.cards.count)
-        turn_button(screen, rect_take_right(&row, fminf(choices_width(screen), 190)), BUTTON_FILLED,
-                    TURN_NEXT_CASE_LABEL, TURN_ARGUMENT(TURN_GO_TO_CARD, turn->card + 1));
 }
 
 static float move_width(LessonScreen *screen, uint32_t index)

@@ -112,17 +112,23 @@ static const char *notice_button(const LessonScreen *screen)
 bool work_notice_draw(LessonScreen *screen, Point left, float right)
 {
     Diagram *page = &screen->surface.page;
-    if (!screen->work || !screen->work->notice) return false;
+    bool warns = screen->warning.chars[0] != '\0';
+    if (!warns && (!screen->work || !screen->work->notice)) return false;
     TextStyle style = {TEXT_SIZE_SMALL, .weight = WEIGHT_SEMIBOLD};
-    const char *button = notice_button(screen);
+    const char *button = warns ? NULL : notice_button(screen);
+    if (warns) style.color = page->colors.danger_text;
     if (button) right = work_button_draw(screen, (Point){right, left.y}, button, CARD_START_AGAIN);
     style.width = right - left.x;
-    diagram_label(page, left, style, "%s", screen->work->notice);
+    diagram_label(page, left, style, "%s", warns ? screen->warning.chars : screen->work->notice);
     return true;
 }
 
 void work_notice_content(const LessonScreen *screen, Content *content)
 {
+    if (screen->warning.chars[0]) {
+        content_add(content, CONTENT_WARNING, trace_text(screen->warning.chars));
+        return;
+    }
     if (!screen->work || !screen->work->notice) return;
     content_add(content, CONTENT_NOTE, trace_text(screen->work->notice));
     if (notice_button(screen))

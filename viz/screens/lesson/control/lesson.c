@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
+#include "viz/screens/lesson/control/look_ahead.h"
 #include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
 #include "viz/screens/run/control/terminal.h"
@@ -145,6 +146,16 @@ bool lesson_select_part(App *app, Part part, Error *err)
     return true;
 }
 
+uint32_t lesson_find_beat(App *app, uint32_t beat)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    if (screen->course.part.from && beat > screen->course.part.last)
+        beat = screen->course.part.last;
+    if (beat < lesson_screen_first(screen)) beat = lesson_screen_first(screen);
+    need_beat(app, beat);
+    return beat < screen->beats.count ? beat : screen->beats.count;
+}
+
 void lesson_go_to(App *app, uint32_t beat)
 {
     LessonPlayer *player = &app->lesson;
@@ -153,12 +164,10 @@ void lesson_go_to(App *app, uint32_t beat)
         lab_go_to(app, beat);
         return;
     }
-    if (screen->course.part.from && beat > screen->course.part.last)
-        beat = screen->course.part.last;
-    if (beat < lesson_screen_first(screen)) beat = lesson_screen_first(screen);
     turn_complete_own(app);
-    need_beat(app, beat);
-    screen->beat = beat < screen->beats.count ? beat : screen->beats.count;
+    screen->beat = lesson_find_beat(app, beat);
+    screen->warning.chars[0] = '\0';
+    player->has_shown_beat = true;
     if (screen->source.shows_other_branch) lesson_screen_switch_branch(screen);
     learner_restore_predictions(app);
     turn_open(app);
@@ -207,7 +216,7 @@ bool lesson_show(App *app, uint32_t beat)
         return false;
     }
     show(app);
-    lesson_go_to(app, beat);
+    look_ahead_follow_link(app, beat);
     return true;
 }
 
@@ -228,6 +237,7 @@ void lesson_open_run(App *app)
     const LessonScreen *screen = &app->lesson.screen;
     learner_act(app, CARD_CLOSE);
     if (lab_is_shown(app)) return;
+    app->lesson.screen.warning.chars[0] = '\0';
     array_clear(&app->answers);
     for (uint32_t i = 0; i < screen->predictions.count; i++) {
         const Prediction *prediction = &screen->predictions.items[i];
@@ -270,6 +280,7 @@ void lesson_frame(App *app)
     screen->is_preparing =
         app->pause.pending.action == LESSON_PLAY || lesson_pause_opens_terminal(app);
     script_errors_show(app);
+    look_ahead_update(app);
     lesson_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
     app->time = app->model.time;
     if (lesson_can_pause(app) && screen->beat < screen->beats.count &&

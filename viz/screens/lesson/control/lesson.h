@@ -24,8 +24,10 @@ typedef struct LessonPlayer {
     bool is_slow;         /* the present beat's animation plays at quarter speed */
     bool has_reached_end; /* the user has stepped past the last beat, rather than jumped there */
     bool lacks_beats;     /* the script announces beats, but its run has none */
-    Moment last;          /* the end of the script; valid once screen.is_complete */
-    uint32_t slow_ms;     /* wall time left over from the last frame of slow motion */
+    bool has_shown_beat;  /* screen.beat is a beat that the user has seen, not its initial value */
+    uint32_t warned_question; /* the beat whose question screen.warning is about (look_ahead.c) */
+    Moment last;              /* the end of the script; valid once screen.is_complete */
+    uint32_t slow_ms;         /* wall time left over from the last frame of slow motion */
     LessonRequest request;
     /* The parts of this lesson that a teacher's course has. If there are any, only their questions count. */
     Parts assigned;
@@ -36,7 +38,7 @@ extern const ScreenKind lesson_screen_kind; /* its keys and clicks are in lesson
 /* Whether the script or trace announces beats. */
 bool lesson_is_available(const App *app);
 /* Shows the start of a beat, counted from 0, or the final summary if `beat` is past the last one. Returns false if the
- * run turns out to have no beats. */
+ * run turns out to have no beats. An open question may be shown instead (look_ahead_follow_link). */
 bool lesson_show(App *app, uint32_t beat);
 /* Limits the lesson to a part; call it before a beat is shown. Returns false and sets *err if a beat is missing. */
 bool lesson_select_part(App *app, Part part, Error *err);
@@ -57,6 +59,8 @@ void lesson_frame(App *app); /* appends to app->list */
 void lesson_pass_time(App *app, uint64_t wall_ms);
 /* Whether frames or simulation are still due without any input. */
 bool lesson_is_busy(App *app);
+/* Runs the script as far as a beat, and returns the nearest beat that can be shown. */
+uint32_t lesson_find_beat(App *app, uint32_t beat);
 /* Starts a beat of the lesson that is shown, or its final summary if `beat` is past the last one. */
 void lesson_go_to(App *app, uint32_t beat);
 /* Returns the beat or goal to store in a link or as progress. A glance at a lab's summary does not change it. */

@@ -1,6 +1,7 @@
 /* lesson_input.c -- keys, a presenter's remote and the mouse in lesson mode (docs/reference/keys.md). */
 #include "viz/app/app.h"
 
+#include "viz/screens/lesson/control/look_ahead.h"
 #include "viz/screens/run/control/lab.h"
 #include "viz/app/learner_state.h"
 #include "viz/screens/run/control/terminal.h"
@@ -64,8 +65,8 @@ static void leave(App *app)
     else if (place->has_list) app->lesson.request = REQUEST_ALL_LESSONS;
 }
 
-/* This never gives up a point: at an open question it only says what to do. A reader who asks for the next beat is
- * ready for it, so its motion begins without the wait for reading. */
+/* At an open prediction, this only says what to do. A reader who asks for the next beat is ready for it, so its motion
+ * begins without the wait for reading. */
 static void go_forward(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
@@ -75,11 +76,12 @@ static void go_forward(App *app)
         if (!lesson_screen_resume(screen)) lesson_screen_finish(screen);
     } else if (has_open_question(screen)) {
         learner_notify(app->learner, "Choose an answer, or skip the question.");
+    } else if (screen->turn.card + 1 < screen->turn.turn.cards.count) {
+        turn_act(app, TURN_GO_TO_CARD, screen->turn.card + 1);
     } else if (screen->course.part.from && screen->beat == screen->course.part.last) {
         app->lesson.has_reached_end = true;
         leave(app);
-    } else {
-        lesson_go_to(app, screen->beat + 1);
+    } else if (look_ahead_move(app, screen->beat + 1)) {
         screen->waited = MOTION_MS_MAX;
         app->lesson.has_reached_end |= screen->beat == screen->beats.count && !screen->failure;
     }
@@ -93,7 +95,8 @@ static void go_back(App *app)
         screen->beat < screen->beats.count ? &screen->beats.items[screen->beat] : NULL;
     if (beat && beat->kind == BEAT_QUESTION && present_prediction(screen)->choice == CHOICE_SKIPPED)
         present_prediction(screen)->choice = 0;
-    else if (screen->beat > lesson_screen_first(screen)) lesson_go_to(app, screen->beat - 1);
+    else if (screen->turn.card > 0) turn_act(app, TURN_GO_TO_CARD, screen->turn.card - 1);
+    else if (screen->beat > lesson_screen_first(screen)) look_ahead_move(app, screen->beat - 1);
     else if (screen->course.has_previous) app->lesson.request = REQUEST_PREVIOUS;
     lesson_screen_finish(screen);
 }
@@ -154,7 +157,7 @@ static void act(void *self, Shell *shell, Hit hit)
     switch (hit.action) {
     case LESSON_NEXT: go_forward(app); break;
     case LESSON_BACK: go_back(app); break;
-    case LESSON_GO_TO: lesson_go_to(app, (uint32_t)hit.argument); break;
+    case LESSON_GO_TO: look_ahead_move(app, (uint32_t)hit.argument); break;
     case LESSON_CHOOSE: lesson_answer(app, (int)hit.argument); break;
     case LESSON_SKIP: lesson_answer(app, CHOICE_SKIPPED); break;
     case LESSON_CONFIRM:

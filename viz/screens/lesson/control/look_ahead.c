@@ -1,0 +1,171 @@
+/* look_ahead.c -- see look_ahead.h. */
+#include "viz/screens/lesson/control/look_ahead.h"
+
+#include "viz/app/learner_state.h"
+
+#include <stdio.h>
+
+#define NO_QUESTION UINT32_MAX
+
+/* --- questions, each given by the index of the beat that asks it --- */
+
+/* Returns the question whose answer a beat shows. A question before the part that a course plays does not count. */
+static uint32_t question_answered_by(const LessonScreen *screen, uint32_t beat)
+{
+    if (beat >= screen->beats.count) return NO_QUESTION;
+    const Beat *beats = screen->beats.items;
+    for (uint32_t i = beat + 1; i-- > lesson_screen_first(screen);) {
+        bool asks = beats[i].kind == BEAT_QUESTION || beats[i].kind == BEAT_TURN;
+        if (asks && (beats[beat].kind != BEAT_VERDICT || beats[i].question == beats[beat].question))
+            return i == beat ? NO_QUESTION : i;
+    }
+    return NO_QUESTION;
+}
+
+/* Returns the entry of a work record which says that the answer to a question has been shown. */
+static WorkEntry reveal_entry(const App *app, uint32_t question)
+{
+    const Beat *beat = &app->lesson.screen.beats.items[question];
+    bool is_turn = beat->kind == BEAT_TURN;
+    Records asked = records_between(&app->index.records, is_turn ? TRACE_TURN : TRACE_PREDICT, 0,
+                                    is_turn ? beat->begin.seq : beat->question);
+    return (WorkEntry){.kind = is_turn ? WORK_SOLUTION : WORK_OUTCOME, .number = asked.count};
+}
+
+/* Returns whether the learner lacks a first answer to the question or to one of its cards, or has not won its task. */
+static bool is_unfinished(const App *app, uint32_t question)
+{
+    const Beat *beat = &app->lesson.screen.beats.items[question];
+    const WorkRecord *record = &app->learner->record;
+    WorkQuestion asked = {.number = reveal_entry(app, question).number, .maximum = 1};
+    Turn turn = {0};
+    if (beat->kind == BEAT_QUESTION) return !work_find(record, WORK_PREDICTION, asked.number, 0);
+    turn_read(&turn, app->source.trace, beat->begin.seq);
+    bool lacks_answer = false;
+    if (turn.kind == TURN_CARDS) {
+        for (uint32_t card = 1; card <= turn.cards.count; card++)
+            lacks_answer |= !work_find(record, WORK_CARD, asked.number, card);
+    } else if (turn.kind == TURN_EXERCISE) {
+        lacks_answer = !work_find(record, WORK_ANSWER, asked.number, 0);
+    } else {
+        asked.kind = WORK_ASKS_TRY;
+        lacks_answer = work_mark(record, &asked).points == 0;
+    }
+    turn_deinit(&turn);
+    return lacks_answer;
+}
+
+static bool is_revealed(const App *app, uint32_t question)
+{
+    WorkEntry entry = reveal_entry(app, question);
+    return work_find(&app->learner->record, entry.kind, entry.number, 0) != NULL;
+}
+
+/* Returns whether the question can still earn a point. A recording cannot be handed in, so nothing is at stake there. */
+static bool is_open(const App *app, uint32_t question)
+{
+    return question != NO_QUESTION && app->source.script && !app->learner->is_other_run &&
+           !is_revealed(app, question) && is_unfinished(app, question);
+}
+
+static bool has_begun_to_answer(const WorkRecord *record)
+{
+    for (uint32_t i = 0; i < record->entries.count; i++) {
+        WorkEntryKind kind = record->entries.items[i].kind;
+        if (kind <= WORK_TRY && kind != WORK_OUTCOME) return true;
+    }
+    return false;
+}
+
+/* --- moving --- */
+
+/* Returns the open question whose answer would appear with `beat`, unless the present beat shows it already. */
+static uint32_t question_at_stake(App *app, uint32_t beat)
+{
+    const LessonPlayer *player = &app->lesson;
+    uint32_t question = question_answered_by(&player->screen, beat);
+    turn_complete_own(app);
+    learner_reload(app);
+    bool is_new = !player->has_shown_beat ||
+                  question != question_answered_by(&player->screen, player->screen.beat);
+    return is_new && is_open(app, question) ? question : NO_QUESTION;
+}
+
+static void warn(App *app, uint32_t question)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    char *text = screen->warning.chars;
+    app->lesson.warned_question = question;
+    app->dirty = true;
+    if (question == screen->beat)
+        snprintf(text, sizeof(screen->warning.chars),
+                 "If you go on, what is still open here counts as skipped.");
+    else
+        snprintf(text, sizeof(screen->warning.chars),
+                 "If you go there, the open question of beat %u counts as skipped.", question + 1);
+}
+
+static bool is_warned(const App *app, uint32_t question)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    uint64_t prediction = screen->beats.items[question].question;
+    return (screen->warning.chars[0] && app->lesson.warned_question == question) ||
+           (prediction && lesson_prediction(screen, prediction).choice == CHOICE_SKIPPED);
+}
+
+/* Shows a beat. A link may have led past a question at no cost, but going back to it from its answer does cost. */
+static void arrive(App *app, uint32_t beat)
+{
+    LessonPlayer *player = &app->lesson;
+    LessonScreen *screen = &player->screen;
+    if (player->has_shown_beat && question_answered_by(screen, screen->beat) == beat &&
+        is_open(app, beat))
+        learner_add(app, reveal_entry(app, beat));
+    lesson_go_to(app, beat);
+    bool asks = lesson_screen_has_turn(screen) ||
+                (beat < screen->beats.count && lesson_screen_shot(screen).is_open);
+    if (asks && is_revealed(app, beat) && is_unfinished(app, beat))
+        screen->warning = (FigureText){"You have seen the answer, so this is only for practice."};
+    player->warned_question = NO_QUESTION;
+}
+
+bool look_ahead_move(App *app, uint32_t beat)
+{
+    if (app->lab) {
+        lesson_go_to(app, beat);
+        return true;
+    }
+    beat = lesson_find_beat(app, beat);
+    uint32_t question = question_at_stake(app, beat);
+    if (question != NO_QUESTION && !is_warned(app, question)) {
+        warn(app, question);
+        return false;
+    }
+    if (question != NO_QUESTION) learner_add(app, reveal_entry(app, question));
+    arrive(app, beat);
+    return true;
+}
+
+void look_ahead_follow_link(App *app, uint32_t beat)
+{
+    const LessonPlayer *player = &app->lesson;
+    beat = lesson_find_beat(app, beat);
+    uint32_t question = app->learner->store.save ? question_at_stake(app, beat) : NO_QUESTION;
+    bool is_at_question = player->has_shown_beat && question == player->screen.beat;
+    if (question == NO_QUESTION ||
+        (!is_at_question && !has_begun_to_answer(&app->learner->record))) {
+        if (app->learner->store.save) arrive(app, beat);
+        else lesson_go_to(app, beat);
+        return;
+    }
+    if (!is_at_question) lesson_go_to(app, question);
+    look_ahead_move(app, beat);
+}
+
+void look_ahead_update(App *app)
+{
+    LessonPlayer *player = &app->lesson;
+    if (player->screen.warning.chars[0] && player->warned_question != NO_QUESTION &&
+        !is_open(app, player->warned_question))
+        player->screen.warning.chars[0] = '\0';
+}

@@ -1,0 +1,22 @@
+/* look_ahead.h -- This module keeps a learner from earning points for an answer that a later beat has shown
+ * (docs/reference/grading.md#looking-ahead).
+ *
+ * The beats between a question or task and the next one count as showing its answer. The end card shows none, because
+ * the learner needs it to hand in unfinished work. */
+#ifndef APP_LOOK_AHEAD_H
+#define APP_LOOK_AHEAD_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+typedef struct App App;
+
+/* Shows a beat at the learner's request. If that gives up a point, the first request only warns and returns false. */
+bool look_ahead_move(App *app, uint32_t beat);
+/* Shows the beat that a link names. If that would give up a point of a learner who has begun to answer, it shows the
+ * open question with a warning instead. */
+void look_ahead_follow_link(App *app, uint32_t beat);
+/* Call before a frame: removes the warning once its question has been answered. */
+void look_ahead_update(App *app);
+
+#endif
