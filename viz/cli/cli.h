@@ -32,6 +32,9 @@ uint64_t cli_seed(const CommandLine *line, const ByteWriter *source);
 /* Compiles a scenario for a run whose trace spills its old records to a temporary file. */
 Script *cli_open_run(const char *path, const ByteWriter *source, RunUse use, ScriptOptions options,
                      Error *err);
+/* Like cli_open_run, but the trace of a lesson is paged, so that its figures can be described. */
+Script *cli_open_narrated(const char *path, const ByteWriter *source, RunUse use,
+                          ScriptOptions options, Error *err);
 /* Returns whether this version of Slotscope reproduces the recorded trace when it replays the run. */
 bool cli_reproduces(const Trace *recorded);
 /* Warns of each --set and --profile that has had no effect. */

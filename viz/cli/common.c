@@ -2,6 +2,7 @@
 #include "viz/cli/cli.h"
 
 #include "lua/host/replay_block.h"
+#include "lua/syntax/beats.h"
 #include "lua/run/replay.h"
 #include "lua/run/unused_settings.h"
 #include "sim/gateway/import.h"
@@ -55,6 +56,14 @@ Script *cli_open_run(const char *path, const ByteWriter *source, RunUse use, Scr
     options.spill = spill_file_device();
     return runner_open(path, (Slice){(const char *)source->bytes, (uint32_t)source->size}, use,
                        options, err);
+}
+
+Script *cli_open_narrated(const char *path, const ByteWriter *source, RunUse use,
+                          ScriptOptions options, Error *err)
+{
+    if (beats_count((Slice){(const char *)source->bytes, (uint32_t)source->size}) > 0)
+        options.pager = spill_file_pager();
+    return cli_open_run(path, source, use, options, err);
 }
 
 bool cli_reproduces(const Trace *recorded)

@@ -7,6 +7,7 @@
 #include "lua/run/replay.h"
 #include "sim/analysis/export/jsonl.h"
 #include "viz/cli/cli.h"
+#include "viz/cli/lesson_figures.h"
 #include "viz/cli/prompt.h"
 #include "viz/os/course_file.h"
 #include "viz/os/files.h"
@@ -39,6 +40,7 @@ typedef struct Run {
     Printer printer;
     Narrator *narrator;
     StoryPrinter *story; /* printed at the end, because episodes merge until then; NULL: none */
+    LessonFigures *figures; /* NULL unless the text is that of a lesson */
     Summary summary;
     Metrics *metrics;
     OutFile trace, json, measures;
@@ -126,7 +128,9 @@ static bool start(Run *run, const CommandLine *line, Error *err)
                                     2); /* before " --seed N" */
     options.reproduce = text_chars(&run->reproduce);
     RunUse use = run->trace.stream ? RUN_RECORDED : RUN_STREAMED;
-    if (is_read) run->script = cli_open_run(run->path, &source, use, options, err);
+    if (is_read && run->tells_story && !run->quiet)
+        run->script = cli_open_narrated(run->path, &source, use, options, err);
+    else if (is_read) run->script = cli_open_run(run->path, &source, use, options, err);
     bytes_deinit(&source);
     if (run->script) warnings_check_source(run->script);
     return run->script != NULL;
@@ -171,7 +175,14 @@ static void read_records(Run *run)
     if (run->quiet || !run->summary.is_lesson) return;
     story_destroy(run->story); /* a lesson has beats instead */
     run->story = NULL;
-    narrator_read(run->narrator);
+    if (run->figures) lesson_figures_narrate(run->figures, LESSON_RUNS);
+    else narrator_read(run->narrator);
+}
+
+static void finish_narration(Run *run)
+{
+    if (run->figures && !run->story) lesson_figures_narrate(run->figures, LESSON_HAS_ENDED);
+    narrator_finish(run->narrator);
 }
 
 /* The captions and diagnoses of a story need earlier states. Below level 2, folding the records is cheaper. */
@@ -250,11 +261,8 @@ static int finish(Run *run, RunStatus end, Error *err)
     complete_summary(run);
     sim_idle_settings(sim, &idle);
     summary->idle_settings = text_chars(&idle);
-    if (run->quiet) {
-        summary_failures(summary, &run->printer);
-    } else {
-        narrator_finish(run->narrator);
-    }
+    if (run->quiet) summary_failures(summary, &run->printer);
+    else finish_narration(run);
     bool has_summary = !run->quiet && wants_summary(run, summary);
     if (has_summary) summary_print(summary, run->metrics, sim_trace(sim), &run->printer);
     write_text(run);
@@ -296,12 +304,14 @@ static int run_opened(Run *run, const CommandLine *line, Error *err)
     run->narrator = create_narrator(run, sim_trace(script_sim(run->script)));
     run->metrics = create_metrics(run);
     if (run->tells_story && !run->quiet) run->story = story_create(run->narrator, run->metrics);
+    if (run->story && script_has_beats(run->script))
+        run->figures = lesson_figures_create(sim_trace(script_sim(run->script)), run->narrator);
     interrupt_catch();
     RunGoal goal = {.until = run->until, .observe = print_step, .state = run, .step = SLICE};
     RunStatus status = runner_advance(run->script, &goal, err);
     progress_clear(&run->progress);
     if (status != RUN_FAILED) return finish(run, status, err);
-    if (!run->quiet) narrator_finish(run->narrator);
+    if (!run->quiet) finish_narration(run);
     write_text(run);
     return cli_refuse("%s", err->text);
 }
@@ -329,6 +339,10 @@ static void narrate_trace(Run *run, const Trace *trace, const Summary *summary)
         story_print(story, NULL);
         story_destroy(story);
         metrics_destroy(metrics);
+    } else if (run->tells_story && !summary->is_lab) {
+        LessonFigures *figures = lesson_figures_create(trace, narrator);
+        lesson_figures_narrate(figures, LESSON_HAS_ENDED);
+        lesson_figures_destroy(figures);
     }
     narrator_finish(narrator);
     narrator_destroy(narrator);
@@ -446,6 +460,7 @@ int cmd_run(const CommandLine *line)
     outfile_abandon(&run.json);
     outfile_abandon(&run.measures);
     story_destroy(run.story);
+    lesson_figures_destroy(run.figures);
     narrator_destroy(run.narrator);
     summary_deinit(&run.summary);
     metrics_destroy(run.metrics);

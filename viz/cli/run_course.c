@@ -2,8 +2,8 @@
 #include "viz/cli/cli.h"
 
 #include "sim/trace/record.h"
+#include "viz/cli/lesson_figures.h"
 #include "viz/os/course_file.h"
-#include "viz/text/narrate.h"
 
 #include <string.h>
 
@@ -12,17 +12,21 @@
 static void print_part(const Trace *trace, const Part *part, Printer *printer)
 {
     Narrator *narrator = narrator_create(trace, printer);
+    LessonFigures *figures = lesson_figures_create(trace, narrator);
     narrator_leave_out_events(narrator);
+    lesson_figures_update(figures, LESSON_HAS_ENDED);
     for (uint64_t seq = 1; seq < part->end; seq++) {
         TraceRecord record;
         uint32_t size = printer->out.size;
         trace_get(trace, seq, &record);
-        narrator_take(narrator, &record);
+        if (seq < part->begin) narrator_take(narrator, &record);
+        else lesson_figures_narrate_record(figures, &record);
         if (seq + 1 == part->begin) narrator_pause(narrator);
         bool is_heading = record.type == TRACE_STEP && !part_is_whole(part);
         if (is_heading || !part_has_record(part, seq)) text_cut(&printer->out, size);
     }
     (part_is_whole(part) ? narrator_finish : narrator_pause)(narrator);
+    lesson_figures_destroy(figures);
     narrator_destroy(narrator);
 }
 
@@ -32,7 +36,7 @@ static bool print_entry(const CourseFile *course, uint32_t index, uint64_t seed,
     const CourseScenario *scenario = &course->scenarios.items[index];
     const char *path = text_chars(&scenario->path);
     Script *script =
-        cli_open_run(path, &scenario->source, RUN_RECORDED, (ScriptOptions){.seed = seed}, err);
+        cli_open_narrated(path, &scenario->source, RUN_RECORDED, (ScriptOptions){.seed = seed}, err);
     RunGoal goal = {
         .until = SIM_TIME_MAX, .limit = RUN_LIMIT_LESSON, .remedy = "run it alone, with --until"};
     Part part;

@@ -51,6 +51,7 @@ void draw_clear(DrawList *list)
     array_clear(&list->chars);
     array_clear(&list->colors);
     list->caret = (Rect){0};
+    list->figure_first = list->figure_end = 0;
 }
 
 void draw_deinit(DrawList *list)

@@ -104,6 +104,7 @@ typedef struct DrawList {
     ARRAY_OF(Color) colors;
     /* The text cursor, for input methods. Its height is 0 if no field accepts text. */
     Rect caret;
+    uint32_t figure_first, figure_end; /* the items that a description of the figure stands for */
 } DrawList;
 
 void draw_clear(DrawList *list); /* removes all items, but keeps the memory */

@@ -37,6 +37,9 @@ void narrator_take(Narrator *narrator, const TraceRecord *record);
 /* Reads the remaining records, and prints all lines, including those that were waiting for more events to merge. */
 void narrator_finish(Narrator *narrator);
 
+/* Prints the description of a lesson's figure. */
+void narrator_print_figure(Narrator *narrator, const char *description);
+
 /* Prints what the records so far have left pending, such as the answer to a question. */
 void narrator_pause(Narrator *narrator);
 

@@ -26,6 +26,13 @@ static void print(Narrator *narrator, const char *first, Style first_style, Trac
     text_deinit(&copy);
 }
 
+void narrator_print_figure(Narrator *narrator, const char *description)
+{
+    narrator_flush(narrator);
+    narrator_begin(narrator, BLOCK_SAY);
+    printer_wrap(narrator->printer, "Figure: ", STYLE_FAINT, description, STYLE_FAINT);
+}
+
 /* --- questions --- */
 
 static void print_choice(Narrator *narrator, const char *before, const TracePREDICT *predict,
