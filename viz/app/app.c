@@ -101,6 +101,7 @@ void app_start(App *app, const AppOptions *options)
     UiState *ui = &app->ui;
     app->shell = options->shell ? options->shell : &app->own_shell;
     app->own_shell.theme = options->theme;
+    app->own_shell.enlargement = options->enlargement;
     app->own_shell.scale = 1;
     model_init(&app->model, app->source.trace);
     app_terminal_create(app);
@@ -112,6 +113,7 @@ void app_start(App *app, const AppOptions *options)
     ui->lens = options->lens;
     ui->tabs = &app->tabs.ui;
     app->run.screen.surface = &app->lesson.screen.surface;
+    app->lesson.screen.surface.enlargement = app->shell->enlargement;
     app->run.screen.source = &app->lesson.screen.source;
     app->run.screen.ui = ui;
     if (options->has_tab || options->select || options->as)
@@ -181,7 +183,7 @@ void app_destroy(App **app)
 void app_replace(App *app, const Source *source)
 {
     AppOptions start = {source->options, app->shell == &app->own_shell ? NULL : app->shell,
-                        .theme = app->shell->theme};
+                        .theme = app->shell->theme, .enlargement = app->shell->enlargement};
     CoursePlace course = app->lesson.screen.course;
     Shell shell = *app->shell;
     FILE *log = app->log;

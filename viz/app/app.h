@@ -72,6 +72,7 @@ typedef struct AppOptions { /* the command-line options that determine the first
     SourceOptions source;
     Shell *shell; /* if NULL, the App gets a shell of its own, with this theme */
     ThemeName theme;
+    float enlargement; /* as in Surface */
     DockTab tab;
     bool has_tab;
     Lens lens;

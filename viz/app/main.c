@@ -155,6 +155,7 @@ static int view(Options *options)
     int status;
     read_stored_state(options);
     shell.theme = options->app.theme;
+    shell.enlargement = options->app.enlargement;
     shell.hides_messages =
         progress_file_read_choice(text_chars(&options->progress_path), CHOICE_HIDES_MESSAGES, 1);
     options->app.shell = &shell;

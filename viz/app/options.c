@@ -7,11 +7,14 @@
 #include "viz/os/scenarios.h"
 
 #include <ctype.h>
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/stat.h>
+
+#define ENLARGEMENT_MAX 0.5F /* with larger sentences, the figure beside them would be illegible */
 
 void options_picture_name(const char *output, uint32_t index, uint32_t count, Text *name)
 {
@@ -82,6 +85,7 @@ static bool read_size(const CommandLine *line, Options *o, Error *err)
         return error_set(err, "--size %s: expected WIDTHxHEIGHT from 320x240 to 7680x4320", size);
     if (!scale) return true;
     o->scale = strtof(scale, &end);
+    o->app.enlargement = fminf(fmaxf(o->scale - 1, 0), ENLARGEMENT_MAX);
     return (*end == '\0' && o->scale >= 0.5f && o->scale <= 4) ||
            error_set(err, "--scale %s: expected a number from 0.5 to 4", scale);
 }

@@ -150,7 +150,7 @@ static bool paint(const Options *options, const Opened *opened, Plot *plot, Erro
     set_words(options, opened, plot);
     mark_limit(opened, plot);
     plot_draw(plot, &metrics, &list);
-    bool ok = render_save(painter, &list, theme_get(plot->theme)->stage, options,
+    bool ok = render_save(painter, &list, theme_get(plot->theme)->stage, "", options,
                           options->pictures.output, err);
     painter_destroy(painter);
     draw_deinit(&list);

@@ -79,8 +79,8 @@ void render_frame(App *app, Painter *painter)
     } while (tabs_are_busy(app) || tab_why_has_work(app) || app->dirty);
 }
 
-bool render_save(Painter *painter, const DrawList *list, Color background, const Options *options,
-                 const char *name, Error *err)
+bool render_save(Painter *painter, const DrawList *list, Color background, const char *description,
+                 const Options *options, const char *name, Error *err)
 {
     RenderFormat format = options->pictures.format;
     if (format == RENDER_PNG) {
@@ -89,7 +89,7 @@ bool render_save(Painter *painter, const DrawList *list, Color background, const
     }
     Document *document =
         format == RENDER_PDF ? document_create_pdf(painter) : document_create_svg(painter);
-    document_add_page(document, list, background);
+    document_add_page(document, list, background, description);
     bool ok = document_save(document, name, err);
     document_destroy(document);
     return ok;
@@ -113,7 +113,7 @@ int render_overview(const Options *options)
                    .window = {0, 0, (float)options->width / scale, (float)options->height / scale}};
     bool ok = overview_open(&overview, options->file, &shell, &err);
     if (ok) {
-        ok = render_save(painter, shell_frame(&shell), theme_get(shell.theme)->stage, options,
+        ok = render_save(painter, shell_frame(&shell), theme_get(shell.theme)->stage, "", options,
                          options->pictures.output, &err);
         overview_close(&overview);
     }
@@ -135,7 +135,7 @@ int render_exam(const Options *options)
         TextMetrics metrics = painter_metrics(painter);
         exam_screen_resize(&desk, (float)options->width / scale, (float)options->height / scale);
         exam_screen_frame(&desk, &metrics);
-        render_save(painter, &desk.list, theme_get(desk.theme)->stage, options,
+        render_save(painter, &desk.list, theme_get(desk.theme)->stage, "", options,
                     options->pictures.output, &err);
         painter_destroy(painter);
     }
@@ -161,7 +161,7 @@ int render_futures(App *app, const Options *options)
         TextMetrics metrics = painter_metrics(painter);
         branch_screen_seek(&app->branches->picture, is_best ? branch_telling_moment(app) : time);
         app_frame(app, &metrics);
-        ok = render_save(painter, &app->list, theme_get(app->ui.theme)->stage, options,
+        ok = render_save(painter, &app->list, theme_get(app->ui.theme)->stage, "", options,
                          options->pictures.output, &err);
     }
     if (ok) report_print(stdout, "%s\n", options->pictures.output);

@@ -14,9 +14,10 @@ Painter *render_begin(App *app, const Options *options, Error *err);
 void render_attach(App *app, const Options *options, Painter *painter);
 /* Draws the current moment into app->list, after finishing all background work of its panels. */
 void render_frame(App *app, Painter *painter);
-/* Writes one frame to the file `name` in the format of -o, which must not be a film format. */
-bool render_save(Painter *painter, const DrawList *list, Color background, const Options *options,
-                 const char *name, Error *err);
+/* Writes one frame to the file `name` in the format of -o, which must not be a film format. `description` is the text
+ * alternative of its figure, or "". */
+bool render_save(Painter *painter, const DrawList *list, Color background, const char *description,
+                 const Options *options, const char *name, Error *err);
 /* Returns false and sets *err if --select or --as names a node that has not existed in any frame. */
 bool render_check_names(const App *app, Error *err);
 /* Returns false and sets *err if the script has failed at or before this time. */

@@ -18,6 +18,7 @@ typedef struct Slides {
     Painter *painter;
     Document *pdf; /* NULL if each frame becomes a separate file */
     uint32_t page_count;
+    Text description; /* of the current frame's figure */
     Progress progress;
     Error err;
 } Slides;
@@ -29,15 +30,19 @@ static bool add(Slides *slides, uint32_t index, uint32_t count)
     const LessonScreen *screen = &app->lesson.screen;
     Color background = theme_get(app->ui.theme)->stage;
     render_frame(app, slides->painter);
+    text_clear(&slides->description);
+    if (app->list.figure_end > app->list.figure_first)
+        description_write(&app_still(app)->description, " ", &slides->description);
+    const char *description = text_chars(&slides->description);
     if (slides->pdf) {
-        document_add_page(slides->pdf, &app->list, background);
+        document_add_page(slides->pdf, &app->list, background, description);
         progress_show(&slides->progress, "%u slides", ++slides->page_count);
         return true;
     }
     Text name = {0};
     options_picture_name(slides->options->pictures.output, index, count, &name);
-    bool ok = render_save(slides->painter, &app->list, background, slides->options, name.chars,
-                          &slides->err);
+    bool ok = render_save(slides->painter, &app->list, background, description, slides->options,
+                          name.chars, &slides->err);
     if (ok && slides->options->wants_moment)
         report_print(stdout, "%s  t = %.6f s\n", name.chars, (double)app->time / 1e9);
     else if (ok && run_is_shown(app) && !app->lab)
@@ -68,7 +73,7 @@ static void add_title_page(Slides *slides, const char *title)
     if (title[0]) snprintf(place->heading, sizeof(place->heading), "%s", title);
     draw_clear(&app->list);
     title_page_frame(&app->list, &app->lesson.screen, app->ui.width, app->ui.height);
-    document_add_page(slides->pdf, &app->list, theme_get(app->ui.theme)->stage);
+    document_add_page(slides->pdf, &app->list, theme_get(app->ui.theme)->stage, "");
     slides->page_count++;
     *place = kept;
 }
@@ -207,6 +212,7 @@ static int finish(Slides *slides, bool ok, const char *title)
             report_print(stdout, "%s  %u slide%s\n", output, slides->page_count,
                          slides->page_count == 1 ? "" : "s");
     }
+    text_deinit(&slides->description);
     document_destroy(slides->pdf);
     painter_destroy(slides->painter);
     return ok ? 0 : render_fail(&slides->err);

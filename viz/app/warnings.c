@@ -20,7 +20,8 @@ static void warn_of_run_options(const Options *options)
 {
     const AppOptions *app = &options->app;
     warn_if(options->render, options, UNUSED_IMAGE);
-    unused_options_warn(options->line, UNUSED_FITTED, NULL);
+    warn_if(app->enlargement == 0 || options->has_fork || options->pictures.format == RENDER_SVG,
+            options, UNUSED_FITTED);
     if (options->render && options->has_fork) {
         unused_options_warn(options->line, UNUSED_BRANCH_IMAGE, NULL);
         return;
@@ -112,6 +113,7 @@ void warnings_print_app(const Options *options, const App *app)
         warn_if(options->render && app->ui.lens == LENS_CLIENT &&
                     panel_client(&app->model, &app->ui) == HOST_NONE,
                 options, UNUSED_NO_CLIENT);
+        warn_if(app->lab && options->app.enlargement > 0, options, UNUSED_FITTED);
         warnings_print_runs(sources, 1);
         return;
     }

@@ -89,3 +89,10 @@ void draw_copy(DrawList *list, const DrawList *from, uint32_t first, uint32_t co
         array_push(NULL, &list->items, item);
     }
 }
+
+void draw_copy_figure(DrawList *list, const DrawList *figure, Transform transform)
+{
+    list->figure_first = list->items.count;
+    draw_copy(list, figure, 0, figure->items.count, transform, 1);
+    list->figure_end = list->items.count;
+}

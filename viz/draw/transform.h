@@ -22,6 +22,8 @@ Rect transform_rect(Transform transform, Rect rect);
 
 /* Returns whether the item is a line, curve or polygon, whose `first` and `count` index DrawList.points. */
 bool draw_item_has_points(const DrawItem *item);
+/* Appends a whole list, transformed, and notes its items as the figure of the frame. */
+void draw_copy_figure(DrawList *list, const DrawList *figure, Transform transform);
 /* Appends `count` items of another list, transformed and with their opacity multiplied by `alpha`. */
 void draw_copy(DrawList *list, const DrawList *from, uint32_t first, uint32_t count,
                Transform transform, float alpha);

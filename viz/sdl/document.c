@@ -3,6 +3,7 @@
 
 #include "sim/base/bytes.h"
 #include "sim/base/mem.h"
+#include "sim/base/text/quote.h"
 #include "viz/os/output.h"
 #include "viz/sdl/shaper.h"
 #include "viz/sdl/vector.h"
@@ -10,6 +11,7 @@
 #include <cairo-pdf.h>
 #include <cairo-svg.h>
 #include <glib.h>
+#include <string.h>
 
 #define POINTS_PER_PX 0.75
 
@@ -18,6 +20,8 @@ struct Document {
     cairo_surface_t *surface;
     cairo_t *cairo;
     ByteWriter bytes;
+    bool is_pdf;
+    Text description; /* of an SVG */
 };
 
 typedef cairo_surface_t *SurfaceCreator(cairo_write_func_t write, void *state, double width,
@@ -44,7 +48,10 @@ static Document *create(Painter *painter, SurfaceCreator *create_surface, double
 
 Document *document_create_pdf(Painter *painter)
 {
-    return create(painter, cairo_pdf_surface_create_for_stream, POINTS_PER_PX);
+    Document *document = create(painter, cairo_pdf_surface_create_for_stream, POINTS_PER_PX);
+    document->is_pdf = true;
+    cairo_tag_begin(document->cairo, "Document", "");
+    return document;
 }
 
 Document *document_create_svg(Painter *painter)
@@ -60,6 +67,7 @@ void document_destroy(Document *document)
     cairo_destroy(document->cairo);
     cairo_surface_destroy(document->surface);
     bytes_deinit(&document->bytes);
+    text_deinit(&document->description);
     mem_free(NULL, document, sizeof(*document));
 }
 
@@ -70,18 +78,43 @@ void document_set_title(Document *pdf, const char *title)
     g_free(valid);
 }
 
-void document_add_page(Document *document, const DrawList *list, Color background)
+void document_add_page(Document *document, const DrawList *list, Color background,
+                       const char *description)
 {
-    painter_paint_vector(document->painter, list, background, document->cairo);
+    PageTags tags = {document->cairo, painter_metrics(document->painter),
+                     .background = background | 0xFF, .description = description};
+    painter_paint_vector(document->painter, list, background, document->cairo,
+                         document->is_pdf ? &tags : NULL);
     cairo_show_page(document->cairo);
+    if (!document->is_pdf) text_append(&document->description, "%s", description);
+}
+
+/* Makes the root element of the finished SVG an image with a text alternative, which cairo cannot do. */
+static void insert_description(Document *svg)
+{
+    Text file = {0};
+    text_append_bytes(&file, svg->bytes.bytes, (uint32_t)svg->bytes.size);
+    const char *root = strstr(file.chars, "<svg"), *end = root ? strchr(root, '>') : NULL;
+    SIM_ASSERT(end);
+    Text added = {0};
+    text_append(&added, " role=\"img\">\n<title>");
+    quote_xml(&added, slice_of(svg->description.chars));
+    text_append(&added, "</title");
+    svg->bytes.size = (size_t)(end - file.chars);
+    bytes_put_raw(&svg->bytes, added.chars, added.size);
+    bytes_put_raw(&svg->bytes, end, strlen(end));
+    text_deinit(&added);
+    text_deinit(&file);
 }
 
 bool document_save(Document *document, const char *path, Error *err)
 {
+    if (document->is_pdf) cairo_tag_end(document->cairo, "Document");
     cairo_status_t status = cairo_status(document->cairo);
     cairo_surface_finish(document->surface);
     if (status == CAIRO_STATUS_SUCCESS) status = cairo_surface_status(document->surface);
     if (status != CAIRO_STATUS_SUCCESS)
         return error_set(err, "%s cannot be written: %s", path, cairo_status_to_string(status));
+    if (document->description.size > 0) insert_description(document);
     return file_write(path, document->bytes.bytes, document->bytes.size, err);
 }

@@ -198,7 +198,17 @@ static bool repeats_background(const DrawItem *item, Color background)
     return item->kind == DRAW_RECT && item->fill == background && (item->stroke.color & 0xFF) == 0;
 }
 
-static void paint_list(Painter *painter, const DrawList *list, Color background)
+static void paint_tags(Painter *painter, PageTags *tags, const DrawList *list, uint32_t index)
+{
+    DrawList invisible = {0};
+    page_tags_advance(tags, list, index, &invisible);
+    for (uint32_t i = 0; i < invisible.items.count; i++)
+        paint_item(painter, &invisible, &invisible.items.items[i]);
+    draw_deinit(&invisible);
+}
+
+/* `tags` is NULL except on a page of a PDF. */
+static void paint_list(Painter *painter, const DrawList *list, Color background, PageTags *tags)
 {
     Canvas *canvas = &painter->canvas;
     Box all = {0, 0, canvas->width, canvas->height};
@@ -208,28 +218,32 @@ static void paint_list(Painter *painter, const DrawList *list, Color background)
     canvas_fill_box(canvas, all, background | 0xFF);
     for (uint32_t i = 0; i < list->items.count; i++) {
         const DrawItem *item = &list->items.items[i];
+        if (tags) paint_tags(painter, tags, list, i);
         if (i > 0 || !repeats_background(item, background | 0xFF)) paint_item(painter, list, item);
     }
+    if (tags) paint_tags(painter, tags, list, list->items.count);
     SIM_ASSERT(painter->clip_count == 0); /* every draw_clip has its draw_unclip */
 }
 
 void painter_paint(Painter *painter, const DrawList *list, Color background)
 {
     cairo_surface_flush(painter->target);
-    paint_list(painter, list, background);
+    paint_list(painter, list, background, NULL);
     cairo_surface_flush(painter->target);
 }
 
-void painter_paint_vector(Painter *painter, const DrawList *list, Color background, cairo_t *cairo)
+void painter_paint_vector(Painter *painter, const DrawList *list, Color background, cairo_t *cairo,
+                          PageTags *tags)
 {
     Canvas pixels = painter->canvas;
     painter->canvas = (Canvas){.width = pixels.width * VECTOR_PARTS,
                                .height = pixels.height * VECTOR_PARTS,
                                .scale = pixels.scale * VECTOR_PARTS,
                                .cairo = cairo};
+    if (tags) tags->width = (float)pixels.width / pixels.scale;
     cairo_save(cairo);
     cairo_scale(cairo, 1.0 / VECTOR_PARTS, 1.0 / VECTOR_PARTS);
-    paint_list(painter, list, background);
+    paint_list(painter, list, background, tags);
     cairo_restore(cairo);
     painter->canvas = pixels;
 }

@@ -1,38 +1,12 @@
 /* junit.c -- see junit.h. */
 #include "sim/analysis/export/junit.h"
 
-#include "sim/base/text/utf8.h"
-
-/* Returns whether XML 1.0 allows the character. Surrogates need no test, since utf8_decode rejects them. */
-static bool is_xml_character(uint32_t code_point)
-{
-    if (code_point < ' ') return code_point == '\t' || code_point == '\n' || code_point == '\r';
-    return code_point != 0xFFFE && code_point != 0xFFFF;
-}
-
-/* Escapes text for an attribute or for content. Line feeds are escaped too, since a parser would turn them into spaces
- * in an attribute. */
-static void append_escaped(Text *out, const char *chars)
-{
-    Slice text = slice_of(chars);
-    for (uint32_t at = 0, size; at < text.size; at += size) {
-        uint32_t code_point = 0;
-        size = utf8_decode(text, at, &code_point);
-        if (size == 0 || !is_xml_character(code_point)) {
-            text_append(out, "\\x%02x", (unsigned char)chars[at]);
-            size = 1;
-        } else if (size == 1 && strchr("<>&\"\t\n\r", chars[at])) {
-            text_append(out, "&#%u;", code_point);
-        } else {
-            text_append_bytes(out, chars + at, size);
-        }
-    }
-}
+#include "sim/base/text/quote.h"
 
 static void append_attribute(Text *out, const char *name, const char *value)
 {
     text_append(out, " %s=\"", name);
-    append_escaped(out, value);
+    quote_xml(out, slice_of(value));
     text_append(out, "\"");
 }
 
@@ -61,7 +35,7 @@ void junit_add(JunitSuite *suite, const JunitCase *test)
     text_append(out, "><%s", elements[test->result]);
     if (test->result != JUNIT_PASSED) append_attribute(out, "message", test->message);
     text_append(out, ">");
-    if (test->details) append_escaped(out, test->details);
+    if (test->details) quote_xml(out, slice_of(test->details));
     text_append(out, "</%s></testcase>\n", elements[test->result]);
 }
 

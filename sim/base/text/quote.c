@@ -1,4 +1,4 @@
-/* quote.c -- This file quotes text for Lua, the shell, CSV, JSON and terminals (quote.h). */
+/* quote.c -- This file quotes text for Lua, the shell, CSV, JSON, XML and terminals (quote.h). */
 #include "sim/base/text/quote.h"
 
 #include "sim/base/array.h"
@@ -223,5 +223,31 @@ void quote_terminal(Text *out, Slice text, TerminalText kind)
         else if (c == '\n') text_append(out, "\\n");
         else text_append(out, "\\x%02x", c);
         at += size > 0 ? size : 1;
+    }
+}
+
+/* --- XML --- */
+
+/* Returns whether XML 1.0 allows the character. Surrogates need no test, since utf8_decode rejects them. */
+static bool is_xml_character(uint32_t code_point)
+{
+    if (code_point < ' ') return code_point == '\t' || code_point == '\n' || code_point == '\r';
+    return code_point != 0xFFFE && code_point != 0xFFFF;
+}
+
+void quote_xml(Text *out, Slice text)
+{
+    const char *chars = text.chars;
+    for (uint32_t at = 0, size; at < text.size; at += size) {
+        uint32_t code_point = 0;
+        size = utf8_decode(text, at, &code_point);
+        if (size == 0 || !is_xml_character(code_point)) {
+            text_append(out, "\\x%02x", (unsigned char)chars[at]);
+            size = 1;
+        } else if (size == 1 && strchr("<>&\"\t\n\r", chars[at])) {
+            text_append(out, "&#%u;", code_point);
+        } else {
+            text_append_bytes(out, chars + at, size);
+        }
     }
 }

@@ -43,6 +43,10 @@ typedef enum TerminalText {
     TERMINAL_LINES, /* a text of several lines, whose line feeds and tabs are not escaped */
 } TerminalText;
 
+/* Escapes text for an attribute or for content of XML. Line feeds are escaped too, since a parser would turn them into
+ * spaces in an attribute. */
+void quote_xml(Text *out, Slice text);
+
 /* Appends text for a terminal: control characters, bidirectional overrides and invalid UTF-8 become \n or \xNN. */
 void quote_terminal(Text *out, Slice text, TerminalText kind);
 

@@ -106,9 +106,10 @@ pdftoppm -r 96 -png -singlefile same.pdf slide
 holds "a slide differs from the image of the same moment" python3 "$root/tests/e2e/view/same_picture.py" same.png slide.png 64
 
 # An image that is smaller than the smallest layout shows the whole slide, as it does at a scale that leaves room.
-for small in "390x844 1" "320x240 1" "1280x400 4"; do
-    wants 0 render short.lua --beat 1 --size "${small% *}" --scale "${small#* }" -o small.png
-    wants 0 render short.lua --beat 1 --size "${small% *}" --scale 0.5 -o whole.png
+for small in "390x844 1 0.5" "320x240 1 0.5" "1920x1080 4 1.5"; do
+    scales=${small#* }
+    wants 0 render short.lua --beat 1 --size "${small%% *}" --scale "${scales% *}" -o small.png
+    wants 0 render short.lua --beat 1 --size "${small%% *}" --scale "${scales#* }" -o whole.png
     holds "a slide is cropped at size and scale $small" python3 "$root/tests/e2e/view/same_picture.py" small.png whole.png 0
 done
 

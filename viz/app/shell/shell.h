@@ -79,6 +79,7 @@ typedef struct ScreenFrame {
 struct Shell {
     ARRAY_OF(Screen) stack;
     ThemeName theme;
+    float enlargement;   /* from --scale, as in Surface */
     bool is_still;       /* animations are off */
     bool hides_messages; /* the run screen shows no messages, timers or meters */
     Wall wall;

@@ -220,6 +220,7 @@ static float draw_texts(const Card *card, TraceText above, TraceText text, float
     Prose main = {30, 44, CONTENT_WIDTH, card->has_verdict ? FONT_SANS_MEDIUM : FONT_SANS_SEMIBOLD,
                   colors->text};
     Prose small = {TEXT_SIZE_LABEL, 32, CONTENT_WIDTH, FONT_SANS_MEDIUM, colors->text2};
+    main = prose_enlarged(&screen->surface, main);
     uint32_t lines = prose_lines(&screen->surface, main, text);
     float main_top = bottom - (float)lines * main.line, top = main_top;
     if (!card->has_verdict || lines <= 1) {

@@ -215,8 +215,7 @@ void lesson_screen_copy_bare(DrawList *list, LessonScreen *screen, float width, 
     Rect window = {0, 0, width, height};
     screen->surface.to_room = transform_fit(figure_frame(screen->surface.bare_area), window);
     draw_rect(list, window, 0, screen->surface.page.colors.stage, STROKE_NONE);
-    draw_copy(list, &screen->surface.figure, 0, screen->surface.figure.items.count,
-              screen->surface.to_room, 1);
+    draw_copy_figure(list, &screen->surface.figure, screen->surface.to_room);
 }
 
 void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, float height)
@@ -250,8 +249,7 @@ void lesson_screen_frame(DrawList *list, LessonScreen *screen, float width, floa
     /* The header comes first, so that a PDF has the text in reading order. */
     copy_page(list, screen, to_window, header, UINT32_MAX);
     if (to_room.scale > 0.2f)
-        draw_copy(list, &screen->surface.figure, 0, screen->surface.figure.items.count,
-                  transform_then(to_room, to_window), 1);
+        draw_copy_figure(list, &screen->surface.figure, transform_then(to_room, to_window));
     copy_page(list, screen, to_window, 0, header);
     for (uint32_t i = 0; i < screen->surface.hits.items.count; i++)
         screen->surface.hits.items.items[i].rect =

@@ -20,6 +20,8 @@ typedef struct Surface {
     const Diagram *stage;       /* on the run screen, the figure whose symbols those repeat */
     bool is_export; /* the frame is a slide or part of a film, without buttons or input */
     Rect bare_area; /* in a browser, which draws the texts itself, the figure's area; else empty */
+    float
+        enlargement; /* of the main text, at the figure's expense: 0.5 makes it half as large again */
     Banner banner;
 
     Diagram page; /* everything except the figure */
@@ -47,6 +49,14 @@ typedef struct Prose {
     FontFace face;
     Color color;
 } Prose;
+
+/* Returns the style of a beat's sentence, a question or a caption, at the size that --scale asks for. */
+static inline Prose prose_enlarged(const Surface *surface, Prose prose)
+{
+    prose.size *= 1 + surface->enlargement;
+    prose.line *= 1 + surface->enlargement;
+    return prose;
+}
 
 /* The prose_* functions measure and draw text with markup. Names of nodes in it are drawn as small node symbols. */
 uint32_t prose_lines(Surface *surface, Prose prose, TraceText text);

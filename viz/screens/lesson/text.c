@@ -151,7 +151,8 @@ void prose_draw_emphasized(Surface *surface, Prose prose, Point top_left, TraceT
 
 float sentence_draw(Surface *surface, TraceText text)
 {
-    Prose prose = {32, 48, 990, FONT_SANS_MEDIUM, surface->page.colors.text};
+    Prose prose =
+        prose_enlarged(surface, (Prose){32, 48, 990, FONT_SANS_MEDIUM, surface->page.colors.text});
     float lines = fmaxf((float)prose_lines(surface, prose, text), 2);
     float top = fmaxf(TEXT_BOTTOM - lines * prose.line, FIGURE_AREA.y);
     prose_draw(surface, prose, (Point){MARGIN, top}, text);

@@ -267,6 +267,9 @@ static CaptionLayout lay_out(RunScreen *screen, Rect room)
     bool is_wide = room.w > WIDE_ROOM;
     Prose prose = {is_wide ? 28 : RUN_TEXT_MIN, is_wide ? 34 : 23, room.w, FONT_SANS_MEDIUM,
                    screen->surface->page.colors.text};
+    prose = prose_enlarged(screen->surface, prose);
+    float growth = 1 + screen->surface->enlargement;
+    room.h *= growth * growth; /* larger letters also need more lines */
     CaptionLayout layout = {prose, .has_effect = true};
     float event = height_of(screen, prose, &caption->event);
     float both = event + height_of(screen, prose, &caption->effect);
@@ -281,7 +284,7 @@ static CaptionLayout lay_out(RunScreen *screen, Rect room)
     if (layout.has_effect || is_too_long) text_clear(&layout.joined);
     layout.has_effect &= !is_too_long;
     layout.height = (is_too_long ? event : both) + note;
-    if (is_wide && layout.height <= 2 * prose.line) layout.prose.line = 42;
+    if (is_wide && growth == 1 && layout.height <= 2 * prose.line) layout.prose.line = 42;
     return layout;
 }
 

@@ -353,7 +353,7 @@ void run_screen_frame(DrawList *list, RunScreen *screen, float width, float heig
         surface->hits.items.items[i].rect =
             transform_rect(screen->to_window, surface->hits.items.items[i].rect);
     draw_rect(list, window, 0, surface->page.colors.stage, STROKE_NONE);
-    draw_copy(list, &surface->figure, 0, surface->figure.items.count, figure, 1);
+    draw_copy_figure(list, &surface->figure, figure);
     if (!screen->is_frozen && !surface->is_export)
         live_figure_mark(list, &surface->hits, &screen->figure.still, screen->ui, figure);
     if (!screen->is_frozen && !surface->is_export) run_end_mark(list, screen, figure);
