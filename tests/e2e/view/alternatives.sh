@@ -53,8 +53,8 @@ fi
 
 # Prints the height of a word on the first page.
 height_of() { pdftotext -bbox "$1" - | awk -F'"' -v word=">$2<" 'index($0, word) { print int($8 - $4); exit }'; }
-echo 'local c = cluster { primaries = 3, replicas = 1, formed = true } say "Observe this." wait "1s"' >plain.lua
-for case in "cart.lua stores" "plain.lua Observe"; do
+echo 'local c = cluster { primaries = 3, replicas = 1, formed = true } wait "1s"' >plain.lua
+for case in "cart.lua stores" "plain.lua share"; do
     wants 0 render "${case% *}" --beat 1 -o usual.pdf
     wants 0 render "${case% *}" --beat 1 --scale 1.5 -o large.pdf
     holds "--scale 1.5 gives a warning for ${case% *}" test ! -s err
