@@ -28,7 +28,10 @@ void check_remote(Checker *checker)
     array_clear(&screen->predictions);
     lesson_go_to(app, 0);
     for (uint32_t beat = 0; beat < screen->beats.count; beat++) {
-        for (int presses = 0; presses < 2 && screen->beat == beat; presses++)
+        /* A task takes one more press for its warning, and an exercise one for each further card. */
+        uint32_t cards = screen->turn.turn.cards.count;
+        uint32_t most = 2 + (cards > 0 ? cards : lesson_screen_has_turn(screen));
+        for (uint32_t presses = 0; presses < most && screen->beat == beat; presses++)
             press(app, KEY_PAGE_DOWN);
         if (screen->beat == beat && lesson_screen_shot(screen).is_open) {
             press(app, KEY_SHIFT | KEY_RIGHT); /* Page Down never skips a question */
@@ -39,7 +42,8 @@ void check_remote(Checker *checker)
             report(checker, "Page Down does not lead on from beat %u", beat + 1);
     }
     for (uint32_t beat = screen->beats.count; beat > 0; beat--) {
-        for (int presses = 0; presses < 2 && screen->beat == beat; presses++)
+        uint32_t most = 2 + screen->turn.card;
+        for (uint32_t presses = 0; presses < most && screen->beat == beat; presses++)
             press(app, KEY_PAGE_UP);
         if (screen->beat != beat - 1)
             report(checker, "Page Up does not lead back to beat %u", beat);
