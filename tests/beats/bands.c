@@ -135,6 +135,7 @@ static void draw(BandCheck *self, const char *option, uint64_t value)
     check_texts(checker, &self->still.list, figure_frame(self->input.area),
                 strcmp(option, "migration") == 0 ? TEXT_SIZE_DENSE : 18);
     if (self->is_planned) check_no_harm(checker, &self->still);
+    check_description(checker, &self->still, FIGURE_CLUSTER);
     checker->frames++;
 }
 

@@ -111,6 +111,7 @@ static void check_screen(const FaultCase *fault, const char *moment)
     checker->index = &app->index;
     check_shapes(checker, still);
     check_facts(checker, still, FIGURE_CLUSTER);
+    check_description(checker, still, FIGURE_CLUSTER);
     if (checker->failures > failures && fault->options->prefix) write_picture(fault, moment);
 }
 

@@ -176,8 +176,12 @@ static bool read_host(Claim *claim, const char **text)
     if (size >= sizeof(name)) return false;
     memcpy(name, *text, size);
     *text += size;
-    claim->named[claim->named_count] = sim_find_host(claim->truth->sim, name);
-    return claim->named[claim->named_count++] != HOST_NONE;
+    HostId host = 0;
+    while (host < claim->state->hosts.count &&
+           strcmp(claim->state->hosts.items[host].name, name) != 0)
+        host++;
+    claim->named[claim->named_count++] = host;
+    return host < claim->state->hosts.count;
 }
 
 /* Matches one alternative of a pattern. Its * takes all the text that the rest, which has no placeholder, leaves. */

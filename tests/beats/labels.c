@@ -271,6 +271,7 @@ static void check_frame_at(LabelCheck *self, bool is_slide)
     note_imports(&self->truth);
     self->checker->frames++;
     check_still(self);
+    check_description(self->checker, self->still, FIGURE_CLUSTER);
     check_caption(self, is_slide);
 }
 
@@ -281,6 +282,8 @@ void check_labels(Checker *checker)
     SimTime next = FRAME_STEP - SIM_MS; /* off the whole times, at which scenarios act */
     run_complete(app);
     self->checker = checker;
+    checker->model = &app->model;
+    checker->index = &app->index;
     self->truth.sim = create_replay(app);
     state_init(&self->truth.state, NULL);
     checker->state = self->state;

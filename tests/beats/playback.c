@@ -102,15 +102,17 @@ static void write_past(const Trace *trace, Moment moment, ByteWriter *bytes)
     trace_destroy(copy);
 }
 
-/* Checks that the unanswered question, which the caller has drawn, looks the same in a trace that ends there. */
+/* Checks that the unanswered question, which the caller has drawn, looks and reads the same in a trace that
+ * ends there. */
 void check_question(Checker *checker, uint32_t beat)
 {
     static App past;
     const App *app = checker->app;
     ByteWriter bytes = {0};
-    Text open = {0};
+    Text open = {0}, stated = {0}, stated_then = {0};
     Error err = {{0}};
     draw_dump(&app->lesson.screen.surface.figure, &open);
+    description_write(&app_still(checker->app)->description, " ", &stated);
     write_past(app->source.trace, app->lesson.screen.beats.items[beat].begin, &bytes);
     memset(&past, 0, sizeof(past));
     if (source_open_trace(&past.source, "past", (const char *)bytes.bytes, bytes.size, &err)) {
@@ -122,10 +124,15 @@ void check_question(Checker *checker, uint32_t beat)
         app_frame(&past, checker->metrics);
         if (!looks_same(&past.lesson.screen.surface.figure, &open))
             report(checker, "the open question shows something of the future");
+        description_write(&app_still(&past)->description, " ", &stated_then);
+        if (strcmp(text_chars(&stated), text_chars(&stated_then)) != 0)
+            report(checker, "the open question's description has something of the future");
         app_close(&past);
     } else {
         report(checker, "%s", err.text);
     }
     bytes_deinit(&bytes);
     text_deinit(&open);
+    text_deinit(&stated);
+    text_deinit(&stated_then);
 }

@@ -386,11 +386,12 @@ static void a_concealed_cluster_shows_only_what_was_printed(void)
     play.live.figure.revealed_since = play.marks.seqs[0];
     const Diagram *still = next(&play);
     CU_ASSERT_EQUAL(still_count(still, OBJECT_RANGE) + still_count(still, OBJECT_LINK), 0);
-    CU_ASSERT(describes(&play, "n1 is not revealed"));
+    CU_ASSERT(describes(&play, "n1, n2, n3, n4, n5 and n6 are in an unknown state"));
     CU_ASSERT_FALSE(describes(&play, "down") || describes(&play, "primary") ||
                     describes(&play, "FAIL"));
     CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_RANGE), 1);
-    CU_ASSERT(describes(&play, "n2 is a primary") && describes(&play, "n1 is not revealed"));
+    CU_ASSERT(describes(&play, "n2 is a primary") &&
+              describes(&play, "n1, n3, n4, n5 and n6 are in an unknown state"));
     CU_ASSERT(has_label(next(&play), 0, "FAIL"));
     CU_ASSERT_FALSE(describes(&play, "n1 is down") || describes(&play, "link up"));
     for (int restarts = 0; restarts < 2; restarts++) {
@@ -402,7 +403,7 @@ static void a_concealed_cluster_shows_only_what_was_printed(void)
     play.live.figure.revealed_since = play.marks.seqs[0];
     CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_RANGE), 0);
     CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_RANGE), 3);
-    CU_ASSERT_FALSE(describes(&play, "not revealed"));
+    CU_ASSERT_FALSE(describes(&play, "unknown state"));
     play_close(&play);
 }
 
@@ -477,8 +478,8 @@ static void the_keys_of_a_goal_are_split_stranded_or_stale(void)
     CU_ASSERT(key_style(still, 1, "b") == KEY_SHOWN && key_style(still, 0, "{b}2") == KEY_SHOWN);
     CU_ASSERT(key_style(still, 0, "b") == UINT32_MAX && has_pin(still, "slot 3300"));
     CU_ASSERT_EQUAL(key_style(next(&play), 1, "b"), KEY_AT_RISK);
-    CU_ASSERT_FALSE(describes(&play, "is stale"));
-    CU_ASSERT(has_label(next(&play), HOST_NONE, "bus link only") && describes(&play, "is stale"));
+    CU_ASSERT_FALSE(describes(&play, "old value"));
+    CU_ASSERT(has_label(next(&play), HOST_NONE, "bus link only") && describes(&play, "old value"));
     play.live.figure.revealed_since = play.model.state.seq;
     CU_ASSERT(still_count(draw(&play, FIGURE_TERMINAL), OBJECT_KEY) == 0 &&
               !has_pin(still, "slot 3300"));

@@ -88,9 +88,16 @@ static bool owns_range(const Sentence *sentence, HostId host, const char *item)
 {
     Sentence range = {.state = sentence->state};
     const TraceState *state = sentence->state;
-    if (!match_range(&range, item)) return false;
+    bool is_count = sentence_match(&range, "# slot(s|)", item);
+    if (!is_count && !match_range(&range, item)) return false;
     for (uint32_t believer = 0; believer < state->hosts.count; believer++) {
         if (believer != host && !is_dead(state, host)) continue;
+        if (is_count) {
+            const Belief *belief =
+                state_belief(state, (HostId)believer, state->hosts.items[host].node);
+            if (bitpool_members(state->slots, belief->slots) == range.numbers[0]) return true;
+            continue;
+        }
         uint32_t slot = (uint32_t)range.numbers[0], last = (uint32_t)range.numbers[1];
         while (slot <= last && believes_in_owner(state, (HostId)believer, host, slot)) slot++;
         if (slot > last) return true;

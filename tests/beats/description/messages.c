@@ -73,6 +73,27 @@ static bool is_redirected_request(const Sentence *sentence, MessageStatement mes
     return false;
 }
 
+/* A client library records no receiver while it loads its slot map, and may retry at another node. The receiver is
+ * then the node that replies or redirects. */
+static bool has_receiver(const Sentence *sentence, MessageStatement message,
+                         const TraceRecord *request)
+{
+    const RecordLists *lists = &sentence->checker->index->records;
+    if (is_between(sentence, message, request->host, request->u.REQUEST_SENT.to)) return true;
+    Records ends = records_between(lists, TRACE_REQUEST_ENDED, request->seq, UINT64_MAX);
+    TraceRecord end, redirect;
+    while (records_take_first(&ends, &end)) {
+        if (end.u.REQUEST_ENDED.call != request->u.REQUEST_SENT.call) continue;
+        Records redirects = records_between(lists, TRACE_REDIRECTED, request->seq, end.seq);
+        while (records_take_first(&redirects, &redirect)) {
+            if (redirect.host == request->host)
+                return is_between(sentence, message, request->host, redirect.u.REDIRECTED.by);
+        }
+        return is_between(sentence, message, request->host, end.u.REQUEST_ENDED.to);
+    }
+    return false;
+}
+
 static bool is_message(const Sentence *sentence, MessageStatement message,
                        const TraceRecord *record)
 {
@@ -81,9 +102,8 @@ static bool is_message(const Sentence *sentence, MessageStatement message,
     char redirect[64];
     switch (record->type) {
     case TRACE_REQUEST_SENT:
-        return !is_reply &&
-               is_between(sentence, message, record->host, record->u.REQUEST_SENT.to) &&
-               label_agrees(state, message.text, record->u.REQUEST_SENT.command);
+        return !is_reply && label_agrees(state, message.text, record->u.REQUEST_SENT.command) &&
+               has_receiver(sentence, message, record);
     case TRACE_REQUEST_ENDED:
         return is_reply && record->u.REQUEST_ENDED.reply.size > 0 &&
                is_between(sentence, message, record->u.REQUEST_ENDED.to, record->host) &&

@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/cluster.h"
 
 #include "viz/scene/request.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -63,6 +64,26 @@ static void draw_missing_reply(Diagram *diagram, const Request *request, Point a
     diagram_text(diagram, at, style, text);
 }
 
+static void describe_message(const Cluster *self, const Request *request, PillLook look)
+{
+    const Exchange *exchange = &request->exchange;
+    const char *client = describe_host(self->model, exchange->client),
+               *node = describe_host(self->model, exchange->node);
+    MessageStatement message = {look.message, MESSAGE_SENDS, client, node, .text = look.text};
+    if (look.kind != PILL_REQUEST) {
+        message =
+            (MessageStatement){look.message, MESSAGE_REPLIES, node, client, .text = look.text};
+        if (look.kind == PILL_ERROR && exchange->end < CLIENT_ERROR)
+            message.tail = ", which is stale";
+    } else if (request->descent.is_blocked) {
+        message.tail = ", but it does not arrive";
+    } else if (has_failed(self, request)) {
+        message.tail =
+            exchange->is_refused ? ", but the connection is refused" : ", but gets no reply";
+    }
+    description_add_message(&self->diagram->description, message);
+}
+
 static void draw_pills(const Cluster *self, const Request *request)
 {
     Diagram *diagram = self->diagram;
@@ -76,8 +97,12 @@ static void draw_pills(const Cluster *self, const Request *request)
             look.kind = PILL_ERROR;
         look.width = request->width;
         if (lane == LANE_REPLY && !has_ended(self, &request->exchange)) return;
-        if (lane == LANE_REQUEST || request->exchange.has_reply) diagram_pill(diagram, look, at);
-        else draw_missing_reply(diagram, request, at, has_rows);
+        if (lane == LANE_REPLY && !request->exchange.has_reply) {
+            draw_missing_reply(diagram, request, at, has_rows);
+            return;
+        }
+        diagram_pill(diagram, look, at);
+        describe_message(self, request, look);
     }
 }
 
@@ -151,5 +176,9 @@ void cluster_draw_requests(const Cluster *self, const Side *side)
         draw_failure(self, &side->requests[i]);
     }
     for (uint32_t i = 0; i < side->request_count; i++) draw_pills(self, &side->requests[i]);
+    uint32_t drawn = self->diagram->objects.count;
+    TraceText key = side->requests[0].exchange.key;
     if (side->request_count > 0) draw_slot_label(self, side);
+    if (self->diagram->objects.count > drawn)
+        cluster_describe_slot(self->diagram, key, request_key_slot(key));
 }

@@ -4,6 +4,8 @@
  * its number of voters instead. The tally covers the whole cluster. */
 #include "viz/figures/cluster/cluster.h"
 
+#include "viz/figures/cluster/describe.h"
+
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -92,6 +94,9 @@ void cluster_draw_ballot(const Cluster *self, const NodeBox *node, Rect room)
         if (diagram_text_width(self->diagram, (TextStyle){.weight = WEIGHT_BOLD}, text) > width - 8)
             snprintf(text, sizeof(text), "%s", state);
     }
+    const char *verb = tally.running > 0 ? "can vote" : "cannot vote";
+    description_add(&self->diagram->description,
+                    (Statement){TOPIC_RESULT, node->look.name, verb, .plural = verb});
     snprintf(name, sizeof(name), "ballot %u", (uint32_t)node->column);
     diagram_focus(self->diagram, true);
     draw_ballot(self->diagram, name, tally, text, rect_inset(room, (room.w - width) / 2, 2));
@@ -112,6 +117,9 @@ static void draw_zone_ballot(const Cluster *self, uint32_t row)
     if (self->is_portrait) /* in portrait, the box goes below the name of the zone */
         box =
             (Rect){side->rect.x + 8, middle + 12, cluster_zone_label_width(self) + 8, FLAG_HEIGHT};
+    description_add_text(&self->diagram->description, TOPIC_RESULT,
+                         "In zone %s, %u of %u primaries can vote.", self->zones[row],
+                         tally.running, tally.voters);
     snprintf(name, sizeof(name), "ballot %u", row);
     draw_ballot(self->diagram, name, tally, text, box);
 }
@@ -127,6 +135,9 @@ static void draw_tally(const Cluster *self)
                 self->sides[0].rows.bottom + cluster_ballots_height(self) - TALLY_HEIGHT / 2 + 5};
     diagram_label(self->diagram, at, style, "%u of %u can vote. The quorum is %u.", tally.running,
                   tally.voters, quorum);
+    description_add_text(&self->diagram->description, TOPIC_VERDICT,
+                         "In all, %u of %u primaries can vote, and the quorum is %u.",
+                         tally.running, tally.voters, quorum);
 }
 
 void cluster_draw_ballots(const Cluster *self)

@@ -1,6 +1,8 @@
 /* band_bars.c -- draws the slot bar of a side, which says what its clients get, and those clients; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
+#include "viz/figures/cluster/describe.h"
+
 #include <math.h>
 #include <string.h>
 
@@ -330,6 +332,13 @@ void bands_draw_slot_numbers(Bands *self)
                            .on = diagram_fill(diagram, shard)};
         FigureText text =
             owner ? bands_text("%u–%u", range.first_slot, range.last_slot) : bands_text("no owner");
+        if (owner && self->members.count <= DESCRIBED_NODES)
+            description_add(
+                &diagram->description,
+                (Statement){
+                    TOPIC_SLOTS, owner->look.name, "owns",
+                    .object =
+                        bands_text("slots %u to %u", range.first_slot, range.last_slot).chars});
         if (!bands_reserve_words(self, bands_fitting(diagram, style, range.bounds.w - 6, &text, 1)))
             continue;
         diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "slot numbers")->id += range.first_slot;
@@ -468,6 +477,27 @@ static void draw_clients(Bands *self, Band *band, const Segments *segments)
                   &(Remark){TONE_MINOR, {bands_count(total - count, "more client")}});
 }
 
+/* States what the writes of a band's worst-served clients get. */
+static void describe_service(const Bands *self, const Band *band)
+{
+    static const char *const results[SERVICE_STATE_COUNT] = {
+        "are served", "are served, but at risk", "are slow", "are paused", "get no reply",
+        "are refused"};
+    const Vantage *vantage = band->vantages.items;
+    FigureText origin = {""};
+    if (vantage->client_count > 0) origin = bands_text(" from %s", vantage->clients[0].name);
+    else if (band->side_count > 0 && (self->band_count > 1 || self->name.chars[0]))
+        origin = bands_text(" near %s",
+                            describe_host(self->model, self->sides.items[band->first_side].first));
+    for (uint32_t state = 0; state < SERVICE_STATE_COUNT; state++) {
+        uint32_t slots = vantage->availability.slots[state];
+        if (slots > 0)
+            description_add_text(&self->diagram->description, TOPIC_VERDICT, "Writes%s to %s%s %s.",
+                                 origin.chars, slots == SLOT_COUNT ? "all " : "",
+                                 bands_count(slots, "slot").chars, results[state]);
+    }
+}
+
 void bands_draw_bar(Bands *self, Band *band)
 {
     if (band->bar.h <= 0) return;
@@ -485,6 +515,8 @@ void bands_draw_bar(Bands *self, Band *band)
                          (state >= SERVICE_PAUSED || self->is_grouped) && i + 1 < segments.count &&
                              segment[1].range.state == state);
     }
+    if (band->vantages.count > 0 && self->owning_shards > 0 && !self->is_zoomed)
+        describe_service(self, band);
     draw_clients(self, band, &segments);
     for (uint32_t state = SERVICE_STATE_COUNT;
          band->bar.h >= LABELLED_BAR && band->vantages.count > 0 && state-- > 0;) {

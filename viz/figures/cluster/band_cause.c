@@ -3,6 +3,7 @@
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/analysis/episodes/episodes.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 
@@ -260,6 +261,12 @@ void bands_draw_arrows(Bands *self)
          i-- > 0 && bands_reserve_words(self, look->message);) {
         Rect place =
             draw_between(self, pairs[i][0], pairs[i][1], style, diagram_pill_width(diagram, pill));
+        if (place.w > 0)
+            description_add(
+                &diagram->description,
+                (Statement){TOPIC_EVENTS, pairs[i][0]->look.name,
+                            bands_text("has an arrow labelled \"%s\" to", pill.text).chars,
+                            .object = pairs[i][1]->look.name});
         if (place.w > 0) diagram_pill(diagram, pill, (Point){place.x, rect_center(place).y});
     }
 }

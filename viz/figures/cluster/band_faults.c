@@ -4,6 +4,7 @@
 #include "sim/base/keyslot.h"
 #include "sim/trace/names.h"
 #include "viz/figures/cluster/reshard.h"
+#include "viz/figures/cluster/describe.h"
 
 #define MORE_WIDTH 150.0F /* room for the number of faults that are left out */
 #define MARKED_MAX 3U     /* most nodes that get a badge for their links to one client */
@@ -106,6 +107,13 @@ static Remark after_names(FigureText names, Remark remark)
 
 void bands_put_on_hosts(Bands *self, const uint64_t *hosts, Remark remark)
 {
+    FigureText names = cluster_names(self->model, hosts);
+    if (size_of(hosts) == 1)
+        cluster_describe_note(self->diagram, names.chars, remark.forms[0].chars);
+    else
+        description_add_text(&self->diagram->description, TOPIC_RESULT,
+                             "Together, %s are labelled \"%s\".", names.chars,
+                             remark.forms[0].chars);
     put(self, "fault",
         after_names(size_of(hosts) > 2 ? bands_count(size_of(hosts), "node")
                                        : names_text(self, hosts),
@@ -124,6 +132,10 @@ static Remark describe_link(const Bands *self, const LinkFault *fault)
         remark.forms[0] = bands_text("%s port closed%s", rule->port == PORT_BUS ? "bus" : "client",
                                      rule->only_new ? " to new connections" : "");
     else if (!rule->cut) remark = remark_on_link(rule);
+    cluster_describe_link(self->diagram, cluster_names(self->model, fault->ends[0]).chars,
+                          cluster_names(self->model, fault->ends[1]).chars,
+                          rule->oneway || rule->port != PORT_ANY,
+                          rule->cut && rule->port == PORT_ANY ? NULL : remark.forms[0].chars);
     return after_names(bands_text("%s %s %s", names[0].chars,
                                   rule->oneway || rule->port != PORT_ANY ? "→" : "–",
                                   names[1].chars),
@@ -152,11 +164,13 @@ static void put_keys(Bands *self)
         if (!owner) continue;
         KeyState state = watched_state(&self->input->index->watched, key, owner->look.host,
                                        self->model->state.seq);
-        if (state.exists)
+        FigureText name = figure_text(key), value = figure_text(state.value);
+        if (state.exists &&
             put(self, "value",
                 (Remark){TONE_PLAIN,
-                         {bands_text("%s: %s = %s", owner->look.name, figure_text(key).chars,
-                                     figure_text(state.value).chars)}});
+                         {bands_text("%s: %s = %s", owner->look.name, name.chars, value.chars)}}))
+            describe_key(self->diagram, self->model,
+                         (KeyLook){owner->look.host, name.chars, .value = value.chars});
     }
 }
 
@@ -192,7 +206,10 @@ void bands_draw_footer(Bands *self)
             (Remark){TONE_MINOR, {bands_text("%s: no owner", bands_count(unowned, "slot").chars)}});
     if (model->is_belief) return;
     put_links(self);
-    if (self->is_shown_cluster) put(self, "migration", reshard_summary(self->input));
+    Remark migration = self->is_shown_cluster ? reshard_summary(self->input) : (Remark){0};
+    if (put(self, "migration", migration))
+        description_add_text(&self->diagram->description, TOPIC_RESULT, "A migration has %s.",
+                             migration.forms[0].chars);
     for (ServiceState state = SERVICE_WAITING;
          self->is_zoomed && vantages->count > 0 && state <= SERVICE_REFUSED; state++) {
         uint32_t percent = availability_percent(&vantages->items->availability, state);

@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/bands.h"
 
 #include "viz/figures/cluster/figure.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -134,6 +135,27 @@ static void draw_wall(Bands *self, const Band *band)
     diagram_partition(self->diagram, bricks);
 }
 
+static void describe_band(const Bands *self, const Band *band)
+{
+    uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
+    if (band->side_count > 1)
+        description_add_text(&self->diagram->description, TOPIC_NETWORK, "There are %u more sides.",
+                             band->side_count);
+    if (band->side_count != 1) return;
+    for (uint32_t host = 0; host < self->model->hosts.count; host++) {
+        if (bitset_has(self->hosts, host) && self->side_of[host] == band->first_side)
+            bitset_add(hosts, host);
+    }
+    if (self->sides.count > 1)
+        cluster_describe_side(self->diagram, self->model, hosts, band->first_side, false);
+    VoterCount voters = shown_voters(self, band);
+    bool is_alone = self->sides.count == 1 && !self->name.chars[0];
+    if (voters.all > 0)
+        cluster_describe_quorum(self->diagram, self->model,
+                                is_alone ? HOST_NONE : self->sides.items[band->first_side].first,
+                                voters.present, voters.all);
+}
+
 void bands_draw_frames(Bands *self)
 {
     Diagram *diagram = self->diagram;
@@ -143,6 +165,7 @@ void bands_draw_frames(Bands *self)
         draw_rect(&diagram->list, band->rect, 12, diagram->background, STROKE_NONE);
         bands_put(self, "title", &band->title, style,
                   &(Remark){TONE_PLAIN, {title_of(self, band)}});
+        describe_band(self, band);
         if (band != self->bands) draw_wall(self, band);
     }
     for (uint32_t zone = 0; self->has_zone_rows && zone < self->zone_count; zone++)

@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -234,7 +235,9 @@ static bool draw_note(Bands *self, const Member *member, const Remark *note)
                                                            : colors->text};
     for (uint32_t i = member->rect.h >= 56 && !self->is_narrow ? 0 : 2; i < 6; i++) {
         style.size = i < 2 ? 24 : BAND_TEXT;
-        if (try_note(self, member, style, note->forms[i / 4].chars, i % 2 == 1)) return true;
+        if (!try_note(self, member, style, note->forms[i / 4].chars, i % 2 == 1)) continue;
+        cluster_describe_note(self->diagram, member->look.name, note->forms[0].chars);
+        return true;
     }
     return false;
 }

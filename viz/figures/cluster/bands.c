@@ -8,6 +8,7 @@
 #include "viz/figures/cluster/cluster.h"
 #include "viz/figures/cluster/figure.h"
 #include "viz/figures/input/areas.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 #include <stdarg.h>
@@ -303,6 +304,8 @@ void bands_draw(Diagram *diagram, const FigureInput *input, Rect frame, bool is_
             if (figure_has_actor(input, (HostId)host) && group_of[host] == group)
                 bitset_add(self->hosts, host);
         }
+        if (count > 1 && group < CLUSTER_GROUPS_MAX)
+            cluster_describe_side(diagram, input->model, self->hosts, group, true);
         bands_find_members(self);
         if (group == CLUSTER_GROUPS_MAX) self->has_bar = false;
         if (self->members.count > 0) {

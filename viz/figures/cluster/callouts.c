@@ -3,6 +3,7 @@
 
 #include "sim/trace/names.h"
 #include "viz/figures/cluster/bands.h"
+#include "viz/figures/cluster/describe.h"
 
 #define STEP      14.0F /* between the places that are tried */
 #define RINGS_MAX 80    /* enough steps to cross a figure */
@@ -59,6 +60,11 @@ void callout_on_hosts(Diagram *diagram, const FigureInput *input, const uint64_t
 {
     Text names = {0};
     append_names(input, hosts, &names);
+    for (uint32_t host = bitset_next(hosts, HOSTS_MAX, 0), count = 0;
+         host < HOSTS_MAX && count++ < DESCRIBED_NODES;
+         host = bitset_next(hosts, HOSTS_MAX, host + 1))
+        cluster_describe_note(diagram, describe_host(input->model, (HostId)host),
+                              remark.forms[0].chars);
     draw_named(diagram, input->area, text_chars(&names), &remark, anchor);
     text_deinit(&names);
 }
@@ -89,6 +95,9 @@ void callout_on_links(Diagram *diagram, const FigureInput *input, const Degraded
     for (const DegradedLink *link = links->items; link < links->items + links->count; link++) {
         Remark remark = remark_on_link(&link->rule);
         Text names = {0};
+        cluster_describe_link(diagram, cluster_names(input->model, link->rule.from).chars,
+                              cluster_names(input->model, link->rule.to).chars, link->rule.oneway,
+                              remark.forms[0].chars);
         if (link->is_marked && draw_near(diagram, area, remark.forms[0].chars, link->anchor, 1))
             continue;
         append_names(input, link->rule.from, &names);

@@ -5,6 +5,7 @@
 
 #include "sim/base/keyslot.h"
 #include "viz/scene/stale_read.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -246,6 +247,9 @@ static void draw_key(const Cluster *self, const NodeBox *node, uint32_t key, Rec
     DiagramObject *object = diagram_key(self->diagram, look, rect);
     if (look.state != KEY_ABSENT) snprintf(object->value, sizeof(object->value), "%s", value.chars);
     set_flight(self, object, key, state);
+    if (!cluster_hides(self, "values") && look.state != KEY_ABSENT) look.value = value.chars;
+    if (!is_unused && !(look.state == KEY_ABSENT && node->look.is_down))
+        describe_key(self->diagram, self->model, look);
     diagram_focus(self->diagram, was_in_focus);
 }
 

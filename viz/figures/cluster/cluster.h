@@ -306,6 +306,7 @@ void cluster_draw_ballot(const Cluster *self, const NodeBox *node, Rect room);
 float cluster_zone_label_width(const Cluster *self); /* 0 unless each zone is drawn as a row */
 bool cluster_client_crosses(const Cluster *self); /* some client reaches a node on another side */
 void cluster_draw_backgrounds(const Cluster *self);
+void cluster_describe_sides(const Cluster *self);
 void cluster_draw_cuts(const Cluster *self);
 /* Draws the slow and lossy links. Call it last, because their lines and words avoid what is drawn. */
 void cluster_draw_degraded_links(const Cluster *self);

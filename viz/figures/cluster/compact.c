@@ -4,6 +4,7 @@
 #include "viz/figures/cluster/bands.h"
 #include "viz/figures/input/areas.h"
 #include "viz/figures/input/outcomes.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 
@@ -81,7 +82,7 @@ static void draw_bar(Cluster *cluster, Side *side)
 static void draw_columns(const Compact *self)
 {
     Cluster *cluster = self->cluster;
-    if (compact_draw_plan(self)) return;
+    cluster_describe_sides(cluster);
     if (!compact_draw_mesh(self)) draw_command(self);
     for (Side *side = cluster->sides; side < cluster->sides + cluster->side_count; side++) {
         Rect gap = {side->rect.x - COMPACT_SIDE_GAP, side->rect.y, COMPACT_SIDE_GAP,
@@ -215,8 +216,16 @@ void compact_draw(Cluster *cluster)
     bool is_low = cluster->area.h < FIGURE_ROW_LIMIT;
     cluster->is_overview = true; /* the shared drawing code must omit clients and node texts */
     cluster->diagram->is_dense = true;
-    if (compact_lay_out(&self) && !is_low) draw_columns(&self);
-    else if (is_low || cluster->input->terminal->revealed) draw_rows(&self);
-    else draw_bands(cluster);
+    bool fits = compact_lay_out(&self) && !is_low, is_plan = fits && compact_draw_plan(&self);
+    if (cluster->input->terminal->revealed)
+        description_add_text(&cluster->diagram->description, TOPIC_OVERVIEW,
+                             "The picture has only what your commands have shown.");
+    if (!is_plan) {
+        if (fits) draw_columns(&self);
+        else if (is_low || cluster->input->terminal->revealed) draw_rows(&self);
+        else draw_bands(cluster);
+        cluster_describe_nodes(cluster->diagram, cluster->input);
+        describe_ranges(cluster->diagram, cluster->input);
+    }
     figure_draw_pointed(cluster->diagram, cluster->input);
 }

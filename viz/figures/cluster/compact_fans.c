@@ -5,6 +5,7 @@
 #include "viz/figures/cluster/bands.h"
 #include "viz/figures/input/outcomes.h"
 #include "viz/terminal/event.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 
@@ -88,6 +89,10 @@ void compact_draw_tool(const Compact *self)
     diagram_client(diagram, client, screen);
     if (terminal->shown == 0 || is_long_over(cluster->input)) return;
     compact_tool_hosts(cluster->input, hosts);
+    description_add_message(&diagram->description,
+                            (MessageStatement){message, MESSAGE_SENDS, "redis-cli",
+                                               cluster_names(cluster->model, hosts).chars,
+                                               .text = text.chars});
     draw_fan(self, hosts, (Point){rect_center(screen).x, rect_bottom(screen) + 7}, message);
     diagram_pill(
         diagram,
@@ -104,7 +109,10 @@ void compact_draw_workload(const Compact *self)
         outcomes_draw(cluster->diagram, cluster->input,
                       rect_take_top(&room, room.h >= COMMAND_TIGHT ? OUTCOMES_HEIGHT : 30));
     if (self->command.h < COMMAND_LANES) return;
-    outcomes_find_servers(cluster->input, hosts);
+    if (outcomes_find_servers(cluster->input, hosts) != HOST_NONE)
+        description_add_text(&cluster->diagram->description, TOPIC_RESULT,
+                             "The workload sends requests to %s.",
+                             cluster_names(cluster->model, hosts).chars);
     draw_fan(self, hosts, (Point){rect_center(screen).x, rect_bottom(screen) + 7}, 0);
     rect_take_left(&room, screen.w + 24);
     if (self->command.h >= COMMAND_LOW)

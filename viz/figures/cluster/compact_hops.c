@@ -5,6 +5,7 @@
 #include "viz/figures/cluster/compact.h"
 
 #include "viz/figures/cluster/bands.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 
@@ -28,6 +29,7 @@ typedef struct Message {
     bool has_arrow;
     Route route; /* the arrow's points, starting at redis-cli even for a reply */
     Rect pill;
+    HostId node;
 } Message;
 
 typedef struct Plan {
@@ -106,7 +108,8 @@ static Plan read_messages(const Cluster *cluster, Rect room, float pill_height)
         plan.messages[plan.count++] = (Message){bands_text("--cluster %s", command->tool),
                                                 {.message = command->tool_seq},
                                                 1,
-                                                .has_arrow = true};
+                                                .has_arrow = true,
+                                                .node = command->tool_host};
     for (uint32_t i = first_hop(command); i < command->count; i++) {
         const TerminalHop *hop = &command->hops[i];
         plan.messages[plan.count++] =
@@ -115,6 +118,7 @@ static Plan read_messages(const Cluster *cluster, Rect room, float pill_height)
                       2 * i + 1,
                       .has_arrow = true};
         plan.messages[plan.count++] = reply_of(cluster, hop, 2 * i + 2);
+        plan.messages[plan.count - 2].node = plan.messages[plan.count - 1].node = hop->host;
     }
     for (Message *message = plan.messages; message < plan.messages + plan.count; message++) {
         message->look.size = pill_height > PILL_SMALL ? 18 : TEXT_SIZE_DENSE;
@@ -279,6 +283,23 @@ static Plan choose_plan(const Cluster *cluster, Rect room, float width, const La
 
 /* --- drawing --- */
 
+static void describe_message(const Cluster *cluster, const Message *message)
+{
+    Description *description = &cluster->diagram->description;
+    const char *node = describe_host(cluster->model, message->node), *text = message->text.chars;
+    uint64_t id = message->look.message;
+    if (!message->has_arrow) /* a connection error, or a missing reply */
+        description_add(description, (Statement){TOPIC_EVENTS, "redis-cli",
+                                                 bands_text("has \"%s\" from", text).chars,
+                                                 .object = node, .message = id});
+    else if (message->look.kind == PILL_REQUEST)
+        description_add_message(
+            description, (MessageStatement){id, MESSAGE_SENDS, "redis-cli", node, .text = text});
+    else
+        description_add_message(
+            description, (MessageStatement){id, MESSAGE_REPLIES, node, "redis-cli", .text = text});
+}
+
 static void draw_arrow(Diagram *diagram, const Message *message)
 {
     Route route = message->route;
@@ -301,6 +322,7 @@ void compact_draw_hops(const Cluster *cluster, Rect room, const Landing *landing
     diagram_client(diagram, client, plan.screen);
     for (uint32_t i = 0; i < plan.count; i++) {
         if (plan.messages[i].has_arrow) draw_arrow(diagram, &plan.messages[i]);
+        describe_message(cluster, &plan.messages[i]);
     }
     for (const Message *message = plan.messages; message < plan.messages + plan.count; message++)
         diagram_pill(diagram, look_of(message),
@@ -351,6 +373,7 @@ void compact_draw_hop_pills(const Cluster *cluster, Rect row)
         PillLook look = look_of(&plan.messages[i]);
         if (plan.messages[i].order > cluster->input->terminal->shown) break;
         diagram_focus(diagram, true);
+        describe_message(cluster, &plan.messages[i]);
         if (i % 2 == 1) append_arrow(diagram, plan.messages[i], &row);
         look.width = fmaxf(fminf(look.width, row.w + FIGURE_BLEED), 1);
         rect_take_left(&row,

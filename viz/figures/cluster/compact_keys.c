@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/compact.h"
 
 #include "viz/figures/cluster/bands.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 #include <string.h>
@@ -110,6 +111,11 @@ static void draw_card(const Compact *self, HostId host, const KeyCard *card, con
                                                   .state = card->style, .size = TEXT_SIZE_DENSE},
                                         rect);
     diagram_focus(diagram, had_focus);
+    if (strncmp(label, card->key->name.chars, strlen(card->key->name.chars)) == 0 &&
+        card->style != KEY_ABSENT)
+        describe_key(diagram, self->cluster->model,
+                     (KeyLook){host, card->key->name.chars, .value = card->value.chars,
+                               .state = card->style});
     if (!source) return;
     object->entrance = ENTRANCE_FLY;
     object->origin = rect_center(source->rect);
@@ -242,6 +248,9 @@ void compact_draw_pins(const Compact *self)
         bool is_pinned = false;
         for (; end < subject->key_count && subject->keys[end].slot == key->slot; end++)
             is_pinned = is_pinned || subject->keys[end].is_pinned;
+        for (uint32_t i = first; is_pinned && i < end; i++)
+            cluster_describe_slot(self->cluster->diagram, trace_text(subject->keys[i].name.chars),
+                                  key->slot);
         if (is_pinned && !draw_pin(self, key->slot, bands_text("slot %u", key->slot),
                                    pin_title(key, end - first)))
             draw_pin(self, key->slot, bands_text("%u", key->slot), (FigureText){""});

@@ -1,6 +1,8 @@
 /* compact_mesh.c -- the links of the cluster bus; see compact.h. */
 #include "viz/figures/cluster/compact.h"
 
+#include "viz/figures/cluster/describe.h"
+
 #include <math.h>
 
 #define MESH_NODE  28.0F
@@ -56,5 +58,7 @@ bool compact_draw_mesh(const Compact *self)
     diagram_label(diagram, (Point){room.x, rect_center(ring).y + 12},
                   (TextStyle){TEXT_SIZE_DENSE, .color = diagram->colors.text2},
                   "heartbeats on every link");
+    description_add_text(&diagram->description, TOPIC_NETWORK,
+                         "The cluster bus links the nodes, with heartbeats on every link.");
     return true;
 }

@@ -1,6 +1,8 @@
 /* compact_nodes.c -- nodes with their labels and links; see compact.h. */
 #include "viz/figures/cluster/compact.h"
 
+#include "viz/figures/cluster/describe.h"
+
 #include <math.h>
 
 #define LABEL_GAP  4.0F
@@ -28,6 +30,7 @@ static void draw_note(const Compact *self, HostId host, const Remark *note, Rect
         style.on = note->tone == TONE_ALARM ? colors->danger : colors->text;
     }
     if (!text[0]) return;
+    cluster_describe_note(diagram, describe_host(self->cluster->model, host), note->forms[0].chars);
     float x = compact_label_x(self, host, line, diagram_text_width(diagram, style, text));
     figure_draw_plate(diagram, host,
                       (Point){x + (self->style.is_flat ? 3.0F : 0), line.y + COMPACT_LINE / 2},

@@ -1,6 +1,8 @@
 /* compact_paths.c -- draws the chain key -> slot -> owner -> replicas in one line; see compact.h. */
 #include "viz/figures/cluster/compact.h"
 
+#include "viz/figures/cluster/describe.h"
+
 #define PATH_ROW   29.0F
 #define PATH_NODE  27.0F
 #define PATH_KEY   120.0F
@@ -36,6 +38,7 @@ static void append_node(const Cluster *cluster, HostId host, const char *word, R
     append_arrow(diagram, row);
     diagram_node(diagram, look, rect_center(rect_take_left(row, width)), PATH_NODE);
     Point at = rect_center(rect_take_left(row, PATH_WORD));
+    cluster_describe_note(diagram, look.name, word ? word : "");
     if (word) figure_draw_plate(diagram, host, at, style, word);
     else figure_draw_address(diagram, cluster->input, host, at, style);
 }
@@ -59,6 +62,9 @@ static void draw_path(const Cluster *cluster, const SubjectKey *key, Rect row)
                   (TextStyle){TEXT_SIZE_DENSE, WEIGHT_BOLD, .align = ALIGN_CENTER}, "slot %u",
                   key->slot);
     if (owner == HOST_NONE) return;
+    description_add_text(&diagram->description, TOPIC_KEYS,
+                         "%s belongs to slot %u, which leads to %s.", key->name.chars, key->slot,
+                         describe_host(cluster->model, owner));
     append_node(cluster, owner, NULL, &row);
     for (uint32_t i = 0; shows_data && i < cluster->model->hosts.count; i++) {
         if (cluster_primary_of(cluster, (HostId)i) == owner && has_key(cluster, key, (HostId)i))

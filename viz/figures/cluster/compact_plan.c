@@ -5,6 +5,7 @@
 #include "sim/trace/record.h"
 #include "viz/figures/cluster/bands.h"
 #include "viz/terminal/event.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 #include <string.h>
@@ -109,6 +110,12 @@ static void draw_member(const Cluster *cluster, const PlannedNode *node, Point c
     NodeLook look = figure_node_look(cluster->model, node->host);
     look.shard = SHARD_NONE;
     if (node->primary != HOST_NONE) look.role = NODE_REPLICATES;
+    bool is_primary = node->primary == HOST_NONE;
+    FigureText object = is_primary ? bands_text("slots %u to %u", node->first, node->last)
+                                   : bands_text("%s", describe_host(cluster->model, node->primary));
+    description_add(&diagram->description, (Statement){TOPIC_NODES, look.name,
+                                                       is_primary ? "is to own" : "is to replicate",
+                                                       .object = object.chars});
     uint32_t outline = diagram_node(diagram, look, center, size)->first;
     diagram->list.items.items[outline].stroke.dash = (Dash){7, 5, 0};
     figure_draw_address(diagram, cluster->input, node->host,
@@ -155,6 +162,8 @@ bool compact_draw_plan(const Compact *self)
                   (TextStyle){18, WEIGHT_BOLD, .align = ALIGN_CENTER},
                   "The plan: %u %s, %u replica%s", primaries,
                   primaries == 1 ? "primary" : "primaries", replicas, replicas == 1 ? "" : "s");
+    description_add_text(&cluster->diagram->description, TOPIC_OVERVIEW,
+                         "This is the plan of redis-cli.");
     for (uint32_t i = 0; i < plan.count; i++) {
         if (plan.nodes[i].primary == HOST_NONE) draw_shard(cluster, &plan, &plan.nodes[i], room);
     }

@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/compact.h"
 
 #include "viz/figures/cluster/bands.h"
+#include "viz/figures/cluster/describe.h"
 
 #define METER_WIDTH 100.0F
 #define TALLY_NODE  28.0F
@@ -41,6 +42,10 @@ static void draw_timeline(const Cluster *cluster, const NodeFailure *failure, Re
         TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
         bool has_come = times[i] >= failure->down && times[i] <= cluster->model->time;
         diagram_focus(diagram, has_come);
+        if (has_come && i > 0)
+            description_add_text(&diagram->description, TOPIC_VERDICT,
+                                 "The step \"%s\" came after %.1f s.", names[i],
+                                 (double)(times[i] - failure->down) / SIM_SEC);
         if (i > 0)
             diagram_arrow(diagram, 0, ends, 2, (ArrowStyle){diagram->colors.text2, .width = 2});
         diagram_label(diagram, (Point){at.x, at.y - 8}, style, "%s", names[i]);
@@ -52,9 +57,25 @@ static void draw_timeline(const Cluster *cluster, const NodeFailure *failure, Re
     }
 }
 
+static void describe_tally(const Cluster *cluster, const NodeTally *tally)
+{
+    uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
+    Text text = {0};
+    for (uint32_t i = 0; i < tally->count; i++) bitset_add(hosts, tally->hosts[i]);
+    if (tally->subject != HOST_NONE)
+        text_append(&text, "%s ", describe_host(cluster->model, tally->subject));
+    text_append(&text, "%s", tally->failure ? "has gone silent" : tally->before.chars);
+    if (tally->count > 0) text_append(&text, " %s", cluster_names(cluster->model, hosts).chars);
+    if (tally->after.chars[0])
+        text_append(&text, "%s %s", tally->count > 0 ? ";" : "", tally->after.chars);
+    description_add_text(&cluster->diagram->description, TOPIC_VERDICT, "%s", text_chars(&text));
+    text_deinit(&text);
+}
+
 static void draw_tally(const Cluster *cluster, const NodeTally *tally, Rect row)
 {
     Diagram *diagram = cluster->diagram;
+    describe_tally(cluster, tally);
     if (tally->subject != HOST_NONE) append_node(cluster, tally, tally->subject, &row);
     append_text(diagram, tally->before.chars, COLOR_NONE, &row);
     if (tally->failure) draw_timeline(cluster, tally->failure, row);

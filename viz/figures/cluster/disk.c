@@ -4,6 +4,8 @@
 #include "sim/trace/record.h"
 #include "viz/figures/cluster/remarks.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/cluster/describe.h"
+#include "viz/figures/cluster/bands.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -91,6 +93,15 @@ static void draw_cylinder(const DiskFigure *self)
                   "%s's disk", self->input->model->state.hosts.items[self->host].name);
 }
 
+static void describe_file(const DiskFigure *self, const char *file, const char *verb,
+                          const char *contents)
+{
+    FigureText subject =
+        bands_text("On the disk of %s, %s", describe_host(self->input->model, self->host), file);
+    description_add(&self->diagram->description,
+                    (Statement){TOPIC_RESULT, subject.chars, verb, .object = contents});
+}
+
 static void draw_loading(const DiskFigure *self, Rect file)
 {
     float y = rect_center(file).y;
@@ -124,6 +135,7 @@ static void draw_data_file(const DiskFigure *self)
     bool is_log = figure_lists(input, "disk file", "aof");
     if (!is_log && !figure_lists(input, "disk file", "rdb")) {
         draw_empty(self, first, "no data file");
+        describe_file(self, "there", "is", "no data file");
         return;
     }
     diagram_label(self->diagram, (Point){first.x, first.y - 18}, caption(self, ALIGN_LEFT), "%s",
@@ -142,6 +154,8 @@ static void draw_data_file(const DiskFigure *self)
                         is_saved ? KEY_SHOWN : KEY_ABSENT,
                         .size = TEXT_SIZE_SMALL};
         diagram_key(self->diagram, look, key_rect(self, file, i));
+        describe_file(self, is_log ? "the append-only file" : "dump.rdb",
+                      is_saved ? "has" : "lacks", name.chars);
         if (is_saved) draw_loading(self, key_rect(self, file, i));
     }
 }
@@ -155,6 +169,7 @@ static void draw_disk(const DiskFigure *self)
         diagram_label(self->diagram, (Point){conf.x, conf.y - 16}, caption(self, ALIGN_LEFT),
                       "nodes.conf");
         draw_slots(self, conf, slots);
+        describe_file(self, "nodes.conf", "gives it", bands_count(slots, "slot").chars);
         draw_loading(self, conf);
     }
     draw_data_file(self);
@@ -185,6 +200,8 @@ static void draw_card(const DiskFigure *self, HostId host, Rect card)
         FigureText value = figure_text(state.value);
         if (state.exists) look.value = value.chars;
         diagram_key(self->diagram, look, key_rect(self, card, i));
+        if (!node.is_down || look.state == KEY_LOST)
+            describe_key(self->diagram, self->input->model, look);
     }
 }
 
@@ -196,6 +213,12 @@ static void draw_memory(const DiskFigure *self)
                   caption(self, ALIGN_CENTER), "memory%s",
                   self->has_restarted && self->range.w > 230 ? ", after a restart" : "");
     draw_slots(self, self->range, slots);
+    if (self->has_restarted)
+        description_add_text(&self->diagram->description, TOPIC_NODES, "%s has restarted.",
+                             node.name);
+    if (slots > 0)
+        description_add_text(&self->diagram->description, TOPIC_SLOTS, "%s owns %s.", node.name,
+                             bands_count(slots, "slot").chars);
     if (slots > 0)
         diagram_funnel(self->diagram, self->host, node.shard, self->range,
                        rect_inset(self->card, self->card.w / 4, 0));
@@ -217,9 +240,11 @@ static void draw_partner(const DiskFigure *self, HostId host)
         return;
     diagram_link(self->diagram, replica, model_shard_of(model, host), replica == host ? from : to,
                  replica == host ? to : from, !is_up);
-    if (is_up && sync.seq && sync.u.REPL_SYNCED.full)
-        diagram_label(self->diagram, (Point){from.x + 14, (from.y + to.y) / 2 - 2},
-                      caption(self, ALIGN_LEFT), "full copy");
+    if (!is_up || !sync.seq || !sync.u.REPL_SYNCED.full) return;
+    diagram_label(self->diagram, (Point){from.x + 14, (from.y + to.y) / 2 - 2},
+                  caption(self, ALIGN_LEFT), "full copy");
+    cluster_describe_copy(self->diagram, describe_host(model, replica == host ? self->host : host),
+                          describe_host(model, replica), 0);
 }
 
 bool disk_figure_draw(Diagram *diagram, const FigureInput *input, Rect area)
@@ -241,5 +266,6 @@ bool disk_figure_draw(Diagram *diagram, const FigureInput *input, Rect area)
         draw_partner(&self, (HostId)host);
         break;
     }
+    describe_nodes(diagram, input);
     return true;
 }

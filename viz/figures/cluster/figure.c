@@ -8,7 +8,7 @@
 #include "viz/figures/cluster/probes.h"
 #include "viz/figures/cluster/reshard.h"
 #include "viz/figures/diagram/paragraph.h"
-#include "viz/figures/input/describe.h"
+#include "viz/figures/cluster/describe.h"
 
 #define TITLE_HEIGHT 44.0f
 
@@ -43,6 +43,8 @@ static void draw_title(Cluster *self)
     Rect room = rect_take_top(&self->area, lines.count > 1 ? lines.height + 12 : TITLE_HEIGHT);
     diagram_object(self->diagram, OBJECT_LABEL, HOST_NONE, text.chars);
     paragraph_draw(self->diagram, &lines, (Point){room.x, rect_center(room).y - 2});
+    description_add_text(&self->diagram->description, TOPIC_OVERVIEW, "The title is \"%s\".",
+                         text.chars);
 }
 
 static bool has_card(const Cluster *self)
@@ -114,13 +116,13 @@ void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
     if (wants_bands(input) || !lay_out_with_crossings(&self)) {
         if (self.area.y > input->area.y) rect_take_top(&self.area, 8);
         bands_draw(diagram, input, figure_frame(self.area), false);
+        cluster_describe_nodes(diagram, input);
         return;
     }
     if (self.side_count == 0) return;
     draw_nodes_and_slots(&self);
     describe_nodes(diagram, input);
     describe_ranges(diagram, input);
-    describe_keys(diagram, input);
     cluster_draw_writes(&self);
     cluster_draw_ballots(&self);
     for (uint32_t i = 0; i < self.client_count; i++)
@@ -136,8 +138,10 @@ void cluster_overview_draw(Diagram *diagram, const FigureInput *input, Rect rect
     Cluster self = cluster_of(diagram, input, rect);
     self.is_overview = true;
     Color background = diagram->background;
+    uint32_t stated = diagram->description.statements.count;
     if (!cluster_lay_out(&self)) bands_draw(diagram, input, rect, true);
     else if (self.side_count > 0) draw_nodes_and_slots(&self);
+    diagram->description.statements.count = stated; /* the other figure states what it needs */
     diagram->background = background;
     diagram_focus(diagram, true);
 }

@@ -1,6 +1,8 @@
 /* flags.c -- the PFAIL and FAIL flags of nodes; see cluster.h. */
 #include "viz/figures/cluster/cluster.h"
 
+#include "viz/figures/cluster/describe.h"
+
 #include <math.h>
 
 #define BADGE_SIZE     36.0f /* diameter of a node's largest status badge, with its rim */
@@ -104,5 +106,7 @@ void cluster_draw_flags(const Cluster *self)
         diagram_focus(self->diagram, true);
         diagram_flag(self->diagram, node->look.host, flag.kind, flag.text,
                      (Point){flag.rect.x, rect_center(flag.rect).y}, ALIGN_LEFT);
+        cluster_describe_note(self->diagram, node->look.name,
+                              flag.kind == FLAG_HARM ? "FAIL" : "PFAIL");
     }
 }

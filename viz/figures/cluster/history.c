@@ -3,6 +3,8 @@
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/cluster/describe.h"
+#include "viz/figures/cluster/bands.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -84,17 +86,28 @@ static void draw_branch(const History *self, HostId host, float y)
         draw_period(
             diagram, host, writes,
             (Rect){self->periods[i].x, y - PERIOD_HEIGHT / 2, self->periods[i].w, PERIOD_HEIGHT});
+        if (writes.count > 0)
+            description_add_text(
+                &diagram->description, TOPIC_EVENTS, "%s accepts %s %s the takeover%s.",
+                describe_host(cluster->model, host), bands_count(writes.count, "write").chars,
+                i == 0 ? "before" : "after", is_lost ? ", and loses them" : "");
     }
     diagram_node(diagram, figure_node_look(cluster->model, host), head, HEAD_SIZE);
     float outward = copysignf(HEAD_SIZE / 2 + 20, y - self->fork.y);
     if (cluster_host_model(cluster, host)->is_primary && !cluster_hides(cluster, "epochs"))
-        diagram_label(diagram, (Point){head.x, y + outward},
-                      (TextStyle){TEXT_SIZE_SMALL, .align = ALIGN_CENTER}, "epoch %" PRIu64,
-                      cluster_host_model(cluster, host)->epoch);
+        cluster_describe_note(diagram, describe_host(cluster->model, host),
+                              diagram_label(diagram, (Point){head.x, y + outward},
+                                            (TextStyle){TEXT_SIZE_SMALL, .align = ALIGN_CENTER},
+                                            "epoch %" PRIu64,
+                                            cluster_host_model(cluster, host)->epoch)
+                                  ->name);
     if (!is_lost) return;
     Point copy[] = {{head.x, 2 * self->fork.y - y + outward * 0.75F},
                     {head.x, y - outward * 0.75F}};
     diagram_arrow(diagram, sync.seq, copy, 2, (ArrowStyle){0});
+    cluster_describe_copy(diagram,
+                          describe_host(cluster->model, self->hosts[host == self->hosts[0]]),
+                          describe_host(cluster->model, host), sync.seq);
     diagram_label(diagram, (Point){head.x - 12, self->fork.y},
                   (TextStyle){TEXT_SIZE_SMALL, .align = ALIGN_RIGHT}, "full copy");
 }
@@ -132,5 +145,12 @@ bool cluster_draw_history(const Cluster *cluster)
               stroke_solid(diagram->colors.text2, 5));
     for (uint32_t i = 0; i < 2; i++)
         draw_branch(&self, self.hosts[i], rest.y + rest.h * (i == 0 ? 0.22F : 0.78F));
+    description_add_text(&diagram->description, TOPIC_OVERVIEW,
+                         "The writes of %s and %s form one line, which forks where their link "
+                         "fails. Then %s takes over.",
+                         describe_host(cluster->model, self.hosts[0]),
+                         describe_host(cluster->model, self.hosts[1]),
+                         describe_host(cluster->model, self.promotion.host));
+    describe_nodes(diagram, cluster->input);
     return true;
 }

@@ -4,6 +4,7 @@
 #include "viz/figures/cluster/node_notes.h"
 #include "viz/figures/cluster/remarks.h"
 #include "viz/figures/cluster/zone_label.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -63,6 +64,15 @@ static const char *common_zone(const Cluster *self, const Side *side)
     return zone ? zone : "";
 }
 
+static void describe_zone(const Cluster *self, const NodeBox *node)
+{
+    const char *zone = cluster_process(self, node->look.host)->zone;
+    if (zone[0])
+        description_add(
+            &self->diagram->description,
+            (Statement){TOPIC_NODES, node->look.name, "is in zone", "are in zone", .object = zone});
+}
+
 static void draw_caption(const Cluster *self, const Side *side)
 {
     Diagram *diagram = self->diagram;
@@ -76,9 +86,12 @@ static void draw_caption(const Cluster *self, const Side *side)
     bool has_groups = false;
     for (uint32_t i = 0; i < self->side_count; i++)
         has_groups = has_groups || self->sides[i].group > 0;
-    if (has_groups) snprintf(text, sizeof(text), "Cluster %u", side->group + 1);
-    else if (is_observed && island->size > 0 && !cluster_hides(self, "quorum"))
+    if (has_groups) {
+        snprintf(text, sizeof(text), "Cluster %u", side->group + 1);
+    } else if (is_observed && island->size > 0 && !cluster_hides(self, "quorum")) {
         quorum_text(self, side, style, text);
+        cluster_describe_quorum(diagram, model, island->observer, island->voters, island->size);
+    }
     style.width = side->bar.w;
     diagram_label(diagram, at, style, "%s", text);
     if (has_groups || cluster_hides(self, "zones")) return;
@@ -89,8 +102,10 @@ static void draw_caption(const Cluster *self, const Side *side)
     float used = diagram_text_width(diagram, style, text);
     style =
         (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = diagram->colors.text3};
-    if (used + 24 + diagram_text_width(diagram, style, name) <= side->bar.w)
-        diagram_label(diagram, (Point){rect_right(side->bar), at.y}, style, "%s", name);
+    if (used + 24 + diagram_text_width(diagram, style, name) > side->bar.w) return;
+    diagram_label(diagram, (Point){rect_right(side->bar), at.y}, style, "%s", name);
+    for (const NodeBox *node = self->nodes; node < self->nodes + self->node_count; node++)
+        if (cluster_side(self, node) == side) describe_zone(self, node);
 }
 
 /* Whether any node on partition side `from` can send to a node on side `to`. */
@@ -106,6 +121,30 @@ static bool can_send(const Cluster *self, uint32_t from, uint32_t to)
         }
     }
     return false;
+}
+
+void cluster_describe_sides(const Cluster *self)
+{
+    FigureText names[CLUSTER_SIDES_MAX];
+    bool is_split = false;
+    for (uint32_t i = 1; i < self->side_count; i++)
+        is_split = is_split || self->sides[i].island != self->sides[0].island;
+    for (uint32_t i = 0; i < self->side_count && self->side_count > 1; i++) {
+        uint64_t hosts[BITSET_WORDS_HOSTS] = {0};
+        for (const NodeBox *node = self->nodes; node < self->nodes + self->node_count; node++)
+            if (cluster_side_of(self, node) == i) bitset_add(hosts, node->look.host);
+        names[i] = cluster_names(self->model, hosts);
+        for (uint32_t k = 0; k < self->client_count && is_split; k++) {
+            if (self->clients[k].side == i && self->clients[k].look.host < HOSTS_MAX)
+                bitset_add(hosts, self->clients[k].look.host);
+        }
+        cluster_describe_side(self->diagram, self->model, hosts,
+                              is_split ? i : self->sides[i].group, !is_split);
+        bool is_open = i > 0 && can_send(self, i - 1, i);
+        if (i > 0 && is_open != can_send(self, i, i - 1))
+            cluster_describe_link(self->diagram, names[i - !is_open].chars,
+                                  names[i - is_open].chars, true, NULL);
+    }
 }
 
 bool cluster_client_crosses(const Cluster *self)
@@ -223,6 +262,9 @@ void cluster_draw_backgrounds(const Cluster *self)
 {
     Diagram *diagram = self->diagram;
     for (uint32_t row = 0; row < self->zone_count; row++) draw_zone(self, row);
+    for (uint32_t i = 0; i < self->node_count && self->zone_count > 0; i++)
+        describe_zone(self, &self->nodes[i]);
+    cluster_describe_sides(self);
     for (uint32_t i = 0; i < self->side_count && self->side_count > 1; i++) {
         const Side *side = &self->sides[i];
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "side");
@@ -390,11 +432,15 @@ void cluster_draw_cuts(const Cluster *self)
                 continue;
             Rect link;
             if (model_reachable(self->model, a->look.host, b->look.host)) continue;
+            bool is_open = state_reachable(state, a->look.host, b->look.host);
+            if (count < CUTS_MAX)
+                cluster_describe_link(
+                    self->diagram, (is_open ? b : a)->look.name, (is_open ? a : b)->look.name,
+                    is_open || state_reachable(state, b->look.host, a->look.host), NULL);
             if (find_replication_link(self, a, b, &link)) {
                 draw_bricks(self, rect_center(link), (Point){48, link.h > 56 ? 40 : 20});
                 continue;
             }
-            bool is_open = state_reachable(state, a->look.host, b->look.host);
             if (count < CUTS_MAX) draw_cut(self, is_open ? b : a, is_open ? a : b, count);
             count++;
         }

@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/node_notes.h"
 
 #include "viz/figures/cluster/bands.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -109,7 +110,7 @@ static bool has_room(const Cluster *self, Rect room, float width, float height)
     return width <= room.w && height <= room.h + 2 && !cluster_mark_covers(self, letters);
 }
 
-/* Adds a line of text below a node. Returns false if there is no room for it. */
+/* Adds a line of text below a node, followed by its full form for the description. Returns false if there is no room for it. */
 static bool add_note(const Cluster *self, Notes *notes, Rect room, Remark note)
 {
     Diagram *diagram = self->diagram;
@@ -121,7 +122,7 @@ static bool add_note(const Cluster *self, Notes *notes, Rect room, Remark note)
     if (!text[0] || notes->has_ballot + notes->lines.count == NOTES_MAX ||
         !has_room(self, room, width, height))
         return false;
-    remark_add(&notes->lines, (Remark){note.tone, {bands_text("%s", text)}});
+    remark_add(&notes->lines, (Remark){note.tone, {bands_text("%s", text), note.forms[0]}});
     notes->height += height;
     return true;
 }
@@ -209,6 +210,9 @@ void node_notes_draw_refusal(const Cluster *self)
                   (TextStyle){TEXT_SIZE_SMALL, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
                               .color = self->diagram->colors.danger_text},
                   "Every node refuses requests");
+    for (const NodeBox *node = self->nodes; node < self->nodes + self->node_count; node++)
+        if (refuses_requests(self, node))
+            cluster_describe_note(self->diagram, node->look.name, "refuses requests");
 }
 
 void node_notes_draw(const Cluster *self, const NodeBox *node)
@@ -222,6 +226,7 @@ void node_notes_draw(const Cluster *self, const NodeBox *node)
          note++) {
         const char *text = note->forms[0].chars;
         Point at = rect_center(rect_take_top(&room, note_height(note->tone)));
+        cluster_describe_note(diagram, node->look.name, note->forms[1].chars);
         if (note->tone == TONE_ALARM) {
             diagram_flag(diagram, node->look.host, FLAG_WARNING, text, at, ALIGN_CENTER);
             continue;

@@ -3,6 +3,7 @@
 
 #include "viz/figures/cluster/node_notes.h"
 #include "viz/figures/cluster/remarks.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -94,6 +95,11 @@ static void draw_link(const Cluster *self, const NodeBox *replica)
     diagram_focus(self->diagram, figure_in_focus(self->input, host));
     diagram_link(self->diagram, host, replica->look.shard, from, to,
                  !cluster_link_is_up(self, host));
+    if (!replica->look.is_down && !cluster_link_is_up(self, host))
+        description_add(&self->diagram->description,
+                        (Statement){TOPIC_NODES, replica->look.name,
+                                    "has no working replication link",
+                                    .plural = "have no working replication link"});
 }
 
 /* --- nodes --- */
@@ -111,6 +117,7 @@ static void draw_node(const Cluster *self, const NodeBox *node)
         (cluster_hides(self, "roles") || !state_in_cluster(cluster_process(self, look.host))))
         role.chars[0] = '\0';
     diagram_card(self->diagram, look, node->rect, role.chars, node_notes_epoch(self, node).chars);
+    cluster_describe_note(self->diagram, look.name, node_notes_epoch(self, node).chars);
 }
 
 /* Places the label "claims A-B" beside a small node, or else above the node. Returns false if neither fits. */

@@ -10,6 +10,7 @@
 #include "viz/scene/exchanges.h"
 #include "viz/scene/request.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -86,6 +87,7 @@ static void draw_key(const Probes *self, NodeLook node, Rect card)
         look.state = KEY_HIGHLIGHTED;
     }
     diagram_key(self->diagram, look, (Rect){card.x + 20, card.y + 54, card.w - 40, 32});
+    describe_key(self->diagram, input->model, look);
 }
 
 static void draw_node(const Probes *self, uint32_t row)
@@ -96,6 +98,7 @@ static void draw_node(const Probes *self, uint32_t row)
                   row < MEMBERS || note.chars[0] || figure_in_focus(self->input, look.host));
     diagram_card(self->diagram, look, self->cards[row], remark_on_role(self->input, look).chars,
                  note.chars);
+    cluster_describe_note(self->diagram, look.name, note.chars);
     diagram_focus(self->diagram, true);
     if (row < MEMBERS) draw_key(self, look, self->cards[row]);
 }
@@ -110,6 +113,11 @@ static void draw_link(const Probes *self)
     float y = (ends[0].y + ends[1].y) / 2;
     if (!state_reachable_both_ways(&model->state, self->nodes[0], self->nodes[1])) {
         diagram_partition(self->diagram, (Rect){first.x - 12, y - 12, first.w + 24, 24});
+        bool is_open = state_reachable(&model->state, self->nodes[0], self->nodes[1]);
+        cluster_describe_link(
+            self->diagram, describe_host(model, self->nodes[is_open]),
+            describe_host(model, self->nodes[!is_open]),
+            is_open || state_reachable(&model->state, self->nodes[1], self->nodes[0]), NULL);
         return;
     }
     for (uint32_t i = 0; i < MEMBERS; i++) {
@@ -120,11 +128,13 @@ static void draw_link(const Probes *self)
         diagram_link(self->diagram, replica.host, replica.shard, ends[1 - i], ends[i],
                      replica.is_down || primary.is_down);
         TraceRecord copy;
-        if (find_last(self->input, TRACE_REPL_SYNCED, replica.host, self->input->begin.seq,
-                      &copy) &&
-            copy.u.REPL_SYNCED.full)
-            diagram_label(self->diagram, (Point){x + 18, y}, (TextStyle){.size = TEXT_SIZE_SMALL},
-                          "full copy");
+        if (!find_last(self->input, TRACE_REPL_SYNCED, replica.host, self->input->begin.seq,
+                       &copy) ||
+            !copy.u.REPL_SYNCED.full)
+            continue;
+        diagram_label(self->diagram, (Point){x + 18, y}, (TextStyle){.size = TEXT_SIZE_SMALL},
+                      "full copy");
+        cluster_describe_copy(self->diagram, primary.name, replica.name, 0);
     }
 }
 
@@ -167,14 +177,26 @@ static FigureText reply_of(const Probes *self, const Exchange *exchange)
 
 static void draw_exchange(const Probes *self, uint32_t row, const Exchange *exchange)
 {
+    Description *description = &self->diagram->description;
+    const char *client = describe_host(self->input->model, self->client),
+               *node = describe_host(self->input->model, exchange->node);
+    bool is_frozen = figure_node_look(self->input->model, exchange->node).is_frozen;
     draw_message(self, row, exchange->sent, PILL_REQUEST, exchange->request);
+    description_add_message(
+        description,
+        (MessageStatement){exchange->sent, MESSAGE_SENDS, client, node, exchange->request,
+                           is_frozen && !exchange->has_reply ? ", but gets no reply" : NULL});
     if (exchange->is_refused) {
         draw_message(self, row, exchange->ended, PILL_ERROR, "refused");
+        description_add(description, (Statement){TOPIC_EVENTS, node, "refuses the connection of",
+                                                 .object = client, .message = exchange->ended});
     } else if (exchange->has_reply) {
+        FigureText reply = reply_of(self, exchange);
         draw_message(self, row, exchange->ended,
-                     exchange->end == CLIENT_OK ? PILL_REPLY : PILL_ERROR,
-                     reply_of(self, exchange).chars);
-    } else if (figure_node_look(self->input->model, exchange->node).is_frozen) {
+                     exchange->end == CLIENT_OK ? PILL_REPLY : PILL_ERROR, reply.chars);
+        description_add_message(description, (MessageStatement){exchange->ended, MESSAGE_REPLIES,
+                                                                node, client, .text = reply.chars});
+    } else if (is_frozen) {
         Rect card = self->cards[row];
         TextStyle style = {TEXT_SIZE_SMALL, WEIGHT_BOLD, .align = ALIGN_CENTER,
                            .color = self->diagram->colors.danger_text};
@@ -199,9 +221,16 @@ static void draw_messages(const Probes *self)
         }
         TraceRecord start;
         if (find_last(input, TRACE_PROCESS_STARTED, self->nodes[row],
-                      last ? last->sent : input->messages, &start))
+                      last ? last->sent : input->messages, &start)) {
             draw_message(self, row, start.seq, PILL_REQUEST, "restart");
-        else if (last) draw_exchange(self, row, last);
+            description_add(&self->diagram->description,
+                            (Statement){TOPIC_EVENTS, describe_host(input->model, self->client),
+                                        "restarts",
+                                        .object = describe_host(input->model, self->nodes[row]),
+                                        .message = start.seq});
+        } else if (last) {
+            draw_exchange(self, row, last);
+        }
     }
 }
 
@@ -243,6 +272,7 @@ bool probes_figure_draw(Diagram *diagram, const FigureInput *input, Rect area)
     }
     draw_link(&self);
     for (uint32_t row = 0; row < ROWS; row++) draw_node(&self, row);
+    describe_nodes(diagram, input);
     draw_messages(&self);
     return true;
 }

@@ -3,6 +3,7 @@
 
 #include "viz/figures/input/areas.h"
 #include "viz/scene/real.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 #include <string.h>
@@ -33,6 +34,8 @@ static void draw_progress(const Reshard *self, Rect rect)
         self->has_plan ? bands_text("%s of %s moved", count_text(progress->moved).chars, all.chars)
                        : bands_text("%s moved", all.chars);
     bool is_copying = progress->moved == 0 && self->copy.chars[0];
+    description_add_text(&diagram->description, TOPIC_RESULT, "A migration has %s.",
+                         is_copying ? self->copy.chars : text.chars);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "progress");
     diagram_text(diagram, (Point){rect_right(rect), rect_center(rect).y}, style,
                  is_copying ? self->copy.chars : text.chars);
@@ -95,6 +98,8 @@ static void draw_header(const Reshard *self, Rect *room)
     }
     style = (TextStyle){RESHARD_TEXT, WEIGHT_SEMIBOLD, .color = diagram->colors.danger_text};
     if (obstacle.chars[0]) {
+        description_add_text(&diagram->description, TOPIC_RESULT,
+                             "The migration is labelled \"%s\".", obstacle.chars);
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "progress");
         diagram_text(diagram, (Point){row.x, y}, style, obstacle.chars);
         rect_take_left(&row, diagram_text_width(diagram, style, obstacle.chars));
@@ -136,6 +141,11 @@ static void draw_side(const Reshard *self, const ReshardSide *side, const char *
                                          self->input->model->state.hosts.items[side->hosts[0]].name)
                             : bands_count(side->host_count, noun);
     FigureText brief = bands_text("%s: %s → %s", who.chars, before.chars, after.chars);
+    description_add_text(&diagram->description, TOPIC_SLOTS,
+                         is_one ? "The %s %s goes from %s to %s slots."
+                                : "The %ss, %s, go from %s to %s slots each.",
+                         noun, cluster_names(self->input->model, side->members).chars, before.chars,
+                         after.chars);
     FigureText forms[] = {bands_text("%s slots%s", brief.chars, is_one ? "" : " each"), brief, who};
     uint32_t drained = 0; /* a primary that loses its last slot replicates the target */
     for (uint32_t i = 0; i < side->host_count && side == &self->sources; i++)
@@ -202,6 +212,7 @@ static void draw_all(Reshard *self)
     draw_side(self, &self->targets, "target", legend);
     rect_take_bottom(room, room->h / 20);
     reshard_draw_arrows(self, reshard_draw_nodes(self, *room));
+    cluster_describe_nodes(diagram, self->input);
     diagram->is_dense = figure_is_narrow(self->input); /* for the size of the remarks */
     draw_remark(self, &rest);
     DegradedLinks links = callout_find_links(&rest);

@@ -2,6 +2,8 @@
  * move, and plain afterwards. The arrows of one node merge into a *trunk* above the row of nodes. */
 #include "viz/figures/cluster/reshard_parts.h"
 
+#include "viz/figures/cluster/describe.h"
+
 #include <math.h>
 #include <string.h>
 
@@ -62,7 +64,7 @@ void reshard_draw_arrows(const Reshard *self, Rect room)
 {
     bool by_target = self->targets.host_count <= self->sources.host_count;
     const ReshardSide *trunks = by_target ? &self->targets : &self->sources;
-    uint32_t count = self->progress.pairs.count;
+    uint32_t count = self->progress.pairs.count, active = 0;
     bool shows_all = trunks->host_count <= TRUNKS_MAX && count <= ARROWS_MAX;
     for (uint32_t i = 0; i < ARROW_PHASES * count; i++) {
         const PairProgress *pair = &self->progress.pairs.items[i % count];
@@ -71,6 +73,11 @@ void reshard_draw_arrows(const Reshard *self, Rect room)
         if (phase != ARROW_ACTIVE &&
             (!shows_all || (self->has_plan && pair->planned + pair->moved == 0)))
             continue;
+        if (phase == ARROW_ACTIVE && active++ < BAND_FEW)
+            description_add(&self->diagram->description,
+                            (Statement){TOPIC_EVENTS, describe_host(self->input->model, pair->from),
+                                        "is moving slots to", "are moving slots to",
+                                        .object = describe_host(self->input->model, pair->to)});
         uint32_t trunk = 0;
         while (trunks->hosts[trunk] != (by_target ? pair->to : pair->from)) trunk++;
         draw_arrow(self, pair, room,

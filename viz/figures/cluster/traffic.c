@@ -7,6 +7,7 @@
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/cluster/describe.h"
 
 #include <math.h>
 
@@ -184,6 +185,14 @@ static void draw_copies(const Cluster *self, const Dot *dot, float part)
     }
 }
 
+static void describe_flow(const Cluster *self, const Dot *dot, const char *result)
+{
+    description_add(&self->diagram->description,
+                    (Statement){TOPIC_RESULT, dot->client->look.name, "sends requests to",
+                                "send requests to", dot->node->look.name,
+                                .tail = is_blocked(self, dot) ? ", which do not arrive" : result});
+}
+
 static bool has_flow(const Traffic *traffic, const Dot *dot)
 {
     for (uint32_t i = 0; i < traffic->count; i++)
@@ -213,6 +222,7 @@ static void draw_waiting(const Cluster *self, const Traffic *traffic, const Clie
             continue;
         Route route = route_of(self, &dot);
         draw_flow(self, &dot);
+        describe_flow(self, &dot, ", which wait for a reply");
         diagram_object(self->diagram, OBJECT_SHAPE, host, "waiting")->id += part.host;
         symbol_waiting(self->diagram,
                        is_blocked(self, &dot) ? route.points[route.count - 1] : along(&route, 1),
@@ -234,6 +244,8 @@ static void draw_stale_badge(const Cluster *self, const Traffic *traffic, const 
     if (!is_stale || (!fails && machine->observed.waiting == 0)) return;
     Point corner = {rect_right(client->screen), client->screen.y + 6};
     diagram_object(self->diagram, OBJECT_SHAPE, host, "stale");
+    description_add_text(&self->diagram->description, TOPIC_RESULT,
+                         "%s still sends requests to a replaced node.", client->look.name);
     if (fails) symbol_error(self->diagram, corner, 12);
     else symbol_waiting(self->diagram, corner, 14);
 }
@@ -250,6 +262,10 @@ void cluster_draw_traffic(const Cluster *self)
         while (!is_same_flow(&traffic.dots[k], &traffic.dots[i])) k++;
         if (k < i) continue;
         draw_flow(self, &traffic.dots[i]);
+        describe_flow(self, &traffic.dots[i],
+                      traffic.dots[i].event->operation.end > CLIENT_REDIRECT ? ", which fail"
+                      : traffic.dots[i].node->look.is_down                   ? NULL
+                                                                             : ", which succeed");
         flows++;
     }
     for (uint32_t i = 0; i < self->client_count; i++) {

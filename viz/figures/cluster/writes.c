@@ -5,6 +5,7 @@
 #include "viz/figures/cluster/cluster.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/cluster/bands.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -269,6 +270,9 @@ void cluster_draw_writes(const Cluster *self)
         Rect field = node->writes.rect;
         if (node->writes.count == 0 || field.h < NOTE_HEIGHT) continue;
         draw_field(self, node);
+        description_add_text(&self->diagram->description, TOPIC_RESULT, "%s has %s %s.",
+                             node->look.name, node->writes.is_lost ? "lost" : "the only copy of",
+                             bands_count(node->writes.count, "write").chars);
         float y = rect_center(node->rect).y;
         Point arrow[] = {{rect_right(node->rect) + 6, y}, {field.x - 6, y}};
         bool is_next = true;

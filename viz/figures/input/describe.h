@@ -14,5 +14,7 @@ void describe_nodes(Diagram *diagram, const FigureInput *input);
 void describe_ranges(Diagram *diagram, const FigureInput *input);
 /* States which node has each key, with its value, and which keys are missing, stale, at risk or lost. */
 void describe_keys(Diagram *diagram, const FigureInput *input);
+/* The same for one key, which may be absent, and whose value is stated only if `key` has it. */
+void describe_key(Diagram *diagram, const Model *model, KeyLook key);
 
 #endif

@@ -4,17 +4,19 @@
 #include "viz/figures/input/terminal.h"
 #include "viz/scene/measured.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #include <math.h>
 #include <stdio.h>
 
-#define CACHED_TICKS  100U
-#define MARKS         12U
-#define MARK_SPAN     ((SimSpan)250 * SIM_MS)
-#define MARK_RADIUS   10.0F
-#define RECENT_EVENTS 256U
-#define MAP_PARTS     256U   /* a client's slot map with more ranges than this is not drawn */
-#define CLIENT_WIDTH  110.0F /* largest width of the client's laptop */
+#define CACHED_TICKS        100U
+#define MARKS               12U
+#define MARK_SPAN           ((SimSpan)250 * SIM_MS)
+#define MARK_RADIUS         10.0F
+#define RECENT_EVENTS       256U
+#define MAP_PARTS           256U /* a client's slot map with more ranges than this is not drawn */
+#define MAP_PARTS_DESCRIBED 6U
+#define CLIENT_WIDTH        110.0F /* largest width of the client's laptop */
 
 /* Counts failed requests. Summing a whole run is too slow for one frame, so all but the latest part is cached. */
 static uint64_t count_errors(const RunIndex *index, SimTime from, SimTime now)
@@ -113,13 +115,16 @@ static void draw_counts(Diagram *diagram, const FigureInput *input, Rect row)
     bool is_harm = waiting + got.errors + got.lost > 0;
     TextStyle style = {TEXT_SIZE_DENSE + 1, .width = row.w,
                        .color = is_harm ? diagram->colors.danger_text : diagram->colors.text2};
-    diagram_label(diagram, (Point){row.x, rect_center(row).y}, style, "%s%s %s, %s error%s%s",
-                  asked, count_text(waiting > 0 ? waiting : got.redirects - asks).chars,
-                  waiting > 0          ? "waiting"
-                  : asks > 0           ? "MOVED"
-                  : got.redirects == 1 ? "redirect"
-                                       : "redirects",
-                  count_text(got.errors).chars, got.errors == 1 ? "" : "s", lost);
+    const DiagramObject *totals =
+        diagram_label(diagram, (Point){row.x, rect_center(row).y}, style, "%s%s %s, %s error%s%s",
+                      asked, count_text(waiting > 0 ? waiting : got.redirects - asks).chars,
+                      waiting > 0          ? "waiting"
+                      : asks > 0           ? "MOVED"
+                      : got.redirects == 1 ? "redirect"
+                                           : "redirects",
+                      count_text(got.errors).chars, got.errors == 1 ? "" : "s", lost);
+    description_add_text(&diagram->description, TOPIC_RESULT, "The totals of the workload are: %s.",
+                         totals->name);
 }
 
 Rect outcomes_draw(Diagram *diagram, const FigureInput *input, Rect row)
@@ -170,6 +175,11 @@ void outcomes_draw_map(Diagram *diagram, const FigureInput *input, Rect row, flo
         uint16_t last =
             (uint16_t)((i + 1 < map->count ? map->items[i + 1].first : SLOT_COUNT) - 1U);
         if (map->items[i].host == HOST_NONE) continue;
+        if (map->count <= MAP_PARTS_DESCRIBED)
+            description_add_text(
+                &diagram->description, TOPIC_RESULT, "The map of %s has %s for slots %u to %u.",
+                describe_host(input->model, client),
+                describe_host(input->model, map->items[i].host), map->items[i].first, last);
         draw_rect(&diagram->list, range_rect(rect_inset(row, 0, 6), map->items[i].first, last), 0,
                   diagram_fill(diagram, model_shard_of(input->model, map->items[i].host)),
                   STROKE_NONE);
@@ -182,6 +192,15 @@ static bool is_current(const FigureInput *input, const Redirect *redirect)
     return redirect->seq >= model->operation.seq &&
            redirect->seq >= input->terminal->subject.begun && redirect->by < model->hosts.count &&
            redirect->to < model->hosts.count;
+}
+
+static void describe_redirect(Diagram *diagram, const Model *model, const Redirect *redirect,
+                              const char *text)
+{
+    description_add_message(
+        &diagram->description,
+        (MessageStatement){0, MESSAGE_REPLIES, describe_host(model, redirect->by),
+                           describe_host(model, redirect->client), .text = text});
 }
 
 void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row)
@@ -203,6 +222,7 @@ void outcomes_draw_redirect(Diagram *diagram, const FigureInput *input, Rect row
     float width = diagram_text_width(diagram, style, lead) + 8, y = rect_center(row).y;
     if (width + diagram_pill_width(diagram, pill) > row.w) return;
     diagram_label(diagram, (Point){row.x, y}, style, "%s", lead);
+    describe_redirect(diagram, model, last, text);
     /* Mark the redirect's text as a plain label, or it would be animated like a message in transit. */
     diagram_pill(diagram, pill, (Point){row.x + width, y})->kind = OBJECT_LABEL;
 }
@@ -259,6 +279,10 @@ void outcomes_draw_ask(Diagram *diagram, const FigureInput *input, Rect room)
     if (diagram_pill_width(diagram, pill) > rest.w) pill.text = "ASK";
     diagram_pill(diagram, pill, (Point){rest.x, rect_center(rest).y})->kind = OBJECT_LABEL;
     rest = draw_hop(diagram, model, ask, 2, room);
+    describe_redirect(diagram, model, ask, text);
+    description_add_text(&diagram->description, TOPIC_EVENTS,
+                         "%s sends ASKING and the request again to %s.",
+                         describe_host(model, ask->client), describe_host(model, ask->to));
     if (!model_slot_is_open(model, ask->slot, ask->by, NULL))
         diagram_label(diagram, (Point){rest.x + 4, rect_center(rest).y},
                       (TextStyle){TEXT_SIZE_DENSE, .color = diagram->colors.text2, .width = rest.w},
