@@ -92,6 +92,20 @@ static void draw_contents(Diagram *diagram, const Boxes *boxes, const Tally *tal
                       count_text(tally->missed[server]).chars);
 }
 
+/* Only final numbers are stated, and none that the animation is still counting up. */
+static void describe_contents(Diagram *diagram, const Boxes *boxes, const Tally *tally,
+                              uint32_t server, float progress)
+{
+    char missed[64] = "";
+    if (progress < 1 && boxes->filled == boxes->names.count) return;
+    if (progress >= 1 && tally->missed[server] > 0)
+        snprintf(missed, sizeof(missed), ", and clients no longer find %s of those",
+                 count_text(tally->missed[server]).chars);
+    description_add_text(&diagram->description, TOPIC_KEYS, "%s stores %s of the keys%s.",
+                         figure_text(boxes->names.cells[server]).chars,
+                         count_text(tally->stored[server]).chars, missed);
+}
+
 Rect boxes_draw_server(Diagram *diagram, const FigureInput *input, const Boxes *boxes,
                        uint32_t server, Rect card)
 {
@@ -106,6 +120,14 @@ Rect boxes_draw_server(Diagram *diagram, const FigureInput *input, const Boxes *
     snprintf(remainder, sizeof(remainder), "remainder %u", server);
     diagram_card(diagram, look, card,
                  card.w >= CARD_WIDE && !boxes->hides_remainders ? remainder : "", "");
+    if (boxes->hides_remainders)
+        description_add(&diagram->description, (Statement){TOPIC_NODES, look.name, "is a server",
+                                                           .plural = "are servers"});
+    else
+        description_add_text(&diagram->description, TOPIC_NODES, "%s takes %s.", look.name,
+                             remainder);
+    if (look.is_down)
+        description_add_text(&diagram->description, TOPIC_NODES, "%s is down.", look.name);
     rect_take_top(&card, CARD_HEADER - 10);
     if (card.w >= CARD_WIDE || input->area.w >= FIGURE_AREA.w) return rect_inset(card, PADDING, 10);
 
@@ -139,6 +161,8 @@ void boxes_draw_rule(Diagram *diagram, uint32_t servers, Rect heading)
     if (heading.w < 480) style.size = 24;
     diagram_label(diagram, (Point){at.x, at.y - 4}, style, "server = hash of the key mod %u",
                   servers);
+    description_add_text(&diagram->description, TOPIC_OVERVIEW,
+                         "The server of a key is its hash modulo %u.", servers);
 }
 
 Rect boxes_card(const Boxes *boxes, Rect area, uint32_t server, uint32_t columns, float gap)
@@ -160,6 +184,9 @@ void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, 
         diagram_label(diagram, at, style, "hash of %s = %u = %u \xC3\x97 %u + %u",
                       figure_text(boxes->keys.before).chars, hash, servers, hash / servers,
                       hash % servers);
+        description_add_text(&diagram->description, TOPIC_KEYS,
+                             "The key %s has the hash %u, which modulo %u is %u.",
+                             figure_text(boxes->keys.before).chars, hash, servers, hash % servers);
         rect_take_top(&area, 44);
         area.h = fminf(area.h, 200);
     } else {
@@ -171,6 +198,7 @@ void boxes_draw(Diagram *diagram, const FigureInput *input, const Boxes *boxes, 
     for (uint32_t i = 0; i < servers; i++) {
         Rect inside =
             boxes_draw_server(diagram, input, boxes, i, boxes_card(boxes, area, i, columns, gap));
+        if (!boxes->is_single) describe_contents(diagram, boxes, &tally, i, progress);
         if (!boxes->is_single) draw_contents(diagram, boxes, &tally, i, inside);
         else if (i == hash % boxes->filled)
             draw_single(diagram, boxes, inside, (Point){at.x, at.y + 24});

@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/scene/request.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -132,7 +133,12 @@ static Rect draw_redirect(Diagram *diagram, const LaneLayout *layout, const Redi
     draw_line(&diagram->list, (Point){x + 10 * side, y}, (Point){x + 32 * side, y},
               stroke_solid(diagram->colors.text, 3));
     look.align = side > 0 ? ALIGN_LEFT : ALIGN_RIGHT;
-    diagram_pill(diagram, look, (Point){x + 32 * side, y});
+    diagram_pill(diagram, look, (Point){x + 32 * side, y})->message = redirect->seq;
+    snprintf(text, sizeof(text), "%s %u %.24s", kind, redirect->slot, to);
+    description_add_message(&diagram->description,
+                            (MessageStatement){redirect->seq, MESSAGE_REPLIES,
+                                               hosts[redirect->by].name,
+                                               hosts[redirect->client].name, .text = text});
     return (Rect){side > 0 ? x - 20 : x - 32 - width, top, width + 52, bottom - top};
 }
 
@@ -167,6 +173,12 @@ static void draw_request(Diagram *diagram, const LaneLayout *layout, const Clien
 {
     float top = rect_bottom(layout->map) + 2, bottom = layout->bar.y - DOT - 5;
     diagram_object(diagram, OBJECT_SHAPE, event->client, "request")->id += event->seq;
+    if (age >= FALL)
+        description_add(
+            &diagram->description,
+            (Statement){TOPIC_KEYS, describe_host(layout->input->model, event->client),
+                        "sends requests that",
+                        .object = event->operation.end == CLIENT_OK ? "succeed" : "fail"});
     if (age < FALL) {
         Point at = {x, top + DOT + (bottom - top - DOT) * age / FALL};
         draw_line(&diagram->list, (Point){x, top}, at, stroke_solid(diagram->colors.text3, 2));

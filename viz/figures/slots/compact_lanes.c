@@ -4,6 +4,8 @@
 #include "viz/figures/input/outcomes.h"
 #include "viz/figures/input/terminal.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/slots/describe.h"
+#include "viz/figures/input/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -235,6 +237,9 @@ static void draw_replicas(Diagram *diagram, const LaneLayout *layout)
             continue;
         bitset_add(owners, primary);
         diagram_node(diagram, look, (Point){x, rect_center(lane_strip(layout, primary)).y}, 32);
+        description_add(&diagram->description,
+                        (Statement){TOPIC_NODES, look.name, "is a replica of",
+                                    .object = describe_host(model, primary)});
     }
     if (bitset_count(owners, BITSET_WORDS_HOSTS) > 0)
         diagram_label(
@@ -328,6 +333,7 @@ void slots_draw_compact_lanes(Diagram *diagram, const FigureInput *input)
     draw_ranges(diagram, &layout);
     draw_replicas(diagram, &layout);
     uint32_t next = draw_plan(diagram, &layout);
+    slots_describe_plan(diagram, input);
     for (uint32_t lane = 0; lane < layout.count; lane++)
         draw_owner(diagram, &layout, lane, next >= SLOT_COUNT / 2);
     draw_progress(diagram, &layout, next);

@@ -5,6 +5,7 @@
 #include "viz/figures/input/outcomes.h"
 #include "viz/figures/input/terminal.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #include <stdio.h>
 
@@ -14,11 +15,6 @@
 #define CARD_GAP      56.0F
 #define MARKS_ACROSS  10U
 #define MARKS         30U /* key symbols on a node's card; together they stand for all keys */
-
-static const char *name_of(const Model *model, HostId host)
-{
-    return model->state.hosts.items[host].name;
-}
 
 static bool is_pinned(const FigureSubject *subject, uint16_t slot)
 {
@@ -50,6 +46,8 @@ static void draw_node(Diagram *diagram, const Model *model, OpenSlotModel open, 
     char count[48];
     snprintf(count, sizeof(count), "%s key%s", count_text(keys).chars, keys == 1 ? "" : "s");
     diagram_text(diagram, (Point){room.x, rect_center(room).y}, style, count);
+    description_add_text(&diagram->description, TOPIC_KEYS, "%s is %s slot %u, and holds %s of it.",
+                         look.name, is_source ? "migrating" : "importing", open.slot, count);
 }
 
 static void draw_client(Diagram *diagram, const Model *model, const Redirect *ask, Rect screen)
@@ -58,15 +56,21 @@ static void draw_client(Diagram *diagram, const Model *model, const Redirect *as
     diagram_client(diagram, figure_client_look(model, ask->client), screen);
     if (mapped == HOST_NONE) return;
     char entry[OBJECT_TEXT_SIZE];
-    snprintf(entry, sizeof(entry), "its map: %u on %s", ask->slot, name_of(model, mapped));
+    snprintf(entry, sizeof(entry), "its map: %u on %s", ask->slot, describe_host(model, mapped));
     diagram_text(diagram, (Point){rect_center(screen).x, rect_bottom(screen) - 19},
                  (TextStyle){18, .align = ALIGN_CENTER, .on = diagram->colors.raised,
                              .width = screen.w - 12},
                  entry);
 }
 
-static void draw_message(Diagram *diagram, PillLook look, Point at)
+static void draw_message(Diagram *diagram, PillLook look, Point at, const char *client,
+                         const char *node)
 {
+    bool is_reply = look.kind == PILL_ASK;
+    description_add_message(&diagram->description,
+                            (MessageStatement){0, is_reply ? MESSAGE_REPLIES : MESSAGE_SENDS,
+                                               is_reply ? node : client, is_reply ? client : node,
+                                               .text = look.text});
     look.size = TEXT_SIZE_DENSE;
     look.height = 30;
     diagram_pill(diagram, look, at);
@@ -84,18 +88,20 @@ static void draw_route(Diagram *diagram, const Model *model, const Redirect *ask
     diagram_arrow(diagram, 0, request, ARRAY_LENGTH(request), (ArrowStyle){0});
     diagram_arrow(diagram, 0, reply, ARRAY_LENGTH(reply), (ArrowStyle){0});
     diagram_arrow(diagram, 0, retry, ARRAY_LENGTH(retry), (ArrowStyle){0});
+    const char *client = describe_host(model, ask->client), *source = describe_host(model, ask->by);
     char text[OBJECT_TEXT_SIZE];
-    snprintf(text, sizeof(text), "ASK %u %s", ask->slot, name_of(model, ask->to));
-    draw_message(diagram, (PillLook){.text = "request", .number = 1}, (Point){gap.x, gap.y + 30});
+    snprintf(text, sizeof(text), "ASK %u %s", ask->slot, describe_host(model, ask->to));
+    draw_message(diagram, (PillLook){.text = "request", .number = 1}, (Point){gap.x, gap.y + 30},
+                 client, source);
     draw_message(diagram,
                  (PillLook){.kind = PILL_ASK,
                             .text = text,
                             .number = 2,
                             .align = ALIGN_CENTER,
                             .width = SCREEN_WIDTH},
-                 (Point){middle, bottom - 26});
+                 (Point){middle, bottom - 26}, client, source);
     draw_message(diagram, (PillLook){.text = "ASKING + retry", .number = 3, .align = ALIGN_RIGHT},
-                 (Point){rect_right(gap), gap.y + 34});
+                 (Point){rect_right(gap), gap.y + 34}, client, describe_host(model, ask->to));
 }
 
 bool slots_draw_compact_slot(Diagram *diagram, const FigureInput *input, Rect room)
@@ -111,8 +117,9 @@ bool slots_draw_compact_slot(Diagram *diagram, const FigureInput *input, Rect ro
     char reason[3 * OBJECT_TEXT_SIZE];
     snprintf(reason, sizeof(reason),
              "%s owns slot %u until the move ends. It replies ASK only for keys that it lacks.",
-             name_of(model, open.source), open.slot);
+             describe_host(model, open.source), open.slot);
     diagram_focus(diagram, true);
+    description_add_text(&diagram->description, TOPIC_VERDICT, "%s", reason);
     Rect caption = rect_take_bottom(&room, 72);
     paragraph_label(diagram, rect_center(caption),
                     (TextStyle){18, .align = ALIGN_CENTER, .width = caption.w}, reason);

@@ -2,6 +2,8 @@
 #include "viz/figures/slots/lookup.h"
 
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
+#include "viz/figures/slots/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -252,6 +254,12 @@ static void draw_mark(Diagram *diagram, const Funnels *self, uint32_t index)
     float y = top + (node->y - top) * (self->is_short ? 0.5f : 0.38f), to = rect_center(*node).x;
     Point points[] = {{x, top}, {x, y}, {to, y}, {to, node->y - 2}};
     diagram_arrow(diagram, 1 + index, points, ARRAY_LENGTH(points), (ArrowStyle){0});
+    char name[16];
+    snprintf(name, sizeof(name), "Slot %u", slot);
+    description_add(&diagram->description,
+                    (Statement){TOPIC_RESULT, name, "belongs to",
+                                .object = describe_host(lookup->input->model, owner),
+                                .message = 1 + index});
 }
 
 /* --- nodes --- */
@@ -267,6 +275,11 @@ static void draw_guess(Diagram *diagram, const Funnels *self, uint32_t index)
         diagram, 0, points, 2,
         (ArrowStyle){.color = diagram->colors.text3, .is_dashed = true, .has_no_head = true});
     line->id -= 1; /* a distinct id, or a transition would turn this line into another arrow */
+    description_add(
+        &diagram->description,
+        (Statement){TOPIC_RESULT,
+                    describe_host(self->lookup->input->model, self->owners.hosts[index]),
+                    "could have it", .plural = "could each have it"});
     diagram_label(diagram, (Point){rect_center(node).x, node.y - 22},
                   (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .align = ALIGN_CENTER}, "?");
 }
@@ -350,6 +363,10 @@ static void draw_owns(Diagram *diagram, const Funnels *self, uint32_t index)
 static void draw_key_count(Diagram *diagram, const Funnels *self, uint32_t index, uint32_t keys)
 {
     Rect node = self->nodes[index];
+    if (self->lookup->has_landed)
+        description_add_text(&diagram->description, TOPIC_RESULT, "%s gets %s of the keys.",
+                             describe_host(self->lookup->input->model, self->owners.hosts[index]),
+                             count_text(keys).chars);
     if (self->lookup->is_portrait || (self->column - node.w) / 2 >= 96) {
         CountText count = count_text(keys);
         draw_note(diagram, self, index, (const char *[]){count.chars, keys == 1 ? "key" : "keys"},
@@ -372,10 +389,15 @@ void funnels_draw(Diagram *diagram, const Lookup *lookup, const uint16_t *marked
     if (lookup->stage == STAGE_OWNER) {
         draw_owned(diagram, &self);
         draw_leaving(diagram, lookup);
+        slots_describe_owners(diagram, model, &self.owners, false);
+        slots_describe_plan(diagram, lookup->input);
     }
-    if (lookup->stage == STAGE_SLOT)
+    if (lookup->stage == STAGE_SLOT) {
         draw_run(diagram, &self,
                  (RangeLook){HOST_NONE, 0, SLOT_COUNT - 1, SHARD_NONE, RANGE_OWNED, .label = ""});
+        description_add_text(&diagram->description, TOPIC_SLOTS,
+                             "A bar has all slots, from 0 to 16383.");
+    }
     for (uint32_t i = 0; i < count; i++) draw_mark(diagram, &self, i);
     for (uint32_t i = 0; i < self.owners.count; i++) {
         HostId host = self.owners.hosts[i];

@@ -2,6 +2,7 @@
 #include "viz/figures/slots/lanes.h"
 
 #include "viz/ui/rect.h"
+#include "viz/figures/slots/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -49,6 +50,10 @@ void slots_draw_owner_bar(Diagram *diagram, const FigureInput *input, const Owne
         diagram_range(diagram, look, range_rect(bar, run.first, run.last));
         diagram_focus(diagram, focus);
     }
+    Owners chosen;
+    if (!owners)
+        slots_choose_owners(&chosen, input, (uint64_t[BITSET_WORDS_HOSTS]){0}, OWNERS_MAX / 2);
+    slots_describe_owners(diagram, model, owners ? owners : &chosen, owners != NULL);
     if (model->contest.count == 0) return;
     slots_runs(&runs, model->second_host);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "contested");
@@ -87,6 +92,7 @@ static void draw_client(Diagram *diagram, const LaneLayout *layout, HostId clien
     if (!layout->is_portrait) draw_row_labels(diagram, layout, layout->map, "", "its map");
     MapCounts counts = slots_draw_client_map(
         diagram, model, &model->state.hosts.items[client].client_map, layout->map);
+    slots_describe_map(diagram, look.name, counts);
     if (layout->is_portrait) { /* the client's slot map gets its label above it */
         Point at = {rect_right(screen) + 28, layout->map.y - 24};
         TextStyle style = {.color = diagram->colors.text2};
@@ -253,6 +259,9 @@ static void draw_ranges(Diagram *diagram, const LaneLayout *layout)
                               layout->caption_y + 2},
                       (TextStyle){.weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER},
                       "Each row is 16,384 bits, or 2,048 bytes");
+        description_add_text(
+            &diagram->description, TOPIC_OVERVIEW,
+            "Each node has a row of 16,384 bits, or 2,048 bytes, in which its own slots are 1.");
         return;
     }
     moves_draw_trails(diagram, layout);

@@ -196,6 +196,7 @@ void slots_draw_lookup(Diagram *diagram, const FigureInput *input, Rect area, fl
         funnels_draw(diagram, &lookup, &(uint16_t){(uint16_t)slot}, 1, NULL);
     } else if (slots_find_range(input, &range)) {
         uint32_t keys[HOSTS_MAX] = {0};
+        lookup.has_landed = fallen >= 1 && lookup.stage >= STAGE_SLOT;
         rain_draw(diagram, &lookup, range, fallen, keys);
         funnels_draw(diagram, &lookup, NULL, 0, keys);
         pins_place(&pins, diagram, lookup.bar, lookup.pin_y, NULL, 0);

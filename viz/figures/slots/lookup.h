@@ -30,6 +30,7 @@ typedef struct Lookup {
     Rect bar;
     float pin_y, node_y, node_size; /* pin_y: y of the lowest row of key cards */
     bool is_portrait;
+    bool has_landed; /* all keys of a pattern have fallen into their slots */
     Path paths[PATHS_MAX];
     uint32_t path_count;
     bool has_subject; /* the beat's sentence names some of the figure's keys, but not all */

@@ -4,6 +4,8 @@
 #include "sim/trace/narration/picture.h"
 #include "viz/figures/slots/lanes.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
+#include "viz/figures/slots/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -66,6 +68,7 @@ static void draw_row(Diagram *diagram, const FigureInput *input, const MapRow *m
         diagram, model,
         map->host == HOST_NONE ? &map->supplied : &model->state.hosts.items[map->host].client_map,
         bar);
+    slots_describe_map(diagram, map->name.chars, counts);
     Point at = {bar.x, rect_bottom(bar) + 21};
     TextStyle style = {.color = diagram->colors.text2};
     if (counts.stale > 0)
@@ -76,6 +79,8 @@ static void draw_row(Diagram *diagram, const FigureInput *input, const MapRow *m
         diagram_label(diagram, at, style, "knows %s slot%s", count_text(counts.known).chars,
                       counts.known == 1 ? "" : "s");
     if (!map->note.chars[0]) return;
+    description_add_text(&diagram->description, TOPIC_KEYS, "%s is labelled \"%s\".",
+                         map->name.chars, map->note.chars);
     style = (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT, .width = bar.w - 270};
     diagram_label(diagram, (Point){rect_right(bar), at.y}, style, "%s", map->note.chars);
 }
@@ -114,6 +119,12 @@ static void draw_pins(Diagram *diagram, const FigureInput *input, HostId client,
         if (start > x || start + width > rect_right(bar) + 1) continue;
         diagram_label(diagram, (Point){start, bar.y - 34}, style, "%s", text);
         diagram_arrow(diagram, 0, (Point[]){{x, bar.y - 20}, {x, bar.y - 2}}, 2, (ArrowStyle){0});
+        HostId owner =
+            clientmap_host(&input->model->state.hosts.items[client].client_map, slots[i]);
+        if (owner != HOST_NONE)
+            description_add_text(
+                &diagram->description, TOPIC_KEYS, "The map of %s assigns slot %u to %s.",
+                describe_host(input->model, client), slots[i], describe_host(input->model, owner));
         left = start + width + 12;
     }
 }

@@ -2,6 +2,8 @@
 #include "viz/figures/slots/lanes.h"
 
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
+#include "viz/figures/slots/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -188,6 +190,9 @@ static void draw_open_slots(Diagram *diagram, const LaneLayout *layout)
         if (is_planned || open->source == HOST_NONE || open->target == HOST_NONE) continue;
         moves_draw_planned(diagram, layout, (SlotRun){open->slot, open->slot, open->source},
                            open->target);
+        description_add_text(
+            &diagram->description, TOPIC_RESULT, "Slot %u is marked for a move from %s to %s.",
+            open->slot, describe_host(model, open->source), describe_host(model, open->target));
         if (operation || i > 0) continue;
         float x = slots_x(layout->bar, open->slot);
         if (layout->is_portrait)
@@ -213,5 +218,6 @@ void moves_draw(Diagram *diagram, const LaneLayout *layout)
                                           .is_dashed = !is_moving && piece->moved < piece->total});
     }
     if (pieces.count > 0) draw_captions(diagram, layout, &pieces);
+    slots_describe_plan(diagram, layout->input);
     draw_open_slots(diagram, layout);
 }

@@ -97,6 +97,8 @@ static void draw_bits(Diagram *diagram, const Lookup *lookup, PathRow row, uint1
               stroke_solid(style.color, 2));
     style.color = diagram->colors.text;
     diagram_label(diagram, (Point){at.x + 2 * digit + 8, y}, style, "%s", bits + 2);
+    description_add_text(&diagram->description, TOPIC_KEYS, "The last 14 bits of %u are %s.", hash,
+                         bits + 2);
 }
 
 static void draw_slot(Diagram *diagram, const Lookup *lookup, uint16_t slot, Rect box, float size)
@@ -115,6 +117,30 @@ static void draw_slot(Diagram *diagram, const Lookup *lookup, uint16_t slot, Rec
                  range->name);
 }
 
+static void describe_path(Diagram *diagram, const Lookup *lookup, const Path *path)
+{
+    Description *description = &diagram->description;
+    FigureText key = figure_text(path->key), result = {""};
+    KeyPart part = keyslot_part(path->key.chars, path->key.size);
+    uint32_t hash = key_crc16(path->key), divisor = lookup->servers ? lookup->servers : SLOT_COUNT;
+    if (lookup->stage < STAGE_HASH || path->is_asked) {
+        description_add_text(description, TOPIC_KEYS, "The key %s is shown without its hash.",
+                             key.chars);
+        return;
+    }
+    if (lookup->stage >= STAGE_SLOT)
+        snprintf(result.chars, sizeof(result.chars), ", which modulo %u is %s%u", divisor,
+                 lookup->servers ? "" : "slot ", hash % divisor);
+    if (part.size < path->key.size)
+        description_add_text(
+            description, TOPIC_KEYS, "Only the tag %s of the key %s is hashed, to %u%s.",
+            figure_text((TraceText){path->key.chars + part.start, part.size}).chars, key.chars,
+            hash, result.chars);
+    else
+        description_add_text(description, TOPIC_KEYS, "The key %s has the hash %u%s.", key.chars,
+                             hash, result.chars);
+}
+
 static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, PathRow row)
 {
     const Path *path = &lookup->paths[index];
@@ -123,6 +149,7 @@ static void draw_row(Diagram *diagram, const Lookup *lookup, uint32_t index, Pat
         .size = row.size, .weight = WEIGHT_SEMIBOLD, .is_mono = true, .align = ALIGN_CENTER};
     diagram_focus(diagram, !path->is_dimmed);
     draw_key(diagram, path->key, row, path->is_asked);
+    describe_path(diagram, lookup, path);
     if (lookup->stage < STAGE_HASH) return;
     draw_step(diagram, row.form, row.first_arrow, 1 + 2 * index, hash_name(lookup));
     if (path->is_asked) diagram_label(diagram, rect_center(row.hash), number, "?");
@@ -191,6 +218,8 @@ static void draw_fixed(Diagram *diagram, const Lookup *lookup)
     Point beside[] = {
         {right - 2, top}, {right + 12, top}, {right + 12, bottom}, {right - 2, bottom}};
     bool is_beside = row.form == PATH_CHAIN;
+    description_add_text(&diagram->description, TOPIC_VERDICT,
+                         "The slot of a key never changes, but its owner can.");
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "bracket");
     draw_polyline(&diagram->list, is_beside ? beside : below, 4,
                   stroke_solid(diagram->colors.text2, 2));
@@ -255,6 +284,8 @@ void slots_draw_zoom(Diagram *diagram, const Lookup *lookup, const Pins *pins, u
                     {rect_right(strip), rect_bottom(strip)},
                     {rect_right(mark), mark.y},
                     {mark.x, mark.y}};
+    description_add_text(&diagram->description, TOPIC_KEYS,
+                         "Slot %u and its neighbours are magnified.", slot);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "lens");
     draw_polygon(&diagram->list, lens, ARRAY_LENGTH(lens),
                  color_alpha(diagram_stroke(diagram, slots_shard(model, owner)), 0.16f),

@@ -2,6 +2,9 @@
 #include "viz/figures/slots/lookup.h"
 
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
+
+#include <stdio.h>
 
 #define HASHES 12u
 
@@ -27,10 +30,19 @@ void slots_draw_pattern(Diagram *diagram, const FigureInput *input, Rect area,
     for (uint32_t line = 1; line <= 2; line++)
         diagram_label(diagram, rect_center(cell_at(input, area, line, 0)), style,
                       has_table ? "%u servers" : "mod %u", count + line - 2);
+    description_add_text(&diagram->description, TOPIC_OVERVIEW,
+                         "A table assigns the %s 0 to 11 to %u servers, and then to %u.",
+                         has_table ? "remainders" : "hashes", count - 1, count);
     for (uint32_t hash = 0; hash < HASHES; hash++) {
         uint32_t places[] = {hash % (count - 1), hash % count};
         if (has_table) places[1] = hash < HASHES - HASHES / count ? places[0] : count - 1;
         bool moves = places[0] != places[1];
+        char number[8];
+        snprintf(number, sizeof(number), "%u", hash);
+        description_add(&diagram->description,
+                        (Statement){TOPIC_KEYS, number, moves ? "moves to" : "stays on",
+                                    moves ? "move to" : "stay on",
+                                    .object = describe_host(input->model, servers[places[1]])});
         diagram_label(diagram, rect_center(cell_at(input, area, 0, hash + 1)), style, "%u", hash);
         for (uint32_t i = 0; i < 2; i++) {
             NodeLook look = figure_node_look(input->model, servers[places[i]]);

@@ -5,8 +5,11 @@
 #include "viz/figures/slots/key_range.h"
 #include "viz/figures/slots/owners.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
+#include "viz/figures/slots/lookup.h"
 
 #include <math.h>
+#include <stdio.h>
 
 #define WIDTH_MAX  260.0f
 #define SPACING    8.0f
@@ -195,6 +198,26 @@ bool pins_are_displaced(const Pins *pins, Rect bar)
 
 /* --- drawing --- */
 
+/* A card above a bar shows only whose slot the key is in; one above a magnified slot shows which slot it is. */
+static void describe_pin(Diagram *diagram, const FigureInput *input, const Pin *pin, KeyLook look)
+{
+    HostId owner = input->model->holder_host[pin->slot];
+    TraceText option;
+    char slot[16];
+    snprintf(slot, sizeof(slot), "slot %u", pin->slot);
+    Statement place = {TOPIC_KEYS, look.name, "is in", "are in", .object = slot};
+    if (owner != HOST_NONE && slots_stage(input) == STAGE_OWNER &&
+        !figure_option(input, "slot", 0, &option))
+        place = (Statement){TOPIC_KEYS, look.name, "is in a slot of", "are in slots of",
+                            .object = describe_host(input->model, owner)};
+    if (!diagram_find(diagram, OBJECT_KEY, HOST_NONE,
+                      look.name)) /* else its hashing is described */
+        description_add(&diagram->description, place);
+    if (look.state == KEY_LOST)
+        description_add(&diagram->description,
+                        (Statement){TOPIC_KEYS, look.name, "is lost", .plural = "are lost"});
+}
+
 void pin_draw_card(Diagram *diagram, const FigureInput *input, const Pin *pin)
 {
     const WatchedIndex *watched = &input->index->watched;
@@ -208,6 +231,7 @@ void pin_draw_card(Diagram *diagram, const FigureInput *input, const Pin *pin)
                              : pin->is_highlighted                          ? KEY_HIGHLIGHTED
                                                                             : KEY_SHOWN,
                     .size = TEXT_SIZE_SMALL};
+    describe_pin(diagram, input, pin, look);
     DiagramObject *card = diagram_key(diagram, look, pin->card);
     if (owner != HOST_NONE && watched_state(watched, pin->key, owner, seq).exists)
         card->host = owner;

@@ -116,6 +116,19 @@ static void draw_drops(Diagram *diagram, const Rain *rain)
     }
 }
 
+static void describe_piles(Diagram *diagram, const Rain *rain)
+{
+    uint32_t lowest = UINT32_MAX, highest = 0;
+    for (uint32_t pile = 0; pile < PILES; pile++) {
+        if (rain->piles[pile] < lowest) lowest = rain->piles[pile];
+        if (rain->piles[pile] > highest) highest = rain->piles[pile];
+    }
+    description_add_text(&diagram->description, TOPIC_EVENTS,
+                         "The lowest bar has %s of the keys, and the highest has %s.",
+                         count_text(lowest).chars,
+                         highest == rain->hashes.count ? "all" : count_text(highest).chars);
+}
+
 void rain_draw(Diagram *diagram, const Lookup *lookup, TraceText name, float fallen,
                uint32_t keys[HOSTS_MAX])
 {
@@ -131,6 +144,7 @@ void rain_draw(Diagram *diagram, const Lookup *lookup, TraceText name, float fal
     rain.landed = lookup->stage < STAGE_SLOT ? 0 : (uint32_t)(fallen * (float)range.count);
     count_keys(&rain, lookup->input->model, keys);
     draw_piles(diagram, lookup, &rain);
+    if (lookup->has_landed) describe_piles(diagram, &rain);
     if (rain.is_single && rain.landed > 0) draw_comparison(diagram, &rain);
     else draw_drops(diagram, &rain);
     array_deinit(NULL, &rain.hashes);
@@ -143,6 +157,9 @@ void rain_draw(Diagram *diagram, const Lookup *lookup, TraceText name, float fal
     float most = lookup->is_portrait ? area.w - 5 : area.w / 2;
     Rect card = {area.x, area.y + 8, fminf(diagram_key_width(diagram, look), most), KEY_HEIGHT};
     diagram_key(diagram, look, card);
+    description_add_text(&diagram->description, TOPIC_KEYS,
+                         "A histogram sorts the %s keys %s by slot.", count_text(range.count).chars,
+                         label);
     diagram_label(diagram,
                   lookup->is_portrait ? (Point){card.x, rect_bottom(card) + 28}
                                       : (Point){rect_right(card) + 24, rect_center(card).y + 2},

@@ -7,6 +7,7 @@
 #include "sim/base/assert.h"
 #include "viz/figures/slots/boxes.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -86,6 +87,9 @@ static void draw_key(const Remainders *self, const Pin *pin, uint32_t row, bool 
     snprintf(label, sizeof(label), "%s %u", name.chars, (unsigned)key_crc16(pin->key));
     KeyLook with_hash = {.name = name.chars, .label = label, .on = look.on};
     if (diagram_key_width(diagram, with_hash) <= self->insides[0].w + 16) look = with_hash;
+    char stated[sizeof(label) + 16];
+    snprintf(stated, sizeof(stated), look.label ? "%s with hash %u" : "%s", name.chars,
+             (unsigned)key_crc16(pin->key));
     bool is_missed =
         is_subject && !self->input->is_question && !state_on(self, pin->key, right).exists;
     for (uint32_t server = 0; server < count; server++) {
@@ -94,6 +98,9 @@ static void draw_key(const Remainders *self, const Pin *pin, uint32_t row, bool 
         look.host = self->boxes.hosts[server];
         look.state = is_missed ? KEY_AT_RISK : pin->is_highlighted ? KEY_HIGHLIGHTED : KEY_SHOWN;
         DiagramObject *object = diagram_key(diagram, look, cell_of(self, server, row));
+        description_add(&diagram->description,
+                        (Statement){TOPIC_SLOTS, describe_host(self->input->model, look.host),
+                                    "stores", .object = stated});
         for (uint32_t from = 0; from < count; from++) {
             if (self->boxes.hosts[from] != state.from) continue;
             object->entrance = ENTRANCE_FLY;
@@ -104,6 +111,11 @@ static void draw_key(const Remainders *self, const Pin *pin, uint32_t row, bool 
         look.state = KEY_MISSED;
         diagram_key(diagram, look, cell_of(self, right, row));
         draw_move(self, row, cell_of(self, server, row), cell_of(self, right, row));
+        description_add(&diagram->description,
+                        (Statement){TOPIC_RESULT, look.name, "is now sought in vain on",
+                                    "are now sought in vain on",
+                                    describe_host(self->input->model, look.host),
+                                    .message = 1 + row});
         is_missed = false;
     }
 }

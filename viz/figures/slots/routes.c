@@ -2,6 +2,7 @@
 #include "viz/figures/slots/routes.h"
 
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #define READS       3U
 #define HOPS_MAX    4U
@@ -65,6 +66,20 @@ static void draw_lane(Diagram *diagram, const FigureInput *input, HostId host, R
               stroke_solid(diagram->colors.line2, 1.5F));
 }
 
+static void describe_route(Diagram *diagram, const Model *model, const Design *design,
+                           const HostId hosts[PARTY_COUNT], bool is_first)
+{
+    const Route *route = is_first ? design->first : design->later;
+    Text path = {0};
+    for (uint32_t i = 0; i <= route->hops; i++)
+        text_append(&path, "%s%s", i > 0 ? ", " : "", describe_host(model, hosts[route->stops[i]]));
+    if (route->reply) text_append(&path, ", as the first reply is %s", route->reply);
+    description_add_text(&diagram->description, TOPIC_EVENTS,
+                         "%s: %s read takes %u messages, on the path %s.", design->title,
+                         is_first ? "the first" : "each later", route->hops, path.chars);
+    text_deinit(&path);
+}
+
 static void draw_design(Diagram *diagram, const FigureInput *input, const Design *design,
                         const HostId hosts[PARTY_COUNT], Rect area)
 {
@@ -84,6 +99,7 @@ static void draw_design(Diagram *diagram, const FigureInput *input, const Design
         Rect column = rect_column(area, i, READS, 0);
         float x = rect_center(column).x;
         draw_route(diagram, route, column);
+        if (i < 2) describe_route(diagram, input->model, design, hosts, i == 0);
         diagram_label(diagram, (Point){x, rect_center(names).y}, plain, "read %u", i + 1);
         diagram_label(diagram, (Point){x, rect_center(counts).y}, bold, "%u", route->hops);
     }
