@@ -152,6 +152,11 @@ static void draw_card(const MigrationScene *scene, Side side)
         snprintf(note, sizeof(note), "epoch %s",
                  count_text(model->hosts.items[look.host].epoch).chars);
 
+    if (note[0])
+        description_add_text(&diagram->description, TOPIC_NODES,
+                             has_mark ? "%s marks the slot as %s." : "%s has %s.", look.name, note);
+    if (look.is_down)
+        description_add_text(&diagram->description, TOPIC_NODES, "%s is down.", look.name);
     migration_stream_note(scene, side, note, sizeof(note));
     is_new |= side == SIDE_SOURCE && scene->stream.is_paused;
 
@@ -179,6 +184,9 @@ static void draw_card(const MigrationScene *scene, Side side)
     Point at = {card.x + CARD_INSET,
                 rect_bottom(card) - (scene->layout.is_portrait ? 22.0f : 27.0f)};
     diagram_label(diagram, at, style, "%s", rule)->id += side;
+    if (rule[0] && !look.is_down)
+        description_add_text(&diagram->description, TOPIC_NODES, "The note on %s reads: %s",
+                             look.name, rule);
 }
 
 void migration_draw_cards(const MigrationScene *scene)

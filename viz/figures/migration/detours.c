@@ -2,6 +2,7 @@
 #include "viz/figures/migration/parts.h"
 
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #include <math.h>
 
@@ -37,6 +38,7 @@ static void draw_leg(const MigrationScene *scene, const Measures *measures, Exch
                            .request_pill = {x, high},
                            .reply_pill = {x, bottom},
                            .pill_width = 2 * (end - 20 - x)};
+    migration_describe_exchange(scene, &exchange);
     migration_fit_request(scene, &exchange, number, place.pill_width);
     migration_fit_reply(scene, &exchange, number, place.pill_width);
     diagram_node(diagram, look, center, measures->node_size);
@@ -63,15 +65,22 @@ static void draw_detour(const MigrationScene *scene, const Measures *measures, b
     if (!traffic_find_detour(scene->input, slot, is_ask, &chain)) {
         diagram_label(diagram, center, (TextStyle){.align = ALIGN_CENTER, .color = colors->text2},
                       "No client has followed %s.", name);
+        description_add_text(&diagram->description, TOPIC_EVENTS, "No client has followed %s.",
+                             name);
         return;
     }
     const Exchange *first = &chain.items[0], *second = &chain.items[1];
+    description_add_text(&diagram->description, TOPIC_EVENTS, "One panel shows that %s applies %s.",
+                         name, is_ask ? "to this request only" : "from now on");
     Rect screen = migration_draw_client(
         diagram, scene->input->model, first->client, slot, is_ask ? first->node : second->node,
         (Point){panel.x + measures->inset + 94, center.y - MAP_SCREEN_HEIGHT / 2 - 10});
     float x = rect_right(panel) - measures->inset, y = rect_bottom(panel) - measures->below;
     draw_leg(scene, measures, *first, screen, (Point){x, panel.y + measures->above}, -1);
     draw_leg(scene, measures, *second, screen, (Point){x, y}, 1);
+    description_add_text(&diagram->description, TOPIC_EVENTS, "After %s, the map of %s %s.", name,
+                         describe_host(scene->input->model, first->client),
+                         is_ask ? "does not change" : "is updated");
     diagram_label(diagram, (Point){x, y - measures->lane_gap - 12},
                   (TextStyle){.size = TEXT_SIZE_SMALL, .align = ALIGN_RIGHT, .color = colors->text},
                   "%s", is_ask ? "not the owner yet" : "the owner");

@@ -50,11 +50,14 @@ void migration_figure_draw(Diagram *diagram, const FigureInput *input)
         diagram_label(diagram, (Point){row.x, row.y + 18},
                       (TextStyle){.size = 28, .weight = WEIGHT_BOLD, .width = row.w}, "%s",
                       figure_text(title).chars);
+        description_add_text(&diagram->description, TOPIC_OVERVIEW, "The title is \"%s\".",
+                             figure_text(title).chars);
     }
     if (!migration_find(input, &scene.migration)) {
         diagram_label(diagram, rect_center(below.area),
                       (TextStyle){.align = ALIGN_CENTER, .color = diagram->colors.text2},
                       "No slot is migrating.");
+        description_add_text(&diagram->description, TOPIC_OVERVIEW, "No slot is migrating.");
         return;
     }
     if (figure_lists(input, "show", "detours")) {
@@ -69,6 +72,7 @@ void migration_figure_draw(Diagram *diagram, const FigureInput *input)
                                              : lay_out(below.area);
     if (figure_lists(input, "hide", "rules")) scene.layout.has_rules = false;
     migration_plan_grids(&scene);
+    migration_describe_roles(&scene);
     migration_draw_cards(&scene);
     if (scene.stream.key) migration_draw_values(&scene);
     else migration_draw_grids(&scene);

@@ -218,6 +218,11 @@ static void draw_stack(const MigrationScene *scene, const Grid *grid, Side side,
                      : counts->stored[side] > 0  ? KEY_SHOWN
                      : counts->at_risk[side] > 0 ? KEY_AT_RISK
                                                  : KEY_LOST;
+    char more[48];
+    snprintf(more, sizeof(more), "%s more key%s", count_text(rest).chars, rest == 1 ? "" : "s");
+    if (scene->keys.items[0].name.chars[0])
+        migration_describe_key(scene, (KeyLook){scene->migration.hosts[side], .state = state},
+                               more);
     Rect cell = on_side(scene, cell_of(grid, grid->shown), side);
     diagram_key(scene->diagram,
                 (KeyLook){.host = scene->migration.hosts[side],
@@ -244,6 +249,7 @@ static void draw_side(const MigrationScene *scene, const Grid *grid, Side side)
                         .size = grid->text_size};
         look.label = look.state == KEY_ABSENT ? "" : label_of(scene, key);
         DiagramObject *object = diagram_key(diagram, look, on_side(scene, cell_of(grid, i), side));
+        migration_describe_key(scene, look, look.name);
         if (look.name[0] == '\0') object->id += i + 1;
         if (key->state[side] != KEY_SHOWN) continue;
         snprintf(object->value, sizeof(object->value), "%s", key->values[side].chars);
@@ -254,6 +260,8 @@ static void draw_side(const MigrationScene *scene, const Grid *grid, Side side)
     uint32_t total = counts_total(&scene->keys.counts);
     if (grid->shown < total) draw_stack(scene, grid, side, text.on);
     if (scene->keys.count > 0 || (side == SIDE_TARGET && !scene->keys.counts.is_known)) return;
+    if (scene->keys.counts.is_known)
+        description_add_text(&diagram->description, TOPIC_KEYS, "The slot has no keys.");
     text.align = ALIGN_CENTER;
     text.width = grid->room.w;
     diagram_label(diagram, rect_center(on_side(scene, grid->room, side)), text, "%s",

@@ -58,6 +58,19 @@ typedef struct MigrationScene {
     uint32_t prefix; /* length of the common prefix that is omitted from the keys' names */
 } MigrationScene;
 
+/* --- describe.c: the sentences of the figure's description that several parts share --- */
+
+const char *migration_name(const MigrationScene *scene, Side side);
+/* States the source, the target and the owner of the slot. */
+void migration_describe_roles(const MigrationScene *scene);
+/* States that a node stores, lacks or has lost the key in `look`. `keys` is that key's name, or a number of keys. */
+void migration_describe_key(const MigrationScene *scene, KeyLook look, const char *keys);
+/* States a request and its reply, if it has one. Call it before their texts are shortened to fit. */
+void migration_describe_exchange(const MigrationScene *scene, const Exchange *exchange);
+/* States a message between source and target. It follows the commands, so `tail` says when it is sent. */
+void migration_describe_across(const MigrationScene *scene, Side from, PillLook look,
+                               const char *tail);
+
 /* Draws the source and the target as boxes, and the migrating slot above its owner. */
 void migration_draw_cards(const MigrationScene *scene);
 /* Lays out the cells of the keys. To make room, it may hide the nodes' redirect rules (layout.has_rules). */

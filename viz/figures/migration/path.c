@@ -36,6 +36,8 @@ static void draw_message(const MigrationScene *scene, uint64_t seq, bool is_repl
     diagram_arrow(scene->diagram, seq, (Point[]){ends[is_reply], ends[!is_reply]}, 2,
                   (ArrowStyle){0});
     diagram_pill(scene->diagram, look, at);
+    migration_describe_across(scene, is_reply ? SIDE_TARGET : SIDE_SOURCE, look,
+                              "during that MIGRATE");
 }
 
 /* The messages of a single MIGRATE: the source sends RESTORE, and deletes its keys after the OK. */
@@ -79,6 +81,8 @@ static void draw_across(const MigrationScene *scene, Side from, float y, PillLoo
     diagram_arrow(scene->diagram, look.message, (Point[]){ends[from], ends[from == SIDE_SOURCE]}, 2,
                   (ArrowStyle){.is_dashed = look.kind == PILL_ASK});
     diagram_pill(scene->diagram, look, (Point){rect_center(middle).x, y});
+    migration_describe_across(scene, from, look,
+                              look.kind == PILL_REPLY ? "as the new owner" : "during that MIGRATE");
 }
 
 /* Draws a MIGRATE from the target back to the source, whose RESTORE gets an ASK. Returns false if there is none. */
@@ -130,9 +134,17 @@ static void draw_way(const MigrationScene *scene)
     diagram_arrow(scene->diagram, is_back, (Point[]){ends[is_back], ends[!is_back]}, 2,
                   (ArrowStyle){.color = scene->diagram->colors.text3,
                                .is_dashed = counts_held(&scene->keys.counts, SIDE_TARGET) == 0});
-    if (!model_reachable(model, hosts[SIDE_SOURCE], hosts[SIDE_TARGET]))
-        diagram_partition(scene->diagram,
-                          (Rect){cut.x - PARTITION_WIDTH / 2, cut.y - 20, PARTITION_WIDTH, 40});
+    const char *source = migration_name(scene, SIDE_SOURCE),
+               *target = migration_name(scene, SIDE_TARGET);
+    if (is_back)
+        description_add(&scene->diagram->description,
+                        (Statement){TOPIC_RESULT, target, "is told to move keys back to",
+                                    .object = source, .message = 1});
+    if (model_reachable(model, hosts[SIDE_SOURCE], hosts[SIDE_TARGET])) return;
+    diagram_partition(scene->diagram,
+                      (Rect){cut.x - PARTITION_WIDTH / 2, cut.y - 20, PARTITION_WIDTH, 40});
+    description_add_text(&scene->diagram->description, TOPIC_NETWORK,
+                         "The network between %s and %s is cut.", source, target);
 }
 
 #define COPIED_WIDTH 336.0f /* width needed for the longer text on how many keys the target has */
@@ -152,6 +164,10 @@ static void draw_total(const MigrationScene *scene, Point at, TextStyle style)
                         scene->keys.is_partial ? "+" : "", total == 1 ? "key" : "keys");
     snprintf(text + size, sizeof(text) - (size_t)size, " %s %s",
              is_copy && style.width > COPIED_WIDTH ? "copied to" : "on", target->name);
+    description_add_text(&scene->diagram->description, TOPIC_KEYS, "%s holds %s of %s%s %s.",
+                         target->name, count_text(counts->stored[SIDE_TARGET]).chars,
+                         scene->keys.is_partial ? "at least " : "", count_text(total).chars,
+                         total == 1 ? "key" : "keys");
     TextStyle whole = style;
     whole.width = 0;
     if (diagram_text_width(scene->diagram, whole, text) > style.width) text[size] = '\0';
@@ -195,6 +211,7 @@ static void draw_counts(const MigrationScene *scene)
         snprintf(text, sizeof(text), "%s %s %s", count_text(harmed).chars,
                  harmed == 1 ? "key" : "keys", lost > 0 ? "lost" : "at risk");
         diagram_flag(diagram, HOST_NONE, FLAG_WARNING, text, at, style.align);
+        description_add_text(&diagram->description, TOPIC_VERDICT, "A warning says \"%s\".", text);
     } else if (scene->prefix > 0) {
         style.color = diagram->colors.text3;
         style.size = TEXT_SIZE_SMALL;
@@ -235,6 +252,8 @@ static void draw_handover(const MigrationScene *scene)
     diagram_arrow(diagram, 0, points, count,
                   (ArrowStyle){.color = diagram_stroke(diagram, shard), .width = 4});
     diagram_label(diagram, at, style, "the owner changes");
+    description_add_text(&diagram->description, TOPIC_RESULT, "The owner changes from %s to %s.",
+                         migration_name(scene, SIDE_SOURCE), migration_name(scene, SIDE_TARGET));
 }
 
 /* Labels the slot if neither the source nor the target owns it: after a failover, or when no node claims it. */

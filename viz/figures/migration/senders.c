@@ -4,6 +4,7 @@
 #include "viz/figures/migration/orders.h"
 #include "viz/scene/request.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -28,6 +29,9 @@ static void draw_silence(const MigrationScene *scene, const Exchange *exchange,
                               .weight = WEIGHT_BOLD,
                               .color = scene->diagram->colors.danger_text},
                   "no reply");
+    description_add_text(&scene->diagram->description, TOPIC_EVENTS, "%s gets no reply from %s.",
+                         describe_host(scene->input->model, exchange->client),
+                         describe_host(scene->input->model, exchange->node));
 }
 
 /* --- places --- */
@@ -140,6 +144,10 @@ static void draw_map_note(const MigrationScene *scene, uint16_t slot, Rect scree
         return;
     bool is_updated = traffic_updates_map(scene->input, first->client, slot, first->sent);
     if (first->is_ask ? is_updated : !is_updated) return;
+    description_add_text(&scene->diagram->description, TOPIC_EVENTS, "After %s, the map of %s %s.",
+                         is_updated ? "MOVED" : "ASK",
+                         describe_host(scene->input->model, first->client),
+                         is_updated ? "is updated" : "does not change");
     const Rect *strips = scene->layout.strips;
     const char *note = is_updated ? "its map is updated" : "its map does not change";
     TextStyle style = {.align = ALIGN_CENTER, .color = scene->diagram->colors.text2};
@@ -166,8 +174,12 @@ static void draw_waiting(const MigrationScene *scene, Rect screen)
 {
     const MigrationLayout *layout = &scene->layout;
     float end = layout->is_portrait ? layout->middle.y + 2 : migration_draw_gate(scene) - 2;
+    description_add_text(&scene->diagram->description, TOPIC_RESULT, "%s waits for %s to reply.",
+                         describe_host(scene->input->model, scene->traffic.client),
+                         migration_name(scene, SIDE_SOURCE));
     for (uint32_t i = 0; i < scene->stream.waiting.count; i++) {
         Exchange shown = scene->stream.waiting.items[i];
+        migration_describe_exchange(scene, &shown);
         ExchangePlace place = place_at_side(scene, &shown, screen, layout->lane_y, 0);
         if (i > 0) {
             for (uint32_t k = 0; k < 3; k++) place.request[k] = place.reply[2 - k];
@@ -198,10 +210,16 @@ static void draw_client(const MigrationScene *scene)
         top.y -= MAP_SCREEN_HEIGHT / 2;
     }
     Rect screen = migration_draw_client(scene->diagram, model, client, slot, owner, top);
+    if (owner != HOST_NONE)
+        description_add_text(&scene->diagram->description, TOPIC_KEYS,
+                             "The map of %s assigns slot %u to %s.", describe_host(model, client),
+                             slot, describe_host(model, owner));
     for (uint32_t i = 0; i < requests->count; i++) {
         Exchange shown = requests->items[i];
         uint32_t number = 2 * i + 1;
-        if (migration_side(&scene->migration, shown.node) == SIDE_COUNT) {
+        bool is_third = migration_side(&scene->migration, shown.node) == SIDE_COUNT;
+        if (!is_third || layout->has_guest) migration_describe_exchange(scene, &shown);
+        if (is_third) {
             if (layout->has_guest) draw_third(scene, &shown, screen, number);
             continue;
         }
@@ -242,6 +260,9 @@ static Rect draw_laptop(const MigrationScene *scene, Point center, float height)
     Rect screen = {center.x - width / 2, center.y - height / 2, width, height};
     diagram_client(scene->diagram, look, screen);
     if (look.is_down)
+        description_add_text(&scene->diagram->description, TOPIC_NODES,
+                             "redis-cli has been killed.");
+    if (look.is_down)
         draw_line(&scene->diagram->list, (Point){screen.x + 10, center.y + 1},
                   (Point){rect_right(screen) - 10, center.y + 1},
                   stroke_solid(scene->diagram->colors.danger_text, 2.5f));
@@ -259,6 +280,7 @@ static void draw_operator(const MigrationScene *scene)
     if (scene->traffic.is_operator_down) return;
     for (uint32_t i = 0, number = 1; i < commands->count; i++) {
         Exchange command = abridged(scene, commands->items[i]);
+        migration_describe_exchange(scene, &command);
         ExchangePlace place =
             place_at_side(scene, &command, screen, center.y, is_numbered ? number : 0);
         if (!layout->is_portrait) {
@@ -288,6 +310,9 @@ static void draw_operator_below(const MigrationScene *scene)
         Point way[] = {{is_left ? screen.x - 8 : rect_right(screen) + 8, y},
                        {is_left ? layout->middle.x - 12 : rect_right(layout->middle) + 12, y}};
         diagram_arrow(scene->diagram, 2 * each->sent, way, 2, (ArrowStyle){0});
+        Exchange shown = abridged(scene, *each);
+        shown.has_reply = false;
+        migration_describe_exchange(scene, &shown);
     }
     diagram_pill(scene->diagram,
                  (PillLook){2 * command.sent, PILL_REQUEST, command.request, .align = ALIGN_CENTER,
@@ -313,6 +338,8 @@ static void draw_operator_beside(const MigrationScene *scene)
     Point way[] = {{rect_right(screen) + 6, center.y},
                    {x, center.y},
                    {x, is_up ? layout->middle.y + 2 : rect_bottom(layout->middle) - 2}};
+    command.has_reply = false;
+    migration_describe_exchange(scene, &command);
     float width = migration_fit_request(scene, &command, 0, screen.w + 52);
     diagram_arrow(scene->diagram, 2 * command.sent, way, 3, (ArrowStyle){0});
     diagram_pill(scene->diagram,

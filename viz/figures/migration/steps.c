@@ -89,4 +89,16 @@ void migration_draw_steps(const MigrationScene *scene)
     if (scene->migration.atomic) find_atomic(scene, row.steps);
     else find_classic(scene, row.steps);
     step_row_draw(scene->diagram, &row, scene->layout.steps);
+    bool is_latest = true;
+    for (uint32_t i = STEPS; i-- > 0;) {
+        Step step = row.steps[i];
+        if (step.state == STEP_AHEAD || (!is_latest && step.state != STEP_FAILED)) continue;
+        description_add_text(&scene->diagram->description, TOPIC_VERDICT,
+                             "The migration %s step %u, \"%s\".",
+                             step.state == STEP_FAILED ? "has failed at"
+                             : step.state == STEP_DONE ? "has completed"
+                                                       : "is at",
+                             i + 1, step.name);
+        is_latest = false;
+    }
 }

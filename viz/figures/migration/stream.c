@@ -64,6 +64,10 @@ void migration_stream_note(const MigrationScene *scene, Side side, char *note, s
     if (side == SIDE_SOURCE && stream->is_paused) {
         unsigned seconds =
             (unsigned)((scene->input->model->time - scene->migration.atomic->paused) / SIM_SEC);
+        description_add_text(&scene->diagram->description, TOPIC_NODES,
+                             seconds > 0 ? "%s has paused writes for %u s."
+                                         : "%s has paused writes.",
+                             migration_name(scene, side), seconds);
         if (is_wide && seconds > 0) snprintf(note, size, "paused for %u s", seconds);
         else snprintf(note, size, "%spaused", is_wide ? "writes " : "");
     } else if (side == SIDE_TARGET && stream->is_open && has_snapshot(scene)) {
@@ -94,6 +98,7 @@ static void draw_rows(const MigrationScene *scene, Side side)
     if (is_named && side == SIDE_TARGET && key->state[SIDE_SOURCE] == KEY_SHOWN && differs(key))
         look.state = KEY_STALE;
     DiagramObject *object = diagram_key(scene->diagram, look, row);
+    migration_describe_key(scene, look, look.name);
     if (key->is_imported[side] && key->is_new[side]) {
         object->entrance = ENTRANCE_FLY;
         object->origin = scene->stream.is_open ? rect_center(scene->layout.middle) : source;
@@ -110,6 +115,7 @@ static void draw_rows(const MigrationScene *scene, Side side)
                                    .is_stack = others > 1, .on = look.on},
                          (Rect){row.x, rect_bottom(row) + scene->grid.gap, row.w - 5, row.h});
     snprintf(object->value, sizeof(object->value), "%s", label);
+    migration_describe_key(scene, (KeyLook){host, .state = KEY_SHOWN}, label);
 }
 
 void migration_draw_values(const MigrationScene *scene)
@@ -124,10 +130,10 @@ static void draw_contents(const MigrationScene *scene, Point at, bool is_wide)
 {
     const MigrationKey *key = scene->stream.next;
     if (!key) {
-        if (scene->migration.atomic->gives == ATOMIC_GRANTS)
-            diagram_pill(scene->diagram,
-                         (PillLook){.kind = PILL_REPLY, .text = "grant", .align = ALIGN_CENTER},
-                         at);
+        PillLook grant = {.kind = PILL_REPLY, .text = "grant", .align = ALIGN_CENTER};
+        if (scene->migration.atomic->gives != ATOMIC_GRANTS) return;
+        diagram_pill(scene->diagram, grant, at);
+        migration_describe_across(scene, SIDE_SOURCE, grant, "at the end of the stream");
         return;
     }
     KeyLook look = {HOST_NONE, key->name.chars, .state = KEY_HIGHLIGHTED,
@@ -160,6 +166,10 @@ void migration_draw_stream(const MigrationScene *scene)
     else
         snprintf(status, sizeof(status), "%s",
                  is_snapshot ? "every key is copied" : "no change is left");
+    description_add_text(&diagram->description, TOPIC_KEYS,
+                         "The %s from %s to %s is labelled \"%s\".",
+                         is_snapshot ? "snapshot" : "stream", migration_name(scene, SIDE_SOURCE),
+                         migration_name(scene, SIDE_TARGET), status);
     if (scene->layout.is_portrait) {
         style.size = TEXT_SIZE_SMALL;
         diagram_label(diagram, rect_center(scene->layout.counts), style, "%s", status);
