@@ -177,10 +177,43 @@ static void draw_limit(Diagram *diagram, const Axis *axis, const Bars *bars)
     draw_line(&diagram->list, top, (Point){top.x, rect_bottom(axis->area)},
               stroke_dashed(diagram->colors.text, 3, 8, 6));
     top.y -= LABEL_HEIGHT / 2;
-    if (bars->goal.chars[0]) diagram_label(diagram, top, style, "goal: %s", bars->goal.chars);
-    else
-        diagram_label(diagram, top, style, "limit: %s%s", count_text((uint64_t)bars->limit).chars,
-                      axis->unit && axis->unit[0] == '%' ? "%" : "");
+    const DiagramObject *label =
+        bars->goal.chars[0] ? diagram_label(diagram, top, style, "goal: %s", bars->goal.chars)
+                            : diagram_label(diagram, top, style, "limit: %s%s",
+                                            count_text((uint64_t)bars->limit).chars,
+                                            axis->unit && axis->unit[0] == '%' ? "%" : "");
+    description_add_text(&diagram->description, TOPIC_RESULT, "A line marks the %s.", label->name);
+}
+
+/* States each value that has been reported, and which bars are the longest and the shortest. */
+static void describe_bars(Description *description, const Bars *bars, uint32_t series_count)
+{
+    char names[2][2 * OBJECT_TEXT_SIZE + 16], name[sizeof(names[0])];
+    double lowest = INFINITY, highest = -1;
+    uint32_t count = 0;
+    description_add_text(description, TOPIC_OVERVIEW, "This is a bar chart.");
+    for (uint32_t i = 0; i < BAR_SERIES_MAX && bars->stack[i].chars[0]; i++) {
+        snprintf(name, sizeof(name), "\"%s\"", bars->stack[i].chars);
+        description_add(description,
+                        (Statement){TOPIC_OVERVIEW, "Each bar", "adds up", .object = name});
+    }
+    for (uint32_t i = 0; i < bars->row_count * series_count; i++) {
+        const BarRow *row = &bars->rows[i / series_count];
+        const Bar *bar = &row->bars[i % series_count];
+        if (!bar->text.chars[0]) continue;
+        snprintf(name, sizeof(name), bars->series_count > 0 ? "\"%s\", \"%s\"" : "\"%s\"",
+                 row->label.chars, bars->series[i % series_count].chars);
+        description_add_text(description, TOPIC_EVENTS, "%s is %s.", name, bar->text.chars);
+        count++;
+        if (bar->value > highest) snprintf(names[0], sizeof(names[0]), "%s", name);
+        if (bar->value < lowest) snprintf(names[1], sizeof(names[1]), "%s", name);
+        highest = fmax(highest, bar->value);
+        lowest = fmin(lowest, bar->value);
+    }
+    if (count > 2 && highest > lowest)
+        description_add_text(description, TOPIC_RESULT,
+                             "No bar is longer than %s, and none is shorter than %s.", names[0],
+                             names[1]);
 }
 
 void bars_draw(Diagram *diagram, const Bars *bars, Rect area)
@@ -190,6 +223,7 @@ void bars_draw(Diagram *diagram, const Bars *bars, Rect area)
     if (bars->limit > 0) rect_take_top(&area, LABEL_HEIGHT);
     BarLayout layout = layout_of(diagram, bars, area);
     layout.axis.unit = bars->unit;
+    describe_bars(&diagram->description, bars, layout.series_count);
     chart_draw_axis(diagram, &layout.axis);
     if (bars->limit > 0) draw_limit(diagram, &layout.axis, bars);
     for (uint32_t i = 0; i < bars->row_count; i++) {

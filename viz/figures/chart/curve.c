@@ -70,6 +70,32 @@ static void draw_points(Diagram *diagram, const Bars *bars, const Plot *plot)
     }
 }
 
+/* States the first and the last point, and those at which the curve turns, changes its colour or leaves the goal. */
+static void describe_curve(Description *description, const Bars *bars, const char *x_name)
+{
+    const Bar *stated = NULL;
+    description_add_text(description, TOPIC_OVERVIEW, "This is a curve over \"%s\".", x_name);
+    for (uint32_t i = 0; i < bars->row_count; i++) {
+        const Bar *bar = bars->rows[i].bars,
+                  *next = i + 1 < bars->row_count ? bars->rows[i + 1].bars : NULL;
+        if (!bar->text.chars[0]) continue;
+        if (stated && next && next->text.chars[0] && next->is_harm == bar->is_harm &&
+            (next->value < bar->value) == (bar->value < stated->value) &&
+            (next->value > bars->limit) == (bar->value > bars->limit))
+            continue;
+        description_add_text(description, TOPIC_EVENTS, "It %s %s at %s.",
+                             !stated                      ? "starts with"
+                             : bar->value > stated->value ? "rises to"
+                             : bar->value < stated->value ? "falls to"
+                                                          : "stays at",
+                             bar->text.chars, bars->rows[i].label.chars);
+        stated = bar;
+    }
+    if (bars->limit > 0)
+        description_add_text(description, TOPIC_RESULT, "A line marks the goal: %s.",
+                             bars->goal.chars);
+}
+
 void chart_draw_curve(Diagram *diagram, const Bars *bars, const char *x_name, Rect area)
 {
     rect_take_top(&area, LABEL_HEIGHT);
@@ -96,4 +122,5 @@ void chart_draw_curve(Diagram *diagram, const Bars *bars, const char *x_name, Re
                       "goal: %s", bars->goal.chars);
     }
     draw_points(diagram, bars, &plot);
+    describe_curve(&diagram->description, bars, x_name);
 }

@@ -7,6 +7,7 @@
 #include "sim/base/assert.h"
 #include "sim/trace/record.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/diagram/numbers.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -14,6 +15,7 @@
 
 #define COLUMNS_MAX    48u
 #define GROUPS_MAX     (SHARD_HUES + 1) /* a colour per shard, and one for all other shards */
+#define CHANGES_MAX    4U               /* most rises and falls of one measure that are described */
 #define EVENTS_MAX     12u
 #define WINDOW_MAX     (120 * SIM_SEC) /* longest period shown without the option `since` */
 #define PANEL_HEIGHT   112.0f
@@ -24,11 +26,11 @@
 typedef enum Measure { THROUGHPUT, ERRORS, REDIRECTS, LATENCY, MEASURE_COUNT } Measure;
 
 static const struct {
-    const char *name, *heading, *unit;
-} measures[MEASURE_COUNT] = {{"throughput", "Requests a second", NULL},
-                             {"errors", "Errors a second", NULL},
-                             {"redirects", "Redirects a second", NULL},
-                             {"latency", "Median latency", "ms"}};
+    const char *name, *heading, *unit, *subject;
+} measures[MEASURE_COUNT] = {{"throughput", "Requests a second", NULL, "The throughput"},
+                             {"errors", "Errors a second", NULL, "The error rate"},
+                             {"redirects", "Redirects a second", NULL, "The redirect rate"},
+                             {"latency", "Median latency", "ms", "The median latency"}};
 
 typedef struct Column {
     double groups[GROUPS_MAX];    /* successful requests per second, by shard */
@@ -132,11 +134,75 @@ static void read_columns(Chart *self)
     self->redirects = total.moved + total.asked;
 }
 
+/* --- description --- */
+
+static double seconds_at(const Chart *self, SimTime time)
+{
+    return (double)clock_since(time, self->from) / (double)SIM_SEC;
+}
+
+/* Finds the columns at which a measure has come to rest, or turns, more than `least` away from the previous such column. */
+static uint32_t find_changes(const Chart *self, Measure measure, double least,
+                             uint32_t changes[COLUMNS_MAX])
+{
+    uint32_t count = 0;
+    double level = self->columns[0].values[measure];
+    for (uint32_t i = 1; i < self->past; i++) {
+        double value = self->columns[i].values[measure];
+        double onward = i + 1 < self->past ? self->columns[i + 1].values[measure] - value : 0;
+        if (fabs(value - level) <= least || (value > level ? onward : -onward) > least / 4)
+            continue;
+        changes[count++] = i;
+        level = value;
+    }
+    return count;
+}
+
+static void describe_column(const Chart *self, Measure measure, const char *verb, uint32_t column)
+{
+    description_add_text(
+        &self->diagram->description, TOPIC_EVENTS,
+        column > 0 ? "%s %s %s %s at %.1f s." : "%s %s %s %s.", measures[measure].subject, verb,
+        rounded_text(self->columns[column].values[measure]).chars,
+        measure == LATENCY ? "ms" : "a second", seconds_at(self, self->from + column * self->span));
+}
+
+/* States how a measure starts, its few large changes, and how it ends; or its range, if it has no or many changes. A
+* measure that is always 0 is left out. */
+static void describe_measure(const Chart *self, Measure measure)
+{
+    uint32_t changes[COLUMNS_MAX], stated = 0;
+    double lowest = INFINITY, most = 0;
+    for (uint32_t i = 0; i < self->past; i++) {
+        lowest = fmin(lowest, self->columns[i].values[measure]);
+        most = fmax(most, self->columns[i].values[measure]);
+    }
+    if (most <= 0) return;
+    uint32_t count = find_changes(self, measure, most / 6, changes);
+    if (count > CHANGES_MAX) count = find_changes(self, measure, most / 3, changes);
+    if (count == 0 || count > CHANGES_MAX) {
+        CountText low = rounded_text(lowest), high = rounded_text(most);
+        bool is_level = strcmp(low.chars, high.chars) == 0;
+        description_add_text(&self->diagram->description, TOPIC_EVENTS, "%s %s%s%s%s %s.",
+                             measures[measure].subject, is_level ? "stays at " : "varies between ",
+                             is_level ? "" : low.chars, is_level ? "" : " and ", high.chars,
+                             measure == LATENCY ? "ms" : "a second");
+        return;
+    }
+    describe_column(self, measure, "starts with", 0);
+    for (uint32_t i = 0; i < count; stated = changes[i++]) {
+        bool rises =
+            self->columns[changes[i]].values[measure] > self->columns[stated].values[measure];
+        describe_column(self, measure, rises ? "rises to" : "falls to", changes[i]);
+    }
+    if (stated + 1 < self->past) describe_column(self, measure, "ends with", self->past - 1);
+}
+
 /* --- drawing --- */
 
 static float x_of(const Chart *self, SimTime time)
 {
-    return axis_position(&self->time, (double)clock_since(time, self->from) / (double)SIM_SEC);
+    return axis_position(&self->time, seconds_at(self, time));
 }
 
 static Rect column_rect(const Chart *self, const Axis *axis, uint32_t index, double low,
@@ -208,6 +274,14 @@ static void draw_owners(const Chart *self, const Axis *axis)
         if (self->legend.h == 0)
             at.x += (diagram_node_width(self->diagram, look, GLYPH_SIZE) - GLYPH_SIZE) / 2;
         diagram_node(self->diagram, look, at, pitch - 6);
+        static const char *const times[2][2] = {
+            {"only in between", "at the end, but not at the start"},
+            {"at the start, but not at the end", "at the start and at the end"}};
+        bool starts = self->columns[0].groups[shown[i]] > 0,
+             ends = self->columns[self->past - 1].groups[shown[i]] > 0;
+        description_add(&self->diagram->description,
+                        (Statement){TOPIC_RESULT, look.name, "serves requests", "serve requests",
+                                    .tail = times[starts][ends]});
     }
 }
 
@@ -257,6 +331,7 @@ static void draw_total(const Chart *self, Measure measure, Point at)
     snprintf(text, sizeof(text), "%s %s%s", total > 0 ? count_text(total).chars : "no",
              measure == ERRORS ? "error" : "redirect", total == 1 ? "" : "s");
     diagram_label(diagram, at, style, "%s", text);
+    description_add_text(&diagram->description, TOPIC_RESULT, "The chart counts %s.", text);
     float x = at.x - diagram_text_width(diagram, style, text) - 24;
     if (is_harm) chart_draw_harm(diagram, (Rect){x - 14, at.y - 12, 26, 24});
     else if (measure == ERRORS) symbol_success(diagram, (Point){x, at.y}, 12);
@@ -343,6 +418,11 @@ static void draw_events(const Chart *self, Rect area)
         if (!has_label || (lasts && left >= free_from[last])) row = last;
         float y = area.y - 22 - (float)(last - row) * EVENT_ROW;
         diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, text.chars);
+        description_add_text(&diagram->description, TOPIC_KEYS,
+                             lasts ? "\"%s\" is marked from %.1f s to %.1f s."
+                                   : "\"%s\" is marked at %.1f s.",
+                             text.chars, seconds_at(self, event->from),
+                             seconds_at(self, event->to < now ? event->to : now));
         if (lasts) {
             float base = area.y + 2;
             Point bracket[] = {{x, base}, {x, base - 8}, {end, base - 8}, {end, base}};
@@ -419,4 +499,8 @@ void chart_draw_measures(Diagram *diagram, const FigureInput *input)
     choose_groups(&self);
     read_columns(&self);
     draw_panels(&self);
+    description_add_text(&diagram->description, TOPIC_OVERVIEW, "This is a chart over time.");
+    for (Measure measure = THROUGHPUT; measure < MEASURE_COUNT; measure++) {
+        if (self.shows[measure]) describe_measure(&self, measure);
+    }
 }

@@ -73,6 +73,11 @@ void chart_draw_percentiles(Diagram *diagram, const FigureInput *input)
     Axis axis = {
         .to = most, .step = axis_step(most / 5), .area = area, .is_vertical = true, .unit = "ms"};
     chart_draw_axis(diagram, &axis);
+    description_add_text(&diagram->description, TOPIC_RESULT,
+                         "Of 100 columns sorted by latency, the first is %.2f ms, the median %.2f "
+                         "ms, the 99th %.2f ms and the last %.2f ms.",
+                         (double)percentiles[0] / SIM_MS, (double)percentiles[49] / SIM_MS,
+                         (double)percentiles[98] / SIM_MS, (double)percentiles[99] / SIM_MS);
     diagram_label(diagram, (Point){area.x, rect_bottom(area) + 24}, (TextStyle){0}, "fastest");
     for (uint32_t i = 0; i < PERCENTILES; i++) draw_column(diagram, &axis, i + 1, percentiles[i]);
 }

@@ -50,5 +50,6 @@ void chart_picture_bars(Diagram *diagram, const FigureInput *input, TraceText ro
     TextStyle style = {.size = 28, .weight = WEIGHT_BOLD, .width = area.w};
     Rect heading = rect_take_top(&area, paragraph_wrap(diagram, style, title).height + 18);
     paragraph_label(diagram, (Point){heading.x, rect_center(heading).y - 4}, style, title);
+    description_add_text(&diagram->description, TOPIC_OVERVIEW, "The title is \"%s\".", title);
     if (bars.row_count > 0) bars_draw(diagram, &bars, area);
 }

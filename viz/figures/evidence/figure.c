@@ -4,6 +4,7 @@
 #include "sim/trace/narration/picture.h"
 #include "viz/draw/letters.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -246,6 +247,21 @@ static void draw_row(const Evidence *self, TraceText row, const bool *marks, Tex
     }
 }
 
+static void describe_line(const Evidence *self, const Line *line)
+{
+    char quoted[LINE_SIZE + 2], about[48] = "";
+    const char *host =
+        line->host == HOST_NONE ? NULL : describe_host(self->input->model, line->host);
+    snprintf(quoted, sizeof(quoted), "\"%.*s\"", (int)line->text.size, line->text.chars);
+    if (host) snprintf(about, sizeof(about), ", %s %s", line->is_heading ? "for" : "about", host);
+    if (line->is_heading)
+        description_add_text(&self->diagram->description, TOPIC_EVENTS,
+                             "A panel has the heading %s%s.", quoted, about);
+    else
+        description_add(&self->diagram->description,
+                        (Statement){TOPIC_EVENTS, "It", "reads", .object = quoted, .tail = about});
+}
+
 static void draw_line_of(const Evidence *self, const Line *line, Rect rect)
 {
     static const char error[] = "(error)"; /* as redis-cli prints it */
@@ -253,6 +269,7 @@ static void draw_line_of(const Evidence *self, const Line *line, Rect rect)
     bool marks[LINE_SIZE];
     find_marks(self->input->sentence, line->text, marks);
     FigureText name = figure_text(line->text);
+    describe_line(self, line);
     TextStyle style = self->style;
     style.weight = line->is_heading ? WEIGHT_BOLD : WEIGHT_MEDIUM;
     style.color = line->is_heading || line->is_named ? diagram->colors.text : diagram->colors.text2;

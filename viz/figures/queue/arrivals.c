@@ -6,6 +6,7 @@
 
 #include "viz/scene/exchanges.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #include <math.h>
 
@@ -93,6 +94,9 @@ void queue_draw_arrivals(Diagram *diagram, const FigureInput *input, Rect area)
                   "Dot: an arrival. Box: a waiting request.");
     SimSpan span = figure_span(input) > 0 ? figure_span(input) : SIM_MS;
     float height = area.h / LANES;
+    description_add_text(
+        &diagram->description, TOPIC_OVERVIEW,
+        "A timeline for each node shows the arrivals of requests, and how many of them wait.");
     for (uint32_t i = 0; i < count; i++) {
         Rect lane = rect_inset(rect_take_top(&area, height), 0, 6);
         Rect header = rect_take_top(&lane, 56);
@@ -100,14 +104,22 @@ void queue_draw_arrivals(Diagram *diagram, const FigureInput *input, Rect area)
         diagram_node(diagram, figure_node_look(input->model, nodes[i]), (Point){header.x + 26, y},
                      48);
         TraceText label;
-        if (figure_option(input, "labels", i, &label))
+        const char *name = describe_host(input->model, nodes[i]);
+        if (figure_option(input, "labels", i, &label)) {
             diagram_label(diagram, (Point){header.x + 66, y}, (TextStyle){.weight = WEIGHT_BOLD},
                           "%s", figure_text(label).chars);
+            description_add_text(&diagram->description, TOPIC_EVENTS, "%s is labelled \"%s\".",
+                                 name, figure_text(label).chars);
+        }
         Arrivals arrivals = read_arrivals(input, nodes[i]);
         Rect end = rect_take_right(&lane, 56);
         diagram_label(diagram, (Point){rect_center(end).x, rect_bottom(end) - 20}, small, "time");
         draw_piles(diagram, &arrivals, nodes[i], lane, span);
         SimSpan lasts = queue_duration(&arrivals);
+        if (lasts > 0)
+            description_add_text(&diagram->description, TOPIC_EVENTS,
+                                 "The queue at %s lasts %.2f ms.", name,
+                                 (double)lasts / (double)SIM_MS);
         if (lasts > 0)
             diagram_label(diagram, (Point){header.x + 200, y},
                           (TextStyle){.color = diagram->colors.danger_text}, "a queue for %.2f ms",

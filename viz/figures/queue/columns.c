@@ -88,6 +88,30 @@ static void draw_bank(const Queue *self, const NodeLoad *nodes, uint32_t count, 
               stroke_dashed(diagram->colors.text, 3, 8, 6));
 }
 
+/* States the mean, and each column; of many columns, only the highest and the lowest. */
+static void describe_columns(const Queue *self, uint32_t count)
+{
+    Description *description = &self->diagram->description;
+    const NodeLoad *nodes = self->load.rows;
+    uint32_t highest = 0, lowest = 0, limit;
+    for (uint32_t i = 0; i < count; i++) {
+        if (nodes[i].busy > nodes[highest].busy) highest = i;
+        if (nodes[i].busy < nodes[lowest].busy) lowest = i;
+    }
+    description_add_text(description, TOPIC_OVERVIEW,
+                         "A column shows how busy each node is, %.0f%% on average.",
+                         100 * self->load.busy);
+    if (count > QUEUE_ROWS_MAX)
+        description_add_text(description, TOPIC_EVENTS,
+                             "The highest and the lowest column follow.");
+    for (uint32_t i = 0; i < count; i++) {
+        if (count <= QUEUE_ROWS_MAX || i == highest || i == lowest)
+            queue_describe_node(self, &nodes[i], false);
+    }
+    if (figure_number(self->input, "limit", 100, &limit))
+        description_add_text(description, TOPIC_RESULT, "A line marks the limit: %u%%.", limit);
+}
+
 /* Draws each node's utilisation as a column. A narrow area gets two rows of them, if that makes room for the names. */
 void queue_draw_columns(const Queue *self)
 {
@@ -102,6 +126,7 @@ void queue_draw_columns(const Queue *self)
                   100 * load->busy, load->nodes == 1 ? "" : " on average");
     if (figure_is_portrait(self->input)) header = rect_take_bottom(&plot, QUEUE_HEADER - 8);
     queue_draw_total(self, header);
+    describe_columns(self, count);
     rect_take_left(&plot, is_narrow ? 0.8f * MARGIN : MARGIN);
     uint32_t named = (uint32_t)(plot.w / least_pitch(self));
     uint32_t first = is_narrow && count > named && count <= 2 * named ? (count + 1) / 2 : count;

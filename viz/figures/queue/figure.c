@@ -6,6 +6,7 @@
 #include "viz/figures/diagram/numbers.h"
 #include "viz/figures/queue/queue.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #include <math.h>
 
@@ -26,6 +27,8 @@ static void draw_owned_key(const Queue *self, HostId host, Rect place)
         FigureText name = figure_text(key);
         KeyLook look = {HOST_NONE, name.chars, .state = KEY_HIGHLIGHTED, .size = TEXT_SIZE_SMALL};
         diagram_key(self->diagram, look, place);
+        description_add_text(&self->diagram->description, TOPIC_KEYS, "%s is in a slot of %s.",
+                             name.chars, describe_host(self->input->model, host));
         return;
     }
 }
@@ -101,6 +104,11 @@ static void draw_rows(const Queue *self)
     if (is_shared)
         draw_machine(self, HOST_NONE,
                      rect_inset(area, 0, (area.h - pitch * count - FRAME_MARGIN) / 2));
+    if (is_shared || is_separate)
+        description_add_text(&diagram->description, TOPIC_NODES,
+                             is_shared ? "All nodes share one machine."
+                                       : "Each node has its own machine.");
+    queue_describe_latency(self);
     queue_draw_total(self, header);
     queue_draw_pill_size(self, pill_size, ALIGN_RIGHT);
     if (queue_shows(self, "latency") && self->load.latency > 0)

@@ -5,6 +5,7 @@
 #include "viz/figures/diagram/numbers.h"
 #include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -13,6 +14,7 @@
 #define CLIENT_WIDTH  120.0f
 #define CORES_MAX     8u    /* most cores drawn */
 #define CORE_LABELLED 60.0f /* the width of a core with room for a word */
+#define NAMES_MAX     8U    /* most nodes that one sentence of the description names */
 #define PILL_ROWS     4u
 
 bool queue_shows(const Queue *self, const char *part)
@@ -54,6 +56,47 @@ static FigureText busy_text(const Queue *self, const NodeLoad *node)
     return text;
 }
 
+void queue_describe_node(const Queue *self, const NodeLoad *node, bool has_rate)
+{
+    if (node->host == HOST_NONE) return;
+    FigureText busy = node->throughput > 0 && node->busy < 0.01 ? (FigureText){"under 1% busy"}
+                                                                : busy_text(self, node);
+    Text tail = {0};
+    if (has_rate && node->throughput > 0 && queue_shows(self, "throughput"))
+        text_append(&tail, " at %s requests a second", rounded_text(node->throughput).chars);
+    if (node->waiting >= 1)
+        text_append(&tail, ", with a queue of about %s", rounded_text(round(node->waiting)).chars);
+    else if (node->throughput > 0) text_append(&tail, ", with no queue");
+    description_add(&self->diagram->description,
+                    (Statement){TOPIC_EVENTS, describe_host(self->input->model, node->host), "is",
+                                "are each", busy.chars,
+                                .tail = text_chars(&tail) + (text_chars(&tail)[0] == ' ')});
+    text_deinit(&tail);
+}
+
+void queue_describe_all(const Queue *self, const char *verb, const char *plural, const char *object)
+{
+    Description *description = &self->diagram->description;
+    const Model *model = self->input->model;
+    if (self->load.nodes > NAMES_MAX) {
+        description_add_text(description, TOPIC_EVENTS, "The %u nodes %s %s.", self->load.nodes,
+                             plural, object);
+        return;
+    }
+    for (HostId host = 0; host < model->hosts.count; host++) {
+        if (figure_has_node(self->input, host))
+            description_add(description, (Statement){TOPIC_EVENTS, describe_host(model, host), verb,
+                                                     plural, .object = object});
+    }
+}
+
+void queue_describe_latency(const Queue *self)
+{
+    if (queue_shows(self, "latency") && self->load.latency > 0)
+        description_add_text(&self->diagram->description, TOPIC_RESULT, "The latency is %s.",
+                             rounded_span_text(self->load.latency).chars);
+}
+
 float queue_draw_clients(const Queue *self, float y)
 {
     Diagram *diagram = self->diagram;
@@ -77,6 +120,9 @@ float queue_draw_clients(const Queue *self, float y)
     if (self->load.clients > 0)
         diagram_label(diagram, at, style, "%s client%s", count_text(self->load.clients).chars,
                       self->load.clients == 1 ? "" : "s");
+    if (self->load.clients > 1)
+        description_add_text(&diagram->description, TOPIC_NODES, "%s stands for %s clients.",
+                             look.name, count_text(self->load.clients).chars);
     return rect_right(screen) + 16;
 }
 
@@ -99,6 +145,7 @@ void queue_draw_pills(const Queue *self, const NodeLoad *node, Rect rect, QueueH
     Stroke side = stroke_round(diagram->colors.text3, 3);
     DiagramObject *object = diagram_object(diagram, OBJECT_SHAPE, node->host, "queue");
     object->state = pills;
+    queue_describe_node(self, node, !self->is_side);
     object->bounds = rect;
     draw_line(&diagram->list, (Point){rect.x, rect.y}, is_upright ? lower : right, side);
     draw_line(&diagram->list, is_upright ? right : lower, corner, side);
@@ -184,6 +231,9 @@ void queue_draw_machine(const Queue *self, const NodeLoad *node, Rect card)
         draw_core(self, node, inside);
         return;
     }
+    description_add_text(&self->diagram->description, TOPIC_EVENTS,
+                         "%s has %u cores, and executes commands on only one.",
+                         describe_host(self->input->model, node->host), cores);
     float height = (inside.h - 10) / 2;
     Rect upper = rect_take_top(&inside, height), lower = rect_take_bottom(&inside, height);
     uint32_t drawn = cores < CORES_MAX ? cores : CORES_MAX, above = drawn > 2 ? 2 : 1;
@@ -272,6 +322,9 @@ void queue_draw_row_card(const Queue *self, const NodeLoad *node, Rect card)
 void queue_draw_total(const Queue *self, Rect header)
 {
     if (!queue_shows(self, "throughput")) return;
+    char rate[64];
+    snprintf(rate, sizeof(rate), "%s requests a second", rounded_text(self->load.throughput).chars);
+    queue_describe_all(self, "serves", "together serve", rate);
     const char *total = self->load.throughput > 0 ? "Total: about " : "Total: ";
     bool is_shared = self->is_side || figure_lists(self->input, "show", "utilisation");
     bool is_tight = is_shared && figure_is_narrow(self->input);

@@ -51,5 +51,11 @@ void queue_draw_machine(const Queue *self, const NodeLoad *node, Rect card);
 void queue_draw_row_card(const Queue *self, const NodeLoad *node, Rect card);
 /* Draws the total throughput at the right end of the header. */
 void queue_draw_total(const Queue *self, Rect header);
+/* States how busy a node is, how long its queue is, and its throughput if `has_rate` and the figure shows that. */
+void queue_describe_node(const Queue *self, const NodeLoad *node, bool has_rate);
+/* States something of all the figure's nodes together, such as "n1 and n2 / together serve / 9 requests a second". */
+void queue_describe_all(const Queue *self, const char *verb, const char *plural,
+                        const char *object);
+void queue_describe_latency(const Queue *self);
 
 #endif

@@ -41,7 +41,7 @@ static bool split(const FigureInput *input, FigureInput sides[2])
     return left != right;
 }
 
-static void draw_side(const Queue *self)
+static void draw_side(const Queue *self, const char *name)
 {
     Diagram *diagram = self->diagram;
     const Load *load = &self->load;
@@ -53,6 +53,7 @@ static void draw_side(const Queue *self)
     diagram_label(diagram, (Point){header.x, header.y + 26},
                   (TextStyle){.size = 24, .color = diagram->colors.text2}, "%u node%s", load->nodes,
                   load->nodes == 1 ? "" : "s");
+    queue_describe_all(self, "is", "form", name);
     queue_draw_total(self, header);
     for (uint32_t i = 0; i < load->row_count; i++) {
         const NodeLoad *node = &load->rows[i];
@@ -93,6 +94,7 @@ bool queue_draw_sides(Diagram *diagram, const FigureInput *input, Rect area)
     }
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "divider");
     draw_line(&diagram->list, from, to, stroke_solid(diagram->colors.line2, 2));
-    for (uint32_t i = 0; i < 2; i++) draw_side(&sides[i]);
+    for (uint32_t i = 0; i < 2; i++)
+        draw_side(&sides[i], i == 0 ? "the first cluster" : "the second cluster");
     return true;
 }

@@ -5,6 +5,7 @@
 #include "viz/figures/diagram/numbers.h"
 #include "viz/figures/diagram/paragraph.h"
 #include "viz/ui/rect.h"
+#include "viz/figures/input/describe.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -99,6 +100,9 @@ static void draw_replies(const Queue *self, const NodeLoad *node, Point from, Po
                          .color = self->diagram->colors.text2,
                          .size = TEXT_SIZE_SMALL};
         diagram_pill(self->diagram, look, point_on((Point[]){from, to}, 2, part));
+        description_add(&self->diagram->description,
+                        (Statement){TOPIC_RESULT, describe_host(self->input->model, node->host),
+                                    "keeps replying OK to", .object = "its clients"});
     }
 }
 
@@ -116,6 +120,17 @@ static void draw_followed(const Queue *self, const ClientEvent *event, const Pla
     PillLook look = {
         .kind = PILL_REPLY, .text = part < 0.9f ? "request" : "reply", .align = ALIGN_CENTER};
     diagram_pill(self->diagram, look, at);
+    const char *hosts[] = {describe_host(self->input->model, event->client),
+                           describe_host(self->input->model, event->operation.to)};
+    bool is_reply = part >= 0.9F;
+    description_add(&self->diagram->description,
+                    (Statement){TOPIC_RESULT, hosts[is_reply],
+                                is_reply ? "sends the reply to one marked request back to"
+                                         : "sends one marked request to",
+                                .object = hosts[!is_reply]});
+    if (passed >= took)
+        description_add_text(&self->diagram->description, TOPIC_RESULT,
+                             "That request has taken %s.", rounded_span_text(took).chars);
     char text[OBJECT_TEXT_SIZE];
     snprintf(text, sizeof(text), "latency of this request: %s",
              rounded_span_text(passed < took ? passed : took).chars);
@@ -147,6 +162,7 @@ void queue_draw_single(const Queue *self)
                                      node->busy > 0.95 ? diagram->colors.danger_text : COLOR_NONE),
                       "latency: %s", rounded_span_text(self->load.latency).chars);
     queue_draw_machine(self, node, places.card);
+    queue_describe_latency(self);
     diagram_arrow(diagram, 0, places.entry, 2, (ArrowStyle){0});
     diagram_arrow(diagram, 0, places.exit, 2, (ArrowStyle){0});
     diagram_arrow(diagram, 0, places.back, 3, (ArrowStyle){.color = diagram->colors.text2});
