@@ -83,7 +83,7 @@ static bool show_step(App *app, const Options *options, Error *err)
     return true;
 }
 
-static bool show_beat(App *app, const Options *options, Error *err)
+static bool show_beat(App *app, Options *options, Error *err)
 {
     const LessonScreen *screen = &app->lesson.screen;
     if (!lesson_show(app, options->beat > 0 ? options->beat - 1 : 0)) {
@@ -99,9 +99,11 @@ static bool show_beat(App *app, const Options *options, Error *err)
         return true;
     if (screen->failure) return error_set(err, "%s", screen->failure);
     cli_describe_missing_beat(options->file, options->last_beat, screen->beats.count, err);
-    if (options->render || screen->course.number == 0) return false;
+    if (screen->beats.count == 0) return false;
     report_warning(err->text); /* the lesson may have had this beat in an earlier version */
-    lesson_go_to(app, 0);
+    options->last_beat = screen->beats.count;
+    if (options->beat > options->last_beat) options->beat = options->last_beat;
+    lesson_go_to(app, options->beat - 1);
     return true;
 }
 

@@ -29,10 +29,9 @@ EXPORT uint32_t page_beat(void)
 EM_JS(bool, js_is_click, (void),
       { return Boolean(globalThis.event && globalThis.event.type == "pointerup"); });
 
-/* Shows a lesson's beat (from 1) or its closing page; the first beat if the number is too large, except for
- * BEAT_LAST. A run without beats
- * opens on the run screen instead, at that step. Returns the number of the lesson's beats that are known so far, or 0 if
- * a warning about looking ahead is shown instead. */
+/* Shows a lesson's beat (from 1) or its closing page; its last beat if the number is too large, except for
+ * BEAT_LAST. A run without beats opens on the run screen instead, at that step. Returns the number of the lesson's
+ * beats that are known so far, or 0 if a warning about looking ahead is shown instead. */
 EXPORT uint32_t page_show_beat(uint32_t beat)
 {
     App *app = web_app();
@@ -46,7 +45,7 @@ EXPORT uint32_t page_show_beat(uint32_t beat)
         else if (page_beat() == 0) run_play_step(app, 0);
     } else if (screen->beats.count > 0 && beat > screen->beats.count + 1 && beat != BEAT_LAST &&
                !screen->failure) {
-        lesson_go_to(app, 0);
+        lesson_go_to(app, screen->beats.count - 1);
     }
     web_restart_clock();
     return screen->warning.chars[0] ? 0 : screen->beats.count;

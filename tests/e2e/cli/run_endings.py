@@ -239,7 +239,7 @@ class RunEndings(unittest.TestCase):
     def test_a_moment_after_the_end_is_reported(self) -> None:
         self.check("page lesson.lua --player ./ --beat 3", 0)
         self.check("page lesson.lua --player ./ --beat 4", 0, "lesson.lua has 3 beats")
-        self.check("render lesson.lua --beat 4 " + IMAGE, 2, "lesson.lua has 3 beats")
+        self.check("render lesson.lua --beat 4 " + IMAGE, 0, "lesson.lua has 3 beats")
         self.check("page new.trace --player ./ --from 9", 0, "--from is after the end")
         self.check("render new.trace --at 9 " + IMAGE, 0, "--at is after the end")
 

@@ -103,7 +103,7 @@ export async function testKeyboard(setup: Setup): Promise<void> {
   await tab.checkAccessibility("the end card in the light theme");
   await page.evaluate(() => location.assign("#beat=99"));
   await page.getByText("There is no beat 99: this lesson has 4.").waitFor();
-  await says(page, /Three primaries share/);
+  await isAt(page, 4);
 
   // With motion, the first key press only finishes it.
   await page.emulateMedia({ reducedMotion: "no-preference" });

@@ -55,7 +55,7 @@ async function testHost(setup: Setup, site: string): Promise<void> {
     await page.locator(".continue").tap();
     await isAt(page, 2);
     await page.evaluate(() => location.assign("#beat=999"));
-    await isAt(page, 1);
+    await page.getByText("There is no beat 999").waitFor();
     await page.keyboard.press("End");
     await page.locator(".lesson.end").waitFor();
     await leaveLesson(page);
