@@ -71,6 +71,26 @@ static bool begins_with_folded(TraceText text, const char *words)
 
 typedef bool BeatMatcher(TraceText text, const char *words);
 
+/* A sentence of a released lesson that has since been reworded or removed. */
+typedef struct Alias {
+    const char *released;
+    const char *successor; /* the opening words of the beat that the sentence selects now */
+} Alias;
+
+static const Alias aliases[] = {
+#include "viz/course/aliases.def"
+};
+
+static bool is_quoted(TraceText text, const char *words, BeatMatcher *matches)
+{
+    for (size_t i = 0; i < ARRAY_LENGTH(aliases); i++) {
+        if (begins_with(text, aliases[i].successor) &&
+            matches(trace_text(aliases[i].released), words))
+            return true;
+    }
+    return matches(text, words);
+}
+
 static TraceText text_of(const TraceRecord *record)
 {
     if (record->type == TRACE_SAY) return record->u.SAY.text;
@@ -86,12 +106,13 @@ static void take_beat(Part *part, const TraceRecord *record, BeatMatcher *matche
         return;
     }
     part->last = part->scan.count - 1;
-    if (!part->has_begun && matches(text_of(record), part->from)) {
+    if (!part->has_begun && is_quoted(text_of(record), part->from, matches)) {
         part->has_begun = true;
         part->first = part->last;
         part->begin = record->seq;
     }
-    part->has_last |= part->has_begun && part->to[0] && matches(text_of(record), part->to);
+    part->has_last |=
+        part->has_begun && part->to[0] && is_quoted(text_of(record), part->to, matches);
 }
 
 static bool read_beats(Part *part, const Trace *trace, BeatMatcher *matches)

@@ -1,7 +1,7 @@
 /* part.h -- A Part is the range of a lesson's beats that an entry of a course file selects (docs/howto/site.md).
  *
  * The entry names its first and last beat by their opening words, and not by number, so that it stays right when the
- * lesson gets a new beat. */
+ * lesson gets a new beat. The released words of a beat that has changed keep working (aliases.def). */
 #ifndef COURSE_PART_H
 #define COURSE_PART_H
 
