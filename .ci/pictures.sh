@@ -68,7 +68,7 @@ END
     "$slotscope" fork 9 --at 15s --until 28s --do 'c.n2:kill()' -o "$folder/futures.png"
     "$slotscope" plot "$folder/careful.lua" "$folder/careless.lua" --title "Two ways to restart six nodes" --size 1280x720 -o "$folder/plot.png"
 
-    for each in 01:7 02:12 03:8 04:3 05:3 06:8 07:3 08:8 09:10 10:6 11:8 12:10 13:9 14:11 22:6 15:14 16:15 17:7 18:17 19:11 20:10 23:6 21:11 24:12; do # lesson:beat
+    for each in 01:7 02:12 03:8 04:3 05:3 06:8 07:3 08:8 09:10 10:6 11:8 12:10 13:9 14:11 22:6 15:14 16:12 17:7 18:17 19:11 20:10 23:6 21:11 24:12; do # lesson:beat
         "$slotscope" render "$lessons/${each%:*}"-*.lua --beat "${each#*:}" --size 1280x720 -o "$folder/lesson-${each%:*}.png"
         publish "lesson-${each%:*}" 1280
     done

@@ -102,6 +102,25 @@ static void write_past(const Trace *trace, Moment moment, ByteWriter *bytes)
     trace_destroy(copy);
 }
 
+/* Nodes are sampled only while a queue figure is selected. A question that selects one without letting its load run
+ * would stand beside idle nodes, or beside the load of the previous beat. */
+static void check_question_load(Checker *checker, uint32_t index)
+{
+    const App *app = checker->app;
+    const Beat *beat = &app->lesson.screen.beats.items[index];
+    TraceRecord record;
+    if (beat->figure == 0 || (index > 0 && beat[-1].figure == beat->figure)) return;
+    trace_get(app->source.trace, beat->figure, &record);
+    if (record.u.FIGURE.kind != FIGURE_QUEUE) return;
+    Records samples =
+        records_between(&app->index.records, TRACE_LOAD_SAMPLED, beat->figure, beat->begin.seq);
+    while (records_take_last(&samples, &record)) {
+        if (record.u.LOAD_SAMPLED.executed > 0) return;
+    }
+    report(checker, "the question's figure appears before its load; keep the previous figure, or "
+                    "run the load backstage after this one");
+}
+
 /* Checks that the unanswered question, which the caller has drawn, looks and reads the same in a trace that
  * ends there. */
 void check_question(Checker *checker, uint32_t beat)
@@ -111,6 +130,7 @@ void check_question(Checker *checker, uint32_t beat)
     ByteWriter bytes = {0};
     Text open = {0}, stated = {0}, stated_then = {0};
     Error err = {{0}};
+    check_question_load(checker, beat);
     draw_dump(&app->lesson.screen.surface.figure, &open);
     description_write(&app_still(checker->app)->description, " ", &stated);
     write_past(app->source.trace, app->lesson.screen.beats.items[beat].begin, &bytes);

@@ -25,7 +25,8 @@ static const char *const terms[COURSE_NUMBER_MAX + 1][20] = {
     /* 20-hash-tags-and-limits */
     [20] = {"transaction", "key schema"},
     /* 05-birth-of-a-cluster */
-    [5] = {"redis.conf", "redis-cli", "node ID", "MEET", "slot coverage", "CLUSTERDOWN"},
+    [5] = {"redis.conf", "redis-cli", "node ID", "MEET", "slot coverage|full coverage",
+           "CLUSTERDOWN"},
     /* 06-the-mesh-and-the-rumour */
     [6] = {"link", "cluster bus", "mesh", "heartbeat", "gossip"},
     /* 08-primaries-and-replicas */
@@ -39,7 +40,7 @@ static const char *const terms[COURSE_NUMBER_MAX + 1][20] = {
     /* 10-who-may-vote */
     [10] = {"majority quorum"},
     /* 16-rolling-restart */
-    [16] = {"rolling restart", "persistence", "manual failover", "planned handover"},
+    [16] = {"rolling restart", "persistence", "manual failover", "offset", "planned handover"},
     /* 11-split-brain */
     [11] = {"network partition|partition", "minority side", "majority side", "split-brain"},
     /* 12-healing-epochs-factions */
@@ -61,7 +62,7 @@ static const char *const terms[COURSE_NUMBER_MAX + 1][20] = {
     /* 18-the-operator */
     [18] = {"operator", "control loop"},
     /* 19-millions-and-the-bill */
-    [19] = {"utilisation", "tail latency", "headroom"},
+    [19] = {"utilisation", "median", "tail latency", "headroom"},
 };
 
 /* The tour and the lecture assume that their audience has used a database, and so knows these terms. */

@@ -149,7 +149,7 @@ static void released_quotations_and_questions_still_fit(void)
     char *file = script_read_file("tests/released/beats.txt", &size), *heading = NULL;
     Sentences released = {0};
     CU_ASSERT_PTR_NOT_NULL_FATAL(file);
-    for (char *line = file, *end; (end = strchr(line, '\n')) != NULL; line = end + 1) {
+    for (char *line = file, *end; line && (end = strchr(line, '\n')) != NULL; line = end + 1) {
         *end = '\0';
         if (strncmp(line, "== ", 3) != 0) {
             array_push(NULL, &released, line);

@@ -16,8 +16,8 @@ claim("Even with persistence, a restarted primary refuses requests", function()
   wait "800ms"
   return find "n1":call "DBSIZE" > 0 and find "n1":state() == "fail"
 end)
-claim("The delayed copy takes *n4* to the same offset", function()
-  wait "65ms"
+claim("waits until the copy brings it to the same offset", function()
+  wait "123ms"
   return find "n4":offset() == find "n1":offset()
 end)
 claim("Only then does *%s* ask for votes.", function(node)
@@ -32,7 +32,7 @@ claim("The copy starts after 5 s", function()
   return last_of(copies, "n4").full and last_of(copies, "n4").time > last_of(started, "n4").time + "4s" and find "n4":replication() == "connected"
 end)
 claim("Only now does *n1* restart, as a replica", function() return find "n1":conf():find "myself,slave" end)
-claim("but none is lost, and none fails.", function()
+claim("Handovers avoid both.", function()
   local loop, file, careful = find "loop", find "file", find "careful"
   local early = 0   -- the client wrote 30 keys before the first restart
   for _, write in ipairs(loop:ledger().writes) do early = early + (tonumber(write.key:match "%d+$") <= 30 and 1 or 0) end

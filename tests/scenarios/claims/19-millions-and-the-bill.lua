@@ -48,8 +48,11 @@ claim("moves a quarter of the slots to it.", function() return find("n4"):slots(
 claim("The average stays %s, but *%s* is overloaded.", function(mean, owner)
   return mean == "79%" and owner == owner_of "likes:1" and peaks.even > 175000 and find("even").p99 < duration "2ms"
 end)
-claim("The p99 shows it.", function() return find("skewed").p99 > duration "50ms" and peaks.skewed < peaks.even end)
-claim("If *%s* keeps only the counter's slot,", function(owner) return owner == owner_of "likes:1" and 150000 / 3 < 0.9 * CAPACITY end)
+claim("the p99 misses our goal by far.", function() return find("skewed").p99 > duration "50ms" and peaks.skewed < peaks.even end)
+claim("must fit into the %s that the counter leaves", function(room)
+  local rest = 0.9 - 30000 / CAPACITY
+  return room == ("%.0f%%"):format(100 * rest) and math.ceil(150000 / CAPACITY / rest) == 8
+end)
 
 answer("What does the latency do?", function() return find("extra").p99 > duration "10ms" and "It keeps rising" end)
 answer("How long does its queue last?", function()
