@@ -412,7 +412,7 @@ static void messages_name_their_facts(void)
     CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 15), "n6, epoch 12"));
     bench_close(&bench);
     open_file(&bench, "scenarios/lessons/05-birth-of-a-cluster.lua");
-    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 8), "n3's ID, address"));
+    CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 7), "n3's ID, address"));
     bench_close(&bench);
     open_file(&bench, "scenarios/lessons/15-add-and-remove-nodes.lua");
     CU_ASSERT_TRUE(still_has_text(still_of_beat(&bench, 9), "from n"));
@@ -429,7 +429,16 @@ static void a_ping_leaves_its_sender_a_stranger(void)
     CU_ASSERT(still_has_text(still_of_beat(&bench, 4), "MEET: add me"));
     const Diagram *still = still_of_beat(&bench, 6);
     CU_ASSERT(still_has_text(still, "n3 is a stranger") && !still_has_text(still, "not trusted"));
-    still = still_of_beat(&bench, 7);
+    bench_close(&bench);
+    bench_open(&bench, "local c = cluster { primaries = 3 } c.n1:meet(c.n2) wait '1s'\n"
+                       "for _, kind in ipairs { 'PING', 'PONG' } do\n"
+                       "  delay_message { from = c.n1, to = c.n2, kind = kind, by = '6s' } end\n"
+                       "c.n1:meet(c.n3) wait '10ms'\n"
+                       "figure { 'gossip', c, show = { 'lists', 'ids', 'strangers' } }\n"
+                       "beat 'A PING.' wait_until(function()\n"
+                       "  return c.n3:sees(c.n2) and c.n3:sees(c.n2).connected end, '30s')\n"
+                       "wait '10ms'\n");
+    still = still_of_beat(&bench, 1);
     CU_ASSERT(still_has_text(still, "stranger") && still_has_text(still, "PING: not trusted"));
     bench_close(&bench);
     bench_open(&bench, "local c = cluster { primaries = 3 }\n"
