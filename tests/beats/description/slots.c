@@ -375,12 +375,13 @@ typedef struct Plan {
     bool has_ended;
 } Plan;
 
-static void read_plan(const Sentence *sentence, Plan *plan)
+/* Reads the last operation that has a plan. Returns the record at which it ended; 0 if there is none, and
+ * UINT64_MAX while it runs. */
+static uint64_t read_operation(const Sentence *sentence, Plan *plan)
 {
     Records records = sentence_records(sentence, TRACE_OPERATION_PLAN);
     TraceRecord record;
-    memset(plan, 0, sizeof(*plan));
-    if (!records_take_last(&records, &record)) return;
+    if (!records_take_last(&records, &record)) return 0;
     uint32_t operation = record.u.OPERATION_PLAN.operation;
     Text text = {0};
     do {
@@ -406,20 +407,44 @@ static void read_plan(const Sentence *sentence, Plan *plan)
             bitset_add(plan->moved, record.u.OPERATION_MOVED.slot);
     }
     for (records = sentence_records(sentence, TRACE_OPERATION_ENDED);
-         records_take_last(&records, &record);)
-        plan->has_ended |= record.u.OPERATION_ENDED.operation == operation;
+         records_take_last(&records, &record);) {
+        plan->has_ended = record.u.OPERATION_ENDED.operation == operation;
+        if (plan->has_ended) return record.seq;
+    }
+    return UINT64_MAX;
+}
+
+/* An atomic migration that a single command has started after record `after` has no operation. */
+static void read_atomic(const Sentence *sentence, uint64_t after, Plan *plan)
+{
+    Records records = sentence_records(sentence, TRACE_ATOMIC_MIGRATION);
+    const TraceATOMIC_MIGRATION *step = NULL;
+    TraceRecord record;
+    while (!step && records_take_last(&records, &record) && record.seq > after) {
+        if (!record.u.ATOMIC_MIGRATION.importing) step = &record.u.ATOMIC_MIGRATION;
+    }
+    if (!step) return;
+    memset(plan, 0, sizeof(*plan));
+    memcpy(plan->planned, bitpool_words(sentence->state->slots, step->slots),
+           sizeof(plan->planned));
+    if (step->step == ATOMIC_DONE) memcpy(plan->moved, plan->planned, sizeof(plan->moved));
+    plan->has_ended = step->step >= ATOMIC_DONE;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        plan->pairs[slot][0] = record.host;
+        plan->pairs[slot][1] = state_host_of(sentence->state, step->peer);
+    }
+}
+
+static void read_plan(const Sentence *sentence, Plan *plan)
+{
+    memset(plan, 0, sizeof(*plan));
+    read_atomic(sentence, read_operation(sentence, plan), plan);
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (!bitset_has(plan->planned, slot)) continue;
         SlotsId own = state_own_entry(sentence->state, plan->pairs[slot][1])->slots;
         if (bitset_has(plan->moved, slot) ||
             bitpool_has(sentence->state->slots, own, (uint16_t)slot))
             bitset_add(plan->arrived, slot);
-        HostId source =
-            plan->pairs[slot][0]; /* it keeps a slot that went to a target which then crashed */
-        if (source != HOST_NONE &&
-            bitpool_has(sentence->state->slots, state_own_entry(sentence->state, source)->slots,
-                        (uint16_t)slot))
-            bitset_remove(plan->moved, slot);
     }
 }
 
