@@ -1,6 +1,7 @@
 /* arrows.c -- routes and labels the arrows of the election figure; see arrows.h. */
 #include "viz/figures/election/arrows.h"
 
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -244,6 +245,7 @@ void arrows_draw_ballot(Diagram *diagram, Arrow arrow, Point at)
     DiagramObject *object = diagram_object(diagram, OBJECT_PILL, arrow.from, "V");
     object->entrance = ENTRANCE_TRAVEL;
     object->state = PILL_REPLY;
+    object->message = arrow.message;
     object->bounds = (Rect){at.x - DIAMOND_RADIUS, at.y - DIAMOND_RADIUS, 2 * DIAMOND_RADIUS,
                             2 * DIAMOND_RADIUS};
     Color fill = arrow.kind == ARROW_VOTE ? colors->text : colors->text2;
@@ -297,7 +299,30 @@ static bool is_broadcast(Arrow arrow)
     return arrow.kind == ARROW_FAIL || arrow.kind == ARROW_REQUEST;
 }
 
-void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room)
+void arrows_describe(Diagram *diagram, const FigureInput *input, Arrow arrow)
+{
+    static const char *const words[][3] = {
+        [ARROW_UNANSWERED] = {"sends a PING to", "send a PING to", ", without a reply"},
+        [ARROW_REPORT] = {"sends a failure report to", "send a failure report to", ""},
+        [ARROW_FAIL] = {"sends FAIL to", "send FAIL to", ""},
+        [ARROW_REQUEST] = {"asks", "ask", "for a vote"},
+        [ARROW_REFUSED] = {"is refused a vote by", "are refused a vote by", ""},
+        [ARROW_VOTE_SENT] = {"sends a vote to", "send a vote to", ", which has not counted it"},
+        [ARROW_VOTE] = {"has voted for", "have voted for", ""}};
+    const char *const *word = words[arrow.kind];
+    /* Votes are results, so that they merge with the statements of the quorum meter. */
+    Relation relation = {arrow.kind >= ARROW_REFUSED ? TOPIC_RESULT : TOPIC_EVENTS,
+                         arrow.from,
+                         word[0],
+                         word[1],
+                         arrow.to,
+                         arrow.message};
+    if (arrow.kind == ARROW_REQUEST && arrow.epoch > 0)
+        relation_state_with(diagram, input, relation, "%s in epoch %" PRIu64, word[2], arrow.epoch);
+    else relation_state_with(diagram, input, relation, "%s", word[2]);
+}
+
+void arrows_draw(Diagram *diagram, const FigureInput *input, Arrows *arrows, Rect room)
 {
     Path paths[ARROWS_MAX];
     RouteLane lanes[LANE_COUNT] = {0};
@@ -309,7 +334,10 @@ void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room)
     }
     arrows->count = kept;
     for (uint32_t i = 0; i < arrows->count; i++) adjust_path(diagram, arrows, paths, i);
-    for (uint32_t i = 0; i < arrows->count; i++) draw_shaft(diagram, arrows->items[i], &paths[i]);
+    for (uint32_t i = 0; i < arrows->count; i++) {
+        draw_shaft(diagram, arrows->items[i], &paths[i]);
+        arrows_describe(diagram, input, arrows->items[i]);
+    }
     for (uint32_t i = 0; i < arrows->count; i++) {
         if (!is_broadcast(arrows->items[i])) draw_label(diagram, arrows, paths, i);
     }

@@ -3,7 +3,7 @@
 #ifndef ELECTION_ARROWS_H
 #define ELECTION_ARROWS_H
 
-#include "viz/figures/diagram/vocabulary.h"
+#include "viz/figures/input/input.h"
 
 #define ARROWS_MAX 12u /* most arrows in an election figure; others are left out */
 
@@ -37,8 +37,10 @@ typedef struct Arrows {
 /* Adds the arrow if the diagram has both of its nodes. */
 void arrows_add(Arrows *arrows, const Diagram *diagram, Arrow arrow);
 /* Draws the arrows, after removing those for which every route would cross a node or a text. */
-void arrows_draw(Diagram *diagram, Arrows *arrows, Rect room);
+void arrows_draw(Diagram *diagram, const FigureInput *input, Arrows *arrows, Rect room);
 void arrows_draw_ballot(Diagram *diagram, Arrow arrow, Point at);
+/* Adds the message to the figure's description. */
+void arrows_describe(Diagram *diagram, const FigureInput *input, Arrow arrow);
 
 /* Whether the rectangle meets no node, text or partition of the diagram. */
 bool arrows_have_room(const Diagram *diagram, Rect rect);

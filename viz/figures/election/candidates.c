@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/figures/election/meters.h"
 #include "viz/figures/election/protocol.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -114,6 +115,9 @@ static void draw_frames(const Race *self)
     Rect row = self->row;
     form_frames(self->diagram, (Rect){row.x + self->pitch, row.y - 22, width, row.h + 28},
                 (Rect){rect_right(row) - width, row.y - 12, width, row.h + 28});
+    description_add_text(&self->diagram->description, TOPIC_VERDICT,
+                         "Any two quorums of %u overlap, because there are only %u voters.",
+                         self->quorum, self->count);
 }
 
 static void draw_voter(const Race *self, uint32_t index)
@@ -127,10 +131,12 @@ static void draw_voter(const Race *self, uint32_t index)
     TraceRecord vote = last_record(self, TRACE_VOTE_GRANTED, host);
     HostId chosen = vote.seq ? figure_host_of(model, vote.u.VOTE_GRANTED.candidate) : HOST_NONE;
     if (chosen == HOST_NONE) {
-        if (model->hosts.items[host].worst_flag == FLAG_FAIL)
-            diagram_flag(diagram, host, FLAG_HARM, "FAIL", note, ALIGN_CENTER);
+        if (model->hosts.items[host].worst_flag != FLAG_FAIL) return;
+        diagram_flag(diagram, host, FLAG_HARM, "FAIL", note, ALIGN_CENTER);
+        relation_state_flag(diagram, self->input, host, "FAIL");
         return;
     }
+    arrows_describe(diagram, self->input, (Arrow){ARROW_VOTE, host, chosen, 0, 0});
     char text[OBJECT_TEXT_SIZE];
     snprintf(text, sizeof(text), "%s %s", self->pitch > 130 ? "voted:" : "for",
              form_name(self->input, chosen));
@@ -158,6 +164,8 @@ static void draw_message(const Race *self, const Candidate *candidate, uint32_t 
     Point bend = {port.x, port.y + candidate->outward * self->size * 0.56f};
     Point rim = point_between(candidate->at, bend,
                               (self->size / 2 + 8) / point_distance(candidate->at, bend));
+    arrow.epoch = 0; /* the epoch is shown once, beside the candidate */
+    if (candidate->election.seq) arrows_describe(diagram, self->input, arrow);
     if (arrow_is_vote(arrow)) {
         diagram_arrow(diagram, arrow.message, (Point[]){port, bend, rim}, 3, (ArrowStyle){0});
         arrows_draw_ballot(diagram, arrow, bend);
@@ -174,6 +182,7 @@ static void draw_message(const Race *self, const Candidate *candidate, uint32_t 
         symbol_error(diagram, bend, 13);
     } else if (is_cut) {
         diagram_partition(diagram, (Rect){bend.x - 20, bend.y - 20, PARTITION_WIDTH, 40});
+        relation_state_cut(diagram, self->input, candidate->host, voter, 0);
     }
 }
 
@@ -190,6 +199,22 @@ static void draw_copy(const Race *self, HostId host, Point left)
     diagram_key(self->diagram,
                 (KeyLook){host, key.chars, NULL, value.chars, KEY_SHOWN, .size = TEXT_SIZE_LABEL},
                 (Rect){left.x, left.y - KEY_HEIGHT / 2, COPY_WIDTH, KEY_HEIGHT});
+}
+
+static void describe_candidate(const Race *self, const Candidate *candidate, bool has_won)
+{
+    Relation relation = {TOPIC_KEYS, candidate->host,
+                         has_won ? "has won the election" : "has asked for votes",
+                         "have asked for votes", .object = HOST_NONE};
+    if (figure_lists(self->input, "hide", "epochs"))
+        relation_state(self->diagram, self->input, relation);
+    else
+        relation_state_with(self->diagram, self->input, relation, "in epoch %" PRIu64,
+                            candidate->election.u.ELECTION_STARTED.epoch);
+    relation = (Relation){TOPIC_VERDICT, candidate->host, "has been given", "have each been given",
+                          .object = HOST_NONE};
+    relation_state_with(self->diagram, self->input, relation, "%u of %u votes, and a quorum is %u",
+                        candidate->votes, self->count, self->quorum);
 }
 
 static void draw_candidate(const Race *self, const Candidate *candidate)
@@ -210,6 +235,12 @@ static void draw_candidate(const Race *self, const Candidate *candidate)
         diagram_label(diagram, left, style, "waits %.2f s",
                       (double)delay.u.ELECTION_DELAYED.delay / SIM_SEC);
     else diagram_label(diagram, left, style, "replica");
+    if (candidate->election.seq) describe_candidate(self, candidate, has_won);
+    if (delay.seq && figure_lists(self->input, "show", "delays"))
+        relation_state_with(diagram, self->input,
+                            (Relation){TOPIC_KEYS, candidate->host, "has an election delay of",
+                                       .object = HOST_NONE},
+                            "%.2f s", (double)delay.u.ELECTION_DELAYED.delay / SIM_SEC);
 
     if (figure_is_narrow(self->input)) {
         if (candidate->election.seq)
@@ -255,10 +286,12 @@ static void draw_delay(const Race *self, const Candidate *candidate, Rect rect)
     Point at = {rect.x, rect_bottom(bar) + 20};
     diagram_label(diagram, at, (TextStyle){.size = TEXT_SIZE_SMALL}, "0.5 s fixed + %.2f s random",
                   (double)parts[1]);
-    if (rank > 0)
-        diagram_label(diagram, (Point){at.x, at.y + 28},
-                      (TextStyle){TEXT_SIZE_SMALL, .color = fills[2]}, "+ %u s for less data",
-                      rank);
+    if (rank == 0) return;
+    diagram_label(diagram, (Point){at.x, at.y + 28},
+                  (TextStyle){TEXT_SIZE_SMALL, .color = fills[2]}, "+ %u s for less data", rank);
+    description_add_text(&diagram->description, TOPIC_KEYS,
+                         "The delay of %s includes %u s for having less data.",
+                         form_name(self->input, candidate->host), rank);
 }
 
 static void draw_tally(const Race *self, const Candidate *candidate, Rect rect)
@@ -338,5 +371,6 @@ bool candidates_draw(Diagram *diagram, const FigureInput *input, const Failover 
     }
     for (uint32_t i = 0; i < self.count; i++) draw_voter(&self, i);
     if (!is_narrow) draw_tallies(&self, tallies);
+    describe_keys(diagram, input);
     return true;
 }

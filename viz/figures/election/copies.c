@@ -2,7 +2,9 @@
 #include "viz/figures/election/forms.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/election/arrows.h"
 #include "viz/figures/election/voters.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -89,15 +91,25 @@ static void draw_frames(const Copies *self)
                   figure_text(self->write.u.KEY_CHANGED.value).chars,
                   self->is_raft ? " on disk" : "", self->stored, self->members);
     style.align = ALIGN_RIGHT;
+    description_add_text(&diagram->description, TOPIC_RESULT,
+                         "%u of the shard's %u nodes had stored %s = %s.", self->stored,
+                         self->members, figure_text(self->key).chars,
+                         figure_text(self->write.u.KEY_CHANGED.value).chars);
     Point at = {rect_right(voted), rect_bottom(voted) + 26};
     if (self->is_raft) {
         diagram_label(diagram, at, style, "Must vote: %u of the same %u", quorum, self->members);
         diagram_flag(diagram, HOST_NONE, FLAG_NOTICE, "not simulated",
                      (Point){rect_right(self->row), stored.y - 62}, ALIGN_RIGHT);
+        description_add_text(&diagram->description, TOPIC_VERDICT,
+                             "In Raft, which is not simulated, %u of the same %u nodes must vote.",
+                             quorum, self->members);
     } else if (voted.w > 0) {
         diagram_label(diagram, at, style, "Voted for %s: %u of %u voters",
                       form_name(self->input, self->failover->candidate),
                       self->voted - self->members, self->voters);
+        for (uint32_t i = self->members; i < self->voted; i++)
+            arrows_describe(diagram, self->input,
+                            (Arrow){ARROW_VOTE, self->hosts[i], self->failover->candidate, 0, 0});
     }
 }
 
@@ -128,6 +140,11 @@ static void draw_rejection(const Copies *self)
     draw_message(self, voter + 14, candidate - 14, 40, "No");
     diagram_flag(self->diagram, HOST_NONE, FLAG_NOTICE, "Raft, not simulated",
                  (Point){self->row.x + self->row.w / 2, rect_bottom(self->row) + 44}, ALIGN_CENTER);
+    description_add_text(
+        &self->diagram->description, TOPIC_VERDICT,
+        "In Raft, which is not simulated, %s refuses to vote for %s, which lacks the last write.",
+        form_name(self->input, self->hosts[self->stored - 1]),
+        form_name(self->input, self->hosts[self->stored]));
 }
 
 static const char *role_of(const Copies *self, uint32_t index, NodeLook look)
@@ -164,6 +181,10 @@ static void draw_column(const Copies *self, uint32_t index)
     bool is_lost = (look.is_down && !self->is_raft) || (self->is_lost && index < self->stored);
     KeyLook card = {host,        key.chars, NULL, value.chars, is_lost ? KEY_LOST : KEY_SHOWN,
                     .size = size};
+    relation_state_with(
+        diagram, self->input,
+        (Relation){TOPIC_KEYS, host, "has stored", "have stored", .object = HOST_NONE}, "%s = %s%s",
+        key.chars, value.chars, is_lost ? ", but that copy is lost" : "");
     if (width < 200) card = (KeyLook){host, value.chars, .state = card.state, .size = size};
     DiagramObject *drawn =
         diagram_key(diagram, card,

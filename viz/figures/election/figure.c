@@ -7,6 +7,7 @@
 #include "viz/figures/election/meters.h"
 #include "viz/figures/election/outage.h"
 #include "viz/figures/election/protocol.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -83,6 +84,25 @@ static Places lay_out_landscape(Diagram *diagram, const FigureInput *input,
     return (Places){nodes, meters};
 }
 
+/* States which of the named nodes cannot reach each other. The nodes of one side share a sentence. */
+static void describe_cuts(Diagram *diagram, const FigureInput *input)
+{
+    const Model *model = input->model;
+    const DiagramObject *objects = diagram->objects.items, *end = objects + diagram->objects.count;
+    for (const DiagramObject *a = objects; a < end; a++) {
+        for (const DiagramObject *b = a + 1; b < end && a->kind == OBJECT_NODE && a->zoom == 0;
+             b++) {
+            if (b->kind == OBJECT_NODE && b->zoom == 0 &&
+                !model_reachable(model, a->host, b->host)) {
+                bool is_first =
+                    model->hosts.items[a->host].island <= model->hosts.items[b->host].island;
+                relation_state_cut(diagram, input, (is_first ? a : b)->host,
+                                   (is_first ? b : a)->host, 0);
+            }
+        }
+    }
+}
+
 void election_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     Failover failover = failover_find(input);
@@ -91,13 +111,17 @@ void election_figure_draw(Diagram *diagram, const FigureInput *input)
         (figure_lists(input, "show", "copies") && copies_draw(diagram, input, &failover)) ||
         (figure_lists(input, "show", "frames") && overlap_draw(diagram, input, &failover)) ||
         (figure_lists(input, "show", "rounds") && rounds_draw(diagram, input, &failover)) ||
-        (figure_lists(input, "show", "view") && viewpoint_draw(diagram, input, &failover)))
+        (figure_lists(input, "show", "view") && viewpoint_draw(diagram, input, &failover))) {
+        describe_nodes(diagram, input);
         return;
+    }
     Places places = figure_is_portrait(input) ? lay_out_portrait(diagram, input, &failover)
                                               : lay_out_landscape(diagram, input, &failover);
     FigureInput focused = *input;
     add_focus(&focused, &failover);
     cluster_overview_draw(diagram, &focused, places.nodes);
+    describe_nodes(diagram, input);
+    describe_cuts(diagram, input);
     diagram->background = diagram->colors.stage;
     protocol_draw(diagram, input, &failover, places.nodes);
     meters_draw(diagram, input, &failover, places.meters);

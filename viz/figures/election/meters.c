@@ -1,8 +1,10 @@
 /* meters.c -- see meters.h. */
 #include "viz/figures/election/meters.h"
 
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
+#include <inttypes.h>
 #include <math.h>
 #include <string.h>
 
@@ -91,6 +93,49 @@ void meters_draw_boxes(Diagram *diagram, const Model *model, const Voters *meter
               stroke_round(diagram->colors.text, 3));
 }
 
+static void describe_voter(Diagram *diagram, const FigureInput *input, const Voters *meter,
+                           HostId host)
+{
+    Relation relation = {TOPIC_RESULT, meter->counter, "reaches", .object = host};
+    if (meter->counts_votes)
+        relation = (Relation){TOPIC_RESULT, host, "has voted for", "have voted for",
+                              .object = meter->counter};
+    else if (meter->is_decided)
+        relation = (Relation){TOPIC_RESULT, host, "has suspected", "have suspected",
+                              .object = meter->subject};
+    else if (meter->counts_reports)
+        relation = (Relation){TOPIC_RESULT, host, "suspects", "suspect", .object = meter->subject};
+    if (relation.subject != relation.object) relation_state(diagram, input, relation);
+}
+
+void meters_describe(Diagram *diagram, const FigureInput *input, const Voters *meter)
+{
+    const Model *model = input->model;
+    if (meter->placeholder && meter->outcome)
+        description_add_text(&diagram->description, TOPIC_RESULT, "%s %s",
+                             describe_host(model, meter->subject), meter->outcome);
+    for (uint32_t i = 0; i < meter->counted && meter->boxes.count <= NAMED_MAX; i++)
+        describe_voter(diagram, input, meter, meter->boxes.items[i].host);
+    if (meter->size > 0 && (meter->counted > 0 || !meter->explains)) {
+        Text text = {0};
+        text_append(&text, "%s ", describe_host(model, meter->counter));
+        if (meter->counts_reports)
+            text_append(&text, "%s failure reports about %s from",
+                        meter->is_decided ? "has counted" : "counts",
+                        describe_host(model, meter->subject));
+        else text_append(&text, "%s", meter->counts_votes ? "has votes from" : "reaches");
+        text_append(&text, " %u of %u primaries", meter->counted, meter->size);
+        if (meter->epoch > 0) text_append(&text, " in epoch %" PRIu64, meter->epoch);
+        if (meter->outcome) text_append(&text, ", %s", meter->outcome);
+        else if (meter->counted >= voters_quorum(meter)) text_append(&text, ", which is a quorum");
+        else text_append(&text, ", but a quorum is %u", voters_quorum(meter));
+        description_add_text(&diagram->description, TOPIC_RESULT, "%s", text.chars);
+        text_deinit(&text);
+    }
+    if (meter->explains)
+        description_add_text(&diagram->description, TOPIC_RESULT, "%s", meter->answer);
+}
+
 static void draw_placeholder(Diagram *diagram, const Voters *meter, Rect row)
 {
     Color color = meter->is_harm ? diagram->colors.danger_text : diagram->colors.text2;
@@ -123,6 +168,7 @@ static void draw_meter(Diagram *diagram, const FigureInput *input, Voters meter,
                         .color = meter.is_harm ? diagram->colors.danger_text : COLOR_NONE,
                         .width = rect.w},
             "%s", meter.answer);
+        meters_describe(diagram, input, &meter);
     }
     voters_deinit(&meter);
 }

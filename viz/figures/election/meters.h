@@ -9,6 +9,8 @@
 
 /* Draws a box for each voter, and a line after the number of boxes that makes a quorum. */
 void meters_draw_boxes(Diagram *diagram, const Model *model, const Voters *meter, Rect row);
+/* Adds to the figure's description who is counted, and whether that is a quorum. */
+void meters_describe(Diagram *diagram, const FigureInput *input, const Voters *meter);
 void meters_draw(Diagram *diagram, const FigureInput *input, const Failover *failover, Rect rect);
 
 #endif

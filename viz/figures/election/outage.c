@@ -2,6 +2,7 @@
 #include "viz/figures/election/outage.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/input/describe.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -267,6 +268,22 @@ static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failove
     }
 }
 
+static void describe_bar(Diagram *diagram, const FigureInput *input, const Failover *failover,
+                         const TimeAxis *axis, const Phases *phases)
+{
+    description_add_text(
+        &diagram->description, TOPIC_VERDICT, "A time bar begins when %s %s, and is %s long.",
+        describe_host(input->model, failover->subject), cause_of(input->model, failover),
+        span_text(axis->end - axis->begin, true).chars);
+    for (const Phase *phase = phases->items; phase < phases->items + phases->count; phase++) {
+        char text[OBJECT_TEXT_SIZE];
+        snprintf(text, sizeof(text), "\"%s\" from %s", phase->name,
+                 span_text(phase->from - axis->begin, true).chars);
+        description_add(&diagram->description,
+                        (Statement){TOPIC_VERDICT, "It", "shows", .object = text});
+    }
+}
+
 static void draw_bar(Diagram *diagram, const FigureInput *input, const Failover *failover,
                      const TimeAxis *axis, Rect rect)
 {
@@ -296,6 +313,7 @@ static void draw_bar(Diagram *diagram, const FigureInput *input, const Failover 
     else if (at.x + width > rect_right(rect)) snprintf(text, sizeof(text), "%s", last.short_name);
     if (!last.is_named) diagram_label(diagram, at, style, "%s", text);
     draw_ticks(diagram, input, failover, axis, &phases, rect.y + 11);
+    describe_bar(diagram, input, failover, axis, &phases);
 }
 
 /* --- requests --- */
@@ -342,6 +360,7 @@ static void draw_requests(Diagram *diagram, const FigureInput *input, HostId cli
     }
     mark_waiting(input, client, axis, dots);
     float y = rect_center(row).y + 2;
+    DotKind last = DOT_NONE;
     for (uint32_t i = 0; i < axis->dots; i++) {
         Point center = {axis->x + ((float)i - (float)axis->scale.before + 0.5f) * axis->scale.step,
                         y};
@@ -349,9 +368,18 @@ static void draw_requests(Diagram *diagram, const FigureInput *input, HostId cli
         if (dots[i] == DOT_SUCCESS) symbol_success(diagram, center, axis->scale.radius);
         if (dots[i] == DOT_WAITING) symbol_waiting(diagram, center, axis->scale.radius);
         if (dots[i] == DOT_ERROR) symbol_error(diagram, center, axis->scale.radius);
+        if (dots[i] != DOT_NONE) last = dots[i];
     }
-    if (errors == 0) return;
     errors *= figure_client_weight(input, client);
+    if (last != DOT_NONE)
+        description_add_text(&diagram->description, TOPIC_VERDICT,
+                             "%s has had %s error%s, and its latest requests %s.",
+                             describe_host(input->model, client), count_text(errors).chars,
+                             errors == 1 ? "" : "s",
+                             last == DOT_SUCCESS   ? "succeed"
+                             : last == DOT_WAITING ? "wait"
+                                                   : "fail");
+    if (errors == 0) return;
     TextStyle style = {.size = errors < 10000 ? 26 : TEXT_SIZE_SMALL,
                        .weight = WEIGHT_BOLD,
                        .align = ALIGN_RIGHT,

@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/figures/election/voters.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -63,7 +64,21 @@ bool overlap_draw(Diagram *diagram, const FigureInput *input, const Failover *fa
         float x = left + ((float)i + 0.5f) * pitch;
         form_node(diagram, input, voters[i], (Point){x, y}, fminf(NODE_SIZE, pitch - 28));
         if (has_epochs) draw_last_vote(diagram, input, voters[i], (Point){x, y + 68});
+        Relation member = {TOPIC_RESULT, voters[i], "is in", "are in", .object = HOST_NONE};
+        relation_state_with(diagram, input, member, "%s",
+                            i >= quorum          ? "the second quorum only"
+                            : i < count - quorum ? "the first quorum only"
+                                                 : "both quorums");
     }
+    description_add_text(&diagram->description, TOPIC_VERDICT,
+                         "Any two quorums of %u overlap, because there are only %u voters.", quorum,
+                         count);
+    if (has_epochs)
+        description_add_text(&diagram->description, TOPIC_VERDICT,
+                             "The first elected %s in epoch %" PRIu64
+                             ", so %s votes again only from epoch %" PRIu64,
+                             form_name(input, failover->candidate), failover->epoch,
+                             form_name(input, shared), failover->epoch + 1);
     Point above = {left, y - 104}, below = {right, y + 104 + notes}, end = {center.x, below.y + 76};
     TextStyle style = {.weight = WEIGHT_BOLD};
     if (has_epochs)

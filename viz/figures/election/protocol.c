@@ -5,6 +5,7 @@
 #include "sim/trace/observed.h"
 #include "sim/trace/record.h"
 #include "viz/figures/election/voters.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -160,11 +161,18 @@ static void draw_opinions(Diagram *diagram, const FigureInput *input, const Fail
                 diagram, &node, flag == FLAG_PFAIL ? FLAG_NOTICE : FLAG_HARM, text, room);
             if (!note) continue;
             snprintf(note->name, sizeof(note->name), "%s", word);
+            relation_state_with(
+                diagram, input,
+                (Relation){TOPIC_KEYS, node.host, "marks", "mark", .object = failover->subject},
+                "as %s", word);
             bitset_add(noted, node.host);
         } else if (observed_rejects(process, ACCESS_READ) && !input->is_question &&
                    (failover->is_inside || !failover->asked.seq) &&
                    (draw_above(diagram, &node, FLAG_HARM, "refuses clients", room) ||
                     draw_above(diagram, &node, FLAG_HARM, "refuses", room))) {
+            relation_state(diagram, input,
+                           (Relation){TOPIC_KEYS, node.host, "refuses clients", "refuse clients",
+                                      .object = HOST_NONE});
             bitset_add(noted, node.host);
         }
     }
@@ -211,6 +219,14 @@ static void draw_marks(Diagram *diagram, const FigureInput *input, const Failove
         if (flag == FLAG_PFAIL && failover->is_inside) draw_suspected(diagram, &node, room);
         else if (flag) draw_flag(diagram, node.host, flag, node.bounds, room);
         else if (timer >= 0) draw_timer(diagram, node.host, node.bounds, timer);
+        if (flag)
+            relation_state_flag(diagram, input, node.host, flag == FLAG_FAIL ? "FAIL" : "PFAIL");
+        else if (timer >= 0)
+            relation_state_with(
+                diagram, input,
+                (Relation){TOPIC_KEYS, node.host, "has", "have", .object = HOST_NONE},
+                "%s timer for the %s", timer < 1 ? "a running" : "an expired",
+                host_model->deadline == DEADLINE_ELECTION ? "election delay" : "node timeout");
         if (host_model->deadline == DEADLINE_VOTES && !figure_lists(input, "hide", "votes"))
             draw_note(diagram, node.host, node.bounds, room, "candidate");
     }
@@ -363,5 +379,5 @@ void protocol_draw(Diagram *diagram, const FigureInput *input, const Failover *f
     if (arrows.count == 0 && !failover->is_inside && !failover->asked.seq &&
         !failover->promoted.seq)
         add_reports(&arrows, diagram, input, failover);
-    arrows_draw(diagram, &arrows, room);
+    arrows_draw(diagram, input, &arrows, room);
 }

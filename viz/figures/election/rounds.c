@@ -3,6 +3,7 @@
 
 #include "sim/config/rule.h"
 #include "sim/trace/record.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -94,11 +95,17 @@ static void draw_lane(Diagram *diagram, const FigureInput *input, const Round *s
           y = self->plot.y + ((float)index + 0.5f) * pitch;
     float from = x_of(self, lane->record.time), to = x_of(self, lane->end);
     form_node(diagram, input, host, (Point){input->area.x + 32, y}, fminf(pitch - 6, 56));
+    uint64_t epoch =
+        is_voter ? lane->record.u.VOTE_GRANTED.epoch : lane->record.u.ELECTION_STARTED.epoch;
+    const char *verb = is_voter ? "voted" : "asked";
+    relation_state_with(diagram, input,
+                        (Relation){TOPIC_RESULT, host, verb, verb, .object = HOST_NONE},
+                        "in epoch %" PRIu64 ", followed by %.1f s %s", epoch,
+                        (double)(lane->end - lane->record.time) / SIM_SEC,
+                        is_voter ? "without a vote for this shard" : "of waiting to ask again");
     if (!is_narrow)
         diagram_label(diagram, (Point){input->area.x + 74, y}, (TextStyle){0},
-                      "%s in epoch %" PRIu64, is_voter ? "voted" : "asked",
-                      is_voter ? lane->record.u.VOTE_GRANTED.epoch
-                               : lane->record.u.ELECTION_STARTED.epoch)
+                      "%s in epoch %" PRIu64, verb, epoch)
             ->host = host;
     char pause[OBJECT_TEXT_SIZE] = "gives no vote";
     if (is_voter && !is_narrow)
@@ -106,10 +113,13 @@ static void draw_lane(Diagram *diagram, const FigureInput *input, const Round *s
                  lane->record.u.VOTE_GRANTED.epoch + 1);
     draw_bar(diagram, host, (Rect){from, y - 19, fmaxf(to - from, 4), 38}, is_voter,
              is_voter ? pause : "waits to ask again");
-    if (is_voter && x_of(self, input->model->time) - to > 170)
-        diagram_label(diagram, (Point){to + 14, y}, (TextStyle){.size = TEXT_SIZE_SMALL},
-                      "may vote again")
-            ->host = host;
+    if (!is_voter || x_of(self, input->model->time) - to <= 170) return;
+    diagram_label(diagram, (Point){to + 14, y}, (TextStyle){.size = TEXT_SIZE_SMALL},
+                  "may vote again")
+        ->host = host;
+    relation_state(
+        diagram, input,
+        (Relation){TOPIC_VERDICT, host, "may vote again", "may vote again", .object = HOST_NONE});
 }
 
 bool rounds_draw(Diagram *diagram, const FigureInput *input, const Failover *failover)

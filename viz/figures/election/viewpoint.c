@@ -1,7 +1,9 @@
 /* viewpoint.c -- see forms.h. */
 #include "viz/figures/election/forms.h"
 
+#include "viz/figures/election/arrows.h"
 #include "viz/figures/election/meters.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -80,6 +82,14 @@ static void draw_silent(const Viewpoint *self, uint32_t index)
     diagram_pill(diagram,
                  (PillLook){.text = "PING", .align = ALIGN_CENTER, .size = TEXT_SIZE_SMALL},
                  (Point){(edge + self->at.x - SIZE / 2) / 2, y});
+    arrows_describe(diagram, self->input, (Arrow){ARROW_UNANSWERED, self->observer, host, 0, 0});
+    NodeLook look = figure_node_look(self->input->model, host);
+    if (look.is_down || look.is_frozen) return;
+    relation_state_cut(diagram, self->input, self->observer, host, 0);
+    if (self->input->model->hosts.items[host].accepts)
+        relation_state(
+            diagram, self->input,
+            (Relation){TOPIC_KEYS, host, "accepts writes", "accept writes", .object = HOST_NONE});
 }
 
 static void draw_reach(const Viewpoint *self, Rect rect)
@@ -90,6 +100,7 @@ static void draw_reach(const Viewpoint *self, Rect rect)
     diagram_label(self->diagram, (Point){rect_center(rect).x, rect.y + 74},
                   (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_CENTER}, "%u of %u: %s quorum",
                   meter.counted, meter.size, meter.is_harm ? "no" : "a");
+    meters_describe(self->diagram, self->input, &meter);
     voters_deinit(&meter);
 }
 
@@ -107,6 +118,10 @@ bool viewpoint_draw(Diagram *diagram, const FigureInput *input, const Failover *
     diagram_label(diagram, (Point){box.x + 16, box.y + 26},
                   (TextStyle){.weight = WEIGHT_BOLD, .width = box.w - 32}, "What %s sees",
                   form_name(input, self.observer));
+    description_add_text(
+        &diagram->description, TOPIC_OVERVIEW,
+        "The picture compares what %s sees with the true state of the other nodes.",
+        form_name(input, self.observer));
     rect_take_top(&box, 44);
     if (!figure_lists(input, "hide", "quorum")) draw_reach(&self, rect_take_bottom(&box, 96));
     Rect others = rect_take_right(&box, self.reached_count > 0 ? box.w * 0.27f : 20);

@@ -165,13 +165,17 @@ static void count_present_reports(Voters *meter, const FigureInput *input, const
 
 Voters voters_of_suspicions(const FigureInput *input, const Failover *failover)
 {
-    Voters meter = {.name = "suspects", .counts_reports = true};
+    Voters meter = {.name = "suspects",
+                    .counter = failover->observer,
+                    .subject = failover->subject,
+                    .counts_reports = true};
     const char *subject = name_of(input, failover->subject);
     const char *observer = name_of(input, failover->observer);
     SET_TEXT(meter.question, "Who suspects %s?", subject);
     if (!failover->begin.seq && (failover->asked.seq || failover->promoted.seq)) {
         SET_TEXT(meter.question, "Why is %s replaced?", subject);
         meter.placeholder = "manual failover";
+        meter.outcome = "is replaced in a manual failover, which needs no failure reports";
         SET_TEXT(meter.answer, "It needs no failure reports.");
         return meter;
     }
@@ -185,6 +189,8 @@ Voters voters_of_suspicions(const FigureInput *input, const Failover *failover)
     sort_voters(&meter);
 
     uint32_t size = meter.size;
+    meter.is_decided = is_decided;
+    meter.explains = failover->observer == HOST_NONE || (!is_decided && failover->recovered.seq);
     if (failover->observer == HOST_NONE) SET_TEXT(meter.answer, "No other primary is running.");
     else if (is_decided && (meter.boxes.count > size || meter.counted != failover->reports))
         SET_TEXT(meter.answer, "%s marked it FAIL with %u report%s.", observer, failover->reports,
@@ -195,10 +201,11 @@ Voters voters_of_suspicions(const FigureInput *input, const Failover *failover)
                  input->model->hosts.items[failover->subject].worst_flag == FLAG_FAIL ? "is"
                                                                                       : "was");
     else if (failover->recovered.seq) SET_TEXT(meter.answer, "%s answers again.", subject);
-    else if (!can_reach_quorum(&meter, failover->subject) && !input->is_question)
+    else if (!can_reach_quorum(&meter, failover->subject) && !input->is_question) {
         SET_TEXT(meter.answer, "%s counts %u of %u. No quorum is left.", observer, meter.counted,
                  size);
-    else
+        meter.outcome = "and too few are left for a quorum";
+    } else
         SET_TEXT(meter.answer, "%s counts %u of %u. A quorum is %u.", observer, meter.counted, size,
                  voters_quorum(&meter));
     return meter;
@@ -234,6 +241,8 @@ static void explain_refusal(Voters *meter, const FigureInput *input, const Failo
     else if (reason < VOTE_COUNT && reasons[reason])
         SET_TEXT(meter->answer, "%s refuses: %s.", voter, reasons[reason]);
     meter->is_split = reason == VOTE_ALREADY_CAST;
+    meter->explains = reason == VOTE_ALREADY_CAST || reason == VOTE_PRIMARY_UP ||
+                      (reason < VOTE_COUNT && reasons[reason]);
     meter->is_harm = true;
 }
 
@@ -287,9 +296,11 @@ static void count_votes(Voters *meter, const FigureInput *input, const Failover 
                  meter->boxes.count, voters_quorum(meter));
     else if (granted > meter->counted)
         SET_TEXT(meter->answer, "Votes sent: %u. Received in time: %u.", granted, meter->counted);
-    else
+    else {
         SET_TEXT(meter->answer, "%u of %u: the election has failed.", meter->counted,
                  meter->boxes.count);
+        meter->outcome = "so the election has failed";
+    }
 
     TraceRecord refusal = {0}; /* the last one */
     records = records_between(lists, TRACE_VOTE_REFUSED, failover->asked.seq, until);
@@ -316,6 +327,7 @@ static void explain_delay(Voters *meter, const FigureInput *input, const Failove
     while (reason == ELECT_NONE && records_take_last(&records, &record)) {
         if (record.host == failover->candidate) reason = record.u.ELECTION_REFUSED.reason;
     }
+    meter->explains = true;
     meter->is_harm = reason == ELECT_DATA_AGE || reason == ELECT_NO_FAILOVER;
     if (reason == ELECT_DATA_AGE)
         SET_TEXT(meter->answer, "%s won't ask: its data is too old.", name);
@@ -327,21 +339,27 @@ static void explain_delay(Voters *meter, const FigureInput *input, const Failove
 
 Voters voters_of_votes(const FigureInput *input, const Failover *failover)
 {
-    Voters meter = {.name = "votes", .counts_votes = true};
+    Voters meter = {.name = "votes",
+                    .counter = failover->candidate,
+                    .subject = failover->subject,
+                    .counts_votes = true};
     const char *candidate = name_of(input, failover->candidate);
     if (failover->candidate == HOST_NONE) {
         SET_TEXT(meter.question, "Who can replace %s?", name_of(input, failover->subject));
         SET_TEXT(meter.answer, "It has no running replica.");
         meter.placeholder = "no replica";
+        meter.outcome = "has no running replica that could replace it";
         meter.is_harm = true;
         return meter;
     }
     if (failover->asked.seq && !figure_lists(input, "hide", "epochs"))
-        SET_TEXT(meter.question, "Who votes for %s in epoch %" PRIu64 "?", candidate,
-                 failover->epoch);
+        meter.epoch = failover->epoch;
+    if (meter.epoch > 0)
+        SET_TEXT(meter.question, "Who votes for %s in epoch %" PRIu64 "?", candidate, meter.epoch);
     else SET_TEXT(meter.question, "Who votes for %s?", candidate);
     if (failover->promoted.seq && !failover->asked.seq) {
         meter.placeholder = "no election";
+        meter.explains = true;
         SET_TEXT(meter.answer, "%s has taken over without votes.", candidate);
         return meter;
     }
@@ -358,7 +376,7 @@ Voters voters_of_votes(const FigureInput *input, const Failover *failover)
 Voters voters_of_reach(const FigureInput *input, HostId observer)
 {
     const TraceState *state = &input->model->state;
-    Voters meter = {.name = "reaches"};
+    Voters meter = {.name = "reaches", .counter = observer};
     const char *name = name_of(input, observer);
     for (uint32_t node = 0; node < state->nodes.count; node++) {
         const Belief *belief = state_belief(state, observer, (NodeId)node);

@@ -25,6 +25,12 @@ typedef struct Voters {
     uint32_t counted;
     uint64_t granted
         [BITSET_WORDS_HOSTS]; /* the voters that have sent their vote, whether or not it has arrived */
+    HostId counter, subject; /* the node that counts, and the node that the reports are about */
+    uint64_t epoch;          /* of the votes; 0 if it is not shown */
+    const char *
+        outcome; /* for the description: what follows the count or, with a placeholder, `subject` */
+    bool explains;   /* `answer` gives a reason instead of a count, so the description repeats it */
+    bool is_decided; /* the failure reports are those that led to FAIL, not the present ones */
     bool counts_reports;
     bool counts_votes;
     bool is_split; /* a voter has refused because it had voted for another candidate */

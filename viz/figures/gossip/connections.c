@@ -5,6 +5,7 @@
 #include "sim/trace/record.h"
 #include "viz/figures/diagram/paragraph.h"
 #include "viz/figures/gossip/fact.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -150,6 +151,9 @@ static void draw_machine(Diagram *diagram, const FigureInput *input, HostId host
     draw_port(diagram, host, addr->port, "for clients", port);
     port.y = bus_y - PORT_HEIGHT / 2;
     draw_port(diagram, host, addr->bus_port, "for nodes", port);
+    relation_state_with(
+        diagram, input, (Relation){TOPIC_NODES, host, "listens", "listen", .object = HOST_NONE},
+        "on port %u for clients and on port %u for nodes", addr->port, addr->bus_port);
 }
 
 static void draw_message(Diagram *diagram, const FigureInput *input, Message message, PillKind kind,
@@ -229,6 +233,36 @@ static void draw_connection(Diagram *diagram, const FigureInput *input, const Co
                  (Point){start, center.y + offset});
 }
 
+static void describe_message(Diagram *diagram, const FigureInput *input, Message message,
+                             HostId from, HostId to)
+{
+    char text[48], tail[OBJECT_TEXT_SIZE] = "";
+    if (!message.seq) return;
+    snprintf(text, sizeof(text), "%s%s", message.word, message.meaning);
+    if (message.names_subject)
+        snprintf(tail, sizeof(tail), ", with gossip about %s",
+                 host_at(input, figure_node_option(input, "subject"))->name);
+    description_add_message(&diagram->description,
+                            (MessageStatement){message.seq, MESSAGE_SENDS,
+                                               host_at(input, from)->name, host_at(input, to)->name,
+                                               text, tail});
+}
+
+static void describe_connection(Diagram *diagram, const FigureInput *input, const Connection *self)
+{
+    Relation relation = {TOPIC_KEYS, self->from,
+                         self->is_open ? "has opened a connection to" : "has no connection to",
+                         .object = self->to};
+    if (self->outdated)
+        relation_state_with(diagram, input, relation, ", because it tries the old address %s",
+                            addr_ip(self->outdated).chars);
+    else
+        relation_state_with(diagram, input, relation, "%s",
+                            self->is_blocked ? ", because the path is blocked" : "");
+    describe_message(diagram, input, self->sent, self->from, self->to);
+    describe_message(diagram, input, self->reply, self->to, self->from);
+}
+
 void connections_draw(Diagram *diagram, const FigureInput *input)
 {
     HostId pair[2];
@@ -241,12 +275,16 @@ void connections_draw(Diagram *diagram, const FigureInput *input)
     machines[1] = rect_take_right(&rest, width);
     float top = rest.y + HEADER_HEIGHT + PORT_HEIGHT - 6;
     float pitch = fminf(rect_bottom(rest) - 8 - PIPE_HEIGHT - top, 2 * PIPE_HEIGHT);
+    Connection both[2];
     for (uint32_t i = 0; i < 2; i++) {
         Rect pipe = {rest.x, top + pitch * (float)i, rest.w, PIPE_HEIGHT};
-        Connection connection = connection_of(input, pair[i], pair[1 - i]);
-        draw_machine(diagram, input, connection.to, machines[1 - i], rect_center(pipe).y);
-        draw_connection(diagram, input, &connection, pipe, i == 0 ? 1 : -1);
+        both[i] = connection_of(input, pair[i], pair[1 - i]);
+        draw_machine(diagram, input, both[i].to, machines[1 - i], rect_center(pipe).y);
+        draw_connection(diagram, input, &both[i], pipe, i == 0 ? 1 : -1);
     }
+    uint32_t earlier = both[1].sent.seq < both[0].sent.seq;
+    describe_connection(diagram, input, &both[earlier]);
+    describe_connection(diagram, input, &both[1 - earlier]);
 }
 
 /* Returns whether a record gets its own step in the animation. Of the heartbeats, only a beat's first six do. */

@@ -5,6 +5,7 @@
 #include "viz/figures/gossip/console.h"
 
 #include "sim/trace/record.h"
+#include "viz/figures/input/describe.h"
 #include "viz/scene/exchanges.h"
 #include "viz/scene/request.h"
 #include "viz/figures/diagram/paragraph.h"
@@ -160,11 +161,29 @@ static LineLayout lay_out(const Diagram *diagram, const FigureInput *input, cons
     return layout;
 }
 
+static void describe_line(Diagram *diagram, const FigureInput *input, const Line *line)
+{
+    char verb[sizeof(line->command) + 16], tail[sizeof(line->reply) + 24] = "";
+    snprintf(verb, sizeof(verb), line->nodes > 0 ? "sends \"%s\" to" : "runs \"%s\"",
+             line->command);
+    if (line->reply[0]) snprintf(tail, sizeof(tail), ", with the result \"%s\"", line->reply);
+    Statement statement = {TOPIC_OVERVIEW, "The operator", verb, NULL, line->names, .tail = tail};
+    if (line->nodes == 0 || line->nodes > NAMES_MAX) {
+        description_add(&diagram->description, statement);
+        return;
+    }
+    for (uint32_t host = 0; host < input->model->hosts.count; host++) {
+        statement.object = describe_host(input->model, (HostId)host);
+        if (bitset_has(line->hosts, host)) description_add(&diagram->description, statement);
+    }
+}
+
 static void draw_line_of(Diagram *diagram, const FigureInput *input, const Line *line,
                          const LineLayout *layout, Rect rows)
 {
     TextStyle style = layout->command.style;
     float pitch = rows.h / (float)layout->rows;
+    if (line->seq > input->messages) describe_line(diagram, input, line);
     for (uint32_t i = 0; i < layout->command.count; i++)
         diagram_label(diagram, (Point){rows.x, rows.y + ((float)i + 0.5f) * pitch}, style, "%s",
                       layout->command.lines[i]);

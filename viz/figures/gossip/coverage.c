@@ -1,6 +1,7 @@
 /* coverage.c -- see coverage.h. */
 #include "viz/figures/gossip/coverage.h"
 
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <stdio.h>
@@ -63,6 +64,11 @@ void coverage_draw(Diagram *diagram, const FigureInput *input, HostId host, Rect
     }
     uint32_t missing = SLOT_COUNT - bitset_count(owned, ARRAY_LENGTH(owned));
     if (has_bar) mark_gaps(diagram, owned, bar);
+    Relation relation = {TOPIC_RESULT, host, "knows", "know", .object = HOST_NONE};
+    if (missing == 0) relation_state_with(diagram, input, relation, "an owner for every slot");
+    else
+        relation_state_with(diagram, input, relation, "no owner for %s of the slots",
+                            count_text(missing).chars);
     char text[48] = "all slots assigned";
     if (missing > 0)
         snprintf(text, sizeof(text), "%s%s unassigned", count_text(missing).chars,

@@ -338,6 +338,13 @@ bool fact_counts(const Fact *fact, const FigureInput *input, HostId host)
            !figure_node_look(input->model, host).is_down;
 }
 
+const char *fact_words(const Fact *fact)
+{
+    return fact->kind == FACT_NODE    ? "of"
+           : fact->kind == FACT_SLOTS ? "the slots of"
+                                      : "of the suspicion about";
+}
+
 bool fact_is_outdated(const TraceState *state, const Belief *belief, HostId host)
 {
     const AddrState *listed = &state->addrs.items[belief->addr];

@@ -40,6 +40,8 @@ void fact_deinit(Fact *fact);
 /* Whether a host is counted among those that can learn the gossiped fact: it is a drawn node that is up. The node that
  * the fact is about counts only for FACT_SLOTS. */
 bool fact_counts(const Fact *fact, const FigureInput *input, HostId host);
+/* Returns what an informed node knows, as the words between "knows" and the name of fact->subject. */
+const char *fact_words(const Fact *fact);
 /* Whether the gossip of a HEARTBEAT record names a host. */
 bool fact_gossip_names(const Model *model, const TraceRecord *heartbeat, HostId host);
 /* Whether a heartbeat mentions fact->subject to a node that ignores gossip about it after CLUSTER FORGET. */

@@ -10,6 +10,7 @@
 #include "viz/figures/gossip/reports.h"
 #include "viz/figures/gossip/ring.h"
 #include "viz/figures/gossip/spread.h"
+#include "viz/figures/input/describe.h"
 #include "viz/ui/rect.h"
 
 #define CARD_WIDTH  520.0f
@@ -49,6 +50,7 @@ void gossip_figure_draw(Diagram *diagram, const FigureInput *input)
     else if (figure_lists(input, "show", "connections")) connections_draw(diagram, input);
     else if (figure_lists(input, "show", "spread")) spread_draw(diagram, input);
     else draw_fact(diagram, input);
+    describe_nodes(diagram, input);
 }
 
 static Cue mesh_cue(const FigureInput *input, const TraceRecord *record)

@@ -5,6 +5,7 @@
 #include "sim/trace/narration/picture.h"
 #include "sim/trace/record.h"
 #include "viz/figures/diagram/paragraph.h"
+#include "viz/figures/input/describe.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -134,6 +135,7 @@ static void draw_slot_mark(Diagram *diagram, const FigureInput *input, SlotsId s
     diagram_label(diagram, (Point){rect_right(bar), y},
                   (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%s%u",
                   figure_is_narrow(input) ? "" : "slot ", slot);
+    description_add_text(&diagram->description, TOPIC_EVENTS, "Its bit for slot %u is set.", slot);
     Rect bit = rect_inset(range_rect(bar, (uint16_t)slot, (uint16_t)slot), -5, -3);
     Stroke stroke = stroke_solid(diagram->colors.text, 2);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "slot");
@@ -168,6 +170,14 @@ static void draw_sender(Diagram *diagram, const Measures *measures, const Figure
                                                         : "replica, with its primary's slots",
                   epoch);
     draw_slots(diagram, input->model, message, bar);
+    SlotsId slots =
+        message->slots < bitpool_count(input->model->state.slots) ? message->slots : SLOTS_EMPTY;
+    description_add_text(
+        &diagram->description, TOPIC_EVENTS,
+        "This heartbeat of %s bytes says that %s is a %s %s slots%s.",
+        count_text(message->bytes).chars, name_of(input->model, message->from),
+        message->flags & FLAG_REPLICA ? "replica of a primary with" : "primary with",
+        count_text(bitpool_members(input->model->state.slots, slots)).chars, epoch);
     if (!(message->flags & FLAG_REPLICA) && !epoch[0])
         draw_slot_mark(diagram, input, message->slots, bar, role.y);
     draw_rule(diagram, measures, rect);
@@ -217,6 +227,21 @@ static float draw_verdict(Diagram *diagram, Entry entry, const char *receiver, P
     return right.x - diagram_text_width(diagram, style, "known");
 }
 
+static void describe_entry(Diagram *diagram, const Model *model, Entry entry)
+{
+    const char *verdict = entry.verdict              ? entry.verdict
+                          : entry.flags & FLAG_FAIL  ? "FAIL"
+                          : entry.flags & FLAG_PFAIL ? "PFAIL"
+                          : entry.is_new             ? "new to the receiver"
+                                                     : NULL;
+    char tail[OBJECT_TEXT_SIZE] = "";
+    if (verdict) snprintf(tail, sizeof(tail), ", marked as %s", verdict);
+    if (entry.host != HOST_NONE)
+        description_add(&diagram->description,
+                        (Statement){TOPIC_EVENTS, "Its gossip", "names", NULL,
+                                    describe_host(model, entry.host), .tail = tail});
+}
+
 static void draw_entry(Diagram *diagram, const Measures *measures, const Model *model, Entry entry,
                        HostId receiver, bool is_marked, Rect row)
 {
@@ -258,6 +283,9 @@ static void draw_absent_bitmap(Diagram *diagram, const Measures *measures, const
                   (TextStyle){.weight = WEIGHT_BOLD, .align = ALIGN_CENTER, .width = bar.w},
                   "%s+%s bytes",
                   measures->has_footer ? "" : "with its slots: ", count_text(SLOT_COUNT / 8).chars);
+    description_add_text(&diagram->description, TOPIC_RESULT,
+                         "With its slots, each gossip entry would need %s more bytes.",
+                         count_text(SLOT_COUNT / 8).chars);
 }
 
 static void draw_gossip(Diagram *diagram, const Measures *measures, const FigureInput *input,
@@ -267,6 +295,9 @@ static void draw_gossip(Diagram *diagram, const Measures *measures, const Figure
     Entry entries[ENTRIES_SHOWN];
     uint32_t count = read_entries(model, record->u.HEARTBEAT.gossip, fact->subject, entries);
     Point at = {rect.x, rect.y + measures->heading / 2 + 2};
+    if (count == 0 || count > ENTRIES_SHOWN)
+        description_add_text(&diagram->description, TOPIC_EVENTS,
+                             "It has gossip about %u other nodes.", count);
     if (count == 0)
         diagram_label(diagram, at, heading,
                       measures->has_footer ? "No gossip" : "No gossip about other nodes");
@@ -288,6 +319,7 @@ static void draw_gossip(Diagram *diagram, const Measures *measures, const Figure
         if (is_ignored) entries[i].verdict = "ignored";
         bool is_marked =
             is_ignored || (is_subject && fact->brings_fact && fact->kind != FACT_SLOTS);
+        describe_entry(diagram, model, entries[i]);
         if (figure_lists(input, "show", "bitmaps"))
             draw_absent_bitmap(diagram, measures, model, entries[i].host, row);
         else draw_entry(diagram, measures, model, entries[i], record->host, is_marked, row);

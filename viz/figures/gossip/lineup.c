@@ -1,6 +1,7 @@
 /* lineup.c -- see lineup.h. */
 #include "viz/figures/gossip/lineup.h"
 
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -65,6 +66,11 @@ void lineup_draw(Diagram *diagram, const FigureInput *input, const Lineup *lineu
         Rect cell = lineup_cell(lineup, i);
         diagram_focus(diagram, true);
         diagram_node(diagram, figure_node_look(model, host), rect_center(cell), lineup->node_size);
+        for (uint32_t k = i + 1; k < lineup->count; k++) {
+            if (model->hosts.items[host].island != model->hosts.items[lineup->hosts[k]].island &&
+                !model_reachable(model, host, lineup->hosts[k]))
+                relation_state_cut(diagram, input, host, lineup->hosts[k], 0);
+        }
         if (i > 0 &&
             model->hosts.items[host].island != model->hosts.items[lineup->hosts[i - 1]].island)
             diagram_partition(

@@ -7,10 +7,12 @@
 #include "viz/figures/gossip/fact.h"
 #include "viz/figures/gossip/lists_read.h"
 #include "viz/figures/diagram/paragraph.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 #define LIST_WIDTH_MAX 384.0f
 #define PITCH_MAX      56.0f
@@ -37,6 +39,8 @@ static void write_slots(const Lists *self, SlotsId slots, char *out, size_t size
 typedef struct EntryNote {
     char chars[OBJECT_TEXT_SIZE];
     bool is_harm;
+    const char
+        *preposition; /* precedes the remark in the description; NULL leaves the remark out */
 } EntryNote;
 
 /* Returns the remark at the right of an entry in a node's table of known nodes; it may be empty. */
@@ -58,16 +62,20 @@ static EntryNote note_of(const Lists *self, uint32_t list, uint32_t row, float w
         if (note.is_harm) snprintf(note.chars, size, "on disk");
     } else if (lists_shows_stored_addresses(self)) {
         note.is_harm = fact_is_outdated(self->state, &belief, self->hosts[row]);
+        note.preposition = note.is_harm ? "with an address that is" : "at";
         snprintf(note.chars, size, "%s%.45s", note.is_harm ? "outdated: " : "",
                  addr_ip(&self->state->addrs.items[belief.addr]).chars);
     } else if (self->hosts[row] == self->subject && entry->state == ENTRY_NEW &&
                entry->from != HOST_NONE && entry->from != self->subject) {
+        note.preposition = ", after gossip";
         snprintf(note.chars, size, "from %s", self->state->hosts.items[entry->from].name);
     } else if (belief.flags & (FLAG_FAIL | FLAG_PFAIL) &&
                !figure_lists(self->input, "hide", "flags")) {
         note.is_harm = (belief.flags & FLAG_FAIL) != 0;
+        note.preposition = "as";
         snprintf(note.chars, size, "%s", note.is_harm ? "FAIL" : "PFAIL");
     } else if (figure_lists(self->input, "show", "slots")) {
+        note.preposition = belief.flags & FLAG_REPLICA ? "as a" : "with";
         if (belief.flags & FLAG_REPLICA) snprintf(note.chars, size, "replica");
         else write_slots(self, belief.slots, note.chars, size);
     } else if (list == row) {
@@ -102,6 +110,33 @@ static Paragraph wrap_note(const Lists *self, uint32_t list, uint32_t row, TextS
     return paragraph_wrap(self->diagram, style, note.chars);
 }
 
+/* States an entry with its remark. The remark "myself" adds nothing. */
+static void describe_entry(const Lists *self, uint32_t list, uint32_t row)
+{
+    const Entry *entry = &self->entries[list][row];
+    Relation relation = {TOPIC_KEYS, self->hosts[list], "lists", "list",
+                         .object = self->hosts[row]};
+    EntryNote note = note_of(self, list, row, 0);
+    if (entry->state == ENTRY_FORGOTTEN) {
+        relation = (Relation){TOPIC_KEYS, relation.subject, "has forgotten", "have forgotten",
+                              .object = relation.object};
+        if (entry->left > 0)
+            snprintf(note.chars, sizeof(note.chars), ", with a tombstone for another %u s",
+                     (unsigned)((entry->left + SIM_SEC - 1) / SIM_SEC));
+        relation_state_with(self->diagram, self->input, relation, "%s", note.chars);
+    } else if (lists_shows_disk(self, relation.subject)) {
+        relation_state_with(self->diagram, self->input, relation, "on disk");
+    } else if (note.preposition) {
+        char *dash = strstr(note.chars, "\xE2\x80\x93");
+        if (dash) *dash = '\0';
+        relation_state_with(self->diagram, self->input, relation, "%s %s%s%s%s", note.preposition,
+                            dash ? "slots " : "", note.chars, dash ? " to " : "",
+                            dash ? dash + 3 : "");
+    } else {
+        relation_state(self->diagram, self->input, relation);
+    }
+}
+
 static void draw_entry(const Lists *self, uint32_t list, uint32_t row, Rect rect)
 {
     Diagram *diagram = self->diagram;
@@ -111,6 +146,7 @@ static void draw_entry(const Lists *self, uint32_t list, uint32_t row, Rect rect
     bool is_minor = self->subject != HOST_NONE && self->hosts[row] != self->subject;
     diagram_object(diagram, OBJECT_SHAPE, self->hosts[list], name)->state = entry->state;
     draw_entry_back(diagram, entry, rect);
+    describe_entry(self, list, row);
 
     Point at = {rect.x + 6, rect_center(rect).y};
     float right = rect_right(rect) - 6;
@@ -156,6 +192,9 @@ static void draw_gap(const Lists *self, uint32_t list, uint32_t row, Rect rect)
                   (TextStyle){.align = ALIGN_CENTER, .on = diagram->colors.panel, .width = rect.w},
                   "%s%s", self->state->hosts.items[self->hosts[row]].name,
                   rect.w > 200 ? " is a stranger" : "?");
+    relation_state(diagram, self->input,
+                   (Relation){TOPIC_KEYS, self->hosts[list], "does not know of", "do not know of",
+                              .object = self->hosts[row]});
 }
 
 /* --- lists --- */
@@ -165,6 +204,9 @@ static void draw_gap(const Lists *self, uint32_t list, uint32_t row, Rect rect)
 static void draw_ignored_gossip(const Lists *self, uint32_t list, const Entry *entry, Rect table)
 {
     Diagram *diagram = self->diagram;
+    relation_state(diagram, self->input,
+                   (Relation){TOPIC_EVENTS, self->hosts[list], "ignores the gossip of",
+                              "ignore the gossip of", entry->gossiper, entry->ignored});
     float bottom = rect_bottom(table), y = bottom + 42, from = rect_right(table) + 48,
           to = table.x + 24;
     if (figure_is_narrow(self->input) || self->count > ARROWS_MAX || list + 1 == self->count)
@@ -315,6 +357,10 @@ static void draw_message(const Lists *self, const Rect *nodes, uint32_t from, ui
                   (ArrowStyle){.is_dashed = is_stranger});
     FigureText text = {"PING: not trusted"};
     if (!is_stranger) text = message_text(self, from, to, row);
+    description_add_message(
+        &self->diagram->description,
+        (MessageStatement){seq, MESSAGE_SENDS, describe_host(self->input->model, self->hosts[from]),
+                           describe_host(self->input->model, self->hosts[to]), .text = text.chars});
     if (has_pill && !figure_is_narrow(self->input))
         diagram_pill(self->diagram,
                      (PillLook){seq, PILL_REQUEST, text.chars, .align = ALIGN_CENTER,
@@ -372,6 +418,11 @@ static bool draw_sides(const Lists *self, Rect rect)
     for (uint32_t i = 0; i < count; i++) {
         Rect column = rect_column(rect, i, count, gap);
         draw_side(self, lists[i], column);
+        for (uint32_t k = i + 1; k < count; k++) {
+            if (!model_reachable(self->input->model, self->hosts[lists[i]], self->hosts[lists[k]]))
+                relation_state_cut(self->diagram, self->input, self->hosts[lists[i]],
+                                   self->hosts[lists[k]], 0);
+        }
         if (i > 0)
             diagram_partition(self->diagram, (Rect){column.x - (gap + PARTITION_WIDTH) / 2, rect.y,
                                                     PARTITION_WIDTH, rect.h});

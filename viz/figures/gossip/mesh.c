@@ -5,6 +5,7 @@
 #include "viz/draw/contrast.h"
 #include "viz/figures/diagram/paragraph.h"
 #include "viz/figures/gossip/mesh_read.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -137,6 +138,22 @@ static Point cross_point(const Mesh *self, uint32_t a, uint32_t b, const Point e
     return best;
 }
 
+static void describe_pair(const Mesh *self, HostId a, HostId b, PairState state, uint64_t line)
+{
+    static const char *const verbs[][2] = {
+        [PAIR_NEW] = {"is newly connected to", "are newly connected to"},
+        [PAIR_CUT] = {"is cut off from", "are cut off from"},
+        [PAIR_MET] = {"is told to meet", "are told to meet"},
+        [PAIR_SINGLE] = {"has a one-way connection to", "have a one-way connection to"}};
+    if (state == PAIR_CONNECTED)
+        description_add(&self->diagram->description,
+                        (Statement){TOPIC_OVERVIEW, "A line", "joins", NULL,
+                                    "each pair of connected nodes", .message = line});
+    else
+        relation_state(self->diagram, self->input,
+                       (Relation){TOPIC_KEYS, a, verbs[state][0], verbs[state][1], b, line});
+}
+
 static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
 {
     Diagram *diagram = self->diagram;
@@ -149,6 +166,7 @@ static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
     line->state = state;
     snprintf(line->name, sizeof(line->name), "%s %s", mesh_process_of(self, self->hosts[a])->name,
              mesh_process_of(self, self->hosts[b])->name);
+    describe_pair(self, self->hosts[a], self->hosts[b], state, pair);
     if (state != PAIR_CUT) return;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "cut");
     draw_cross(diagram, cross_point(self, a, b, ends));
@@ -195,7 +213,11 @@ static Notes notes_of(const Mesh *self, uint32_t place)
     if (!state_runs_node(process)) return notes;
     for (uint32_t i = 0; i < self->count; i++) {
         suspects += self->suspects[place][i];
-        if (self->suspects[place][i]) suspect = self->hosts[i];
+        if (!self->suspects[place][i]) continue;
+        suspect = self->hosts[i];
+        Relation relation = {TOPIC_RESULT, host, "suspects", "suspect", .object = suspect};
+        if (shows_timers(self)) relation.verb = relation.plural = "got no reply in time from";
+        relation_state(self->diagram, self->input, relation);
     }
     if (suspects > 0 && shows_timers(self)) {
         if (suspects == 1)
@@ -204,13 +226,20 @@ static Notes notes_of(const Mesh *self, uint32_t place)
         ADD_NOTE(notes, "for %.3g s", (double)process->node_timeout_ms / 1000);
     } else if (suspects == 1) ADD_NOTE(notes, "suspects %s", mesh_process_of(self, suspect)->name);
     else if (suspects > 1) ADD_NOTE(notes, "suspects %u nodes", suspects);
-    if (figure_lists(self->input, "show", "epochs") && self->model->hosts.items[host].is_primary)
+    if (figure_lists(self->input, "show", "epochs") && self->model->hosts.items[host].is_primary) {
         ADD_NOTE(notes, "epoch %" PRIu64, self->model->hosts.items[host].epoch);
+        description_add_text(&self->diagram->description, TOPIC_RESULT, "The claim of %s has %s.",
+                             process->name, notes.lines[notes.count - 1]);
+    }
     if (hides_flags(self)) return notes;
     if (process->handshakes.count > 0) ADD_NOTE(notes, "in handshake");
     if (figure_is_voter(self->model, host) && process->state != STATE_OK && !all_refuse(self) &&
-        !self->input->is_question)
+        !self->input->is_question) {
         ADD_NOTE(notes, "refuses requests");
+        relation_state(self->diagram, self->input,
+                       (Relation){TOPIC_RESULT, host, "refuses clients", "refuse clients",
+                                  .object = HOST_NONE});
+    }
     return notes;
 }
 
@@ -258,6 +287,7 @@ static void draw_flag(const Mesh *self, uint32_t place)
     if (direction_of(self, place).y > 0.1f) at.y = rect_bottom(body) + outward;
     diagram_flag(self->diagram, host, has_failed ? FLAG_HARM : FLAG_NOTICE,
                  has_failed ? "FAIL" : "PFAIL", at, ALIGN_CENTER);
+    relation_state_flag(self->diagram, self->input, host, has_failed ? "FAIL" : "PFAIL");
 }
 
 /* --- counts --- */
@@ -301,6 +331,10 @@ static Point draw_counts(const Mesh *self, Point at)
         diagram_label(diagram, at, style, "About to connect");
         return (Point){at.x, at.y + 50};
     }
+    description_add_text(&diagram->description, TOPIC_NETWORK,
+                         "The %u nodes form %s connected pair%s, with %s connection%s.",
+                         self->total, count_text(pairs).chars, pairs == 1 ? "" : "s",
+                         count_text(sum).chars, sum == 1 ? "" : "s");
     diagram_label(diagram, at, style, "%s connected pair%s", count_text(pairs).chars,
                   pairs == 1 ? "" : "s");
     diagram_label(diagram, (Point){at.x, at.y + 38}, style, "%s connection%s",
@@ -325,6 +359,7 @@ static void draw_summary(const Mesh *self, Point at)
     }
     style.color = diagram->colors.danger_text;
     if (!all_refuse(self) || hides_flags(self) || self->input->is_question) return;
+    description_add_text(&diagram->description, TOPIC_VERDICT, "Every node refuses requests.");
     if (figure_is_portrait(self->input)) {
         diagram_label(diagram, at, style, "Every node refuses requests");
         return;

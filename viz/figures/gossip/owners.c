@@ -7,6 +7,7 @@
 #include "sim/trace/record.h"
 #include "viz/figures/gossip/fact.h"
 #include "viz/figures/gossip/lineup.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -93,6 +94,8 @@ static void draw_claim(Diagram *diagram, const FigureInput *input, const Claim *
     snprintf(object->value, sizeof(object->value), "%s", epoch);
     draw_rect(&diagram->list, card, 13, diagram->colors.panel,
               stroke_solid(diagram_stroke(diagram, look.shard), 4));
+    description_add_text(&diagram->description, TOPIC_RESULT, "The claim of %s has %s.", look.name,
+                         epoch);
     Point center = rect_center(card);
     bool is_low = card.h < CLAIM_HEIGHT;
     TextStyle style = {is_low ? 24 : 34, WEIGHT_BOLD, .align = ALIGN_CENTER,
@@ -102,7 +105,8 @@ static void draw_claim(Diagram *diagram, const FigureInput *input, const Claim *
     diagram_text(diagram, (Point){center.x, center.y + (is_low ? 13.0f : 24.0f)}, style, epoch);
 }
 
-static void draw_believers(Diagram *diagram, const Lineup *lineup, const Claim *claim, Rect card)
+static void draw_believers(Diagram *diagram, const FigureInput *input, const Lineup *lineup,
+                           const Claim *claim, uint32_t slot, Rect card)
 {
     float count = (float)bitset_count(&claim->believers, 1), done = 0;
     for (uint32_t i = 0; i < lineup->count; i++) {
@@ -122,6 +126,10 @@ static void draw_believers(Diagram *diagram, const Lineup *lineup, const Claim *
         uint64_t id = ((uint64_t)lineup->hosts[i] + 1) << 16 | claim->owner;
         diagram_arrow(diagram, id, path, ARRAY_LENGTH(path), (ArrowStyle){0})->host =
             lineup->hosts[i];
+        relation_state_with(diagram, input,
+                            (Relation){TOPIC_SLOTS, lineup->hosts[i], "believes that",
+                                       "believe that", claim->owner, id},
+                            "owns slot %u", slot);
     }
 }
 
@@ -158,6 +166,9 @@ static void draw_unclaimed(Diagram *diagram, const FigureInput *input, const Lin
         at.y += lineup->node_size / 2 + MARK_OFFSET;
         diagram_flag(diagram, host, has_gap ? FLAG_HARM : FLAG_NOTICE,
                      has_gap ? "no owner" : "unclaimed", at, ALIGN_CENTER);
+        relation_state_with(
+            diagram, input, (Relation){TOPIC_SLOTS, host, "knows", "know", .object = HOST_NONE},
+            has_gap ? "no owner of slot %u" : "that the owner no longer claims slot %u", slot);
     }
 }
 
@@ -180,15 +191,20 @@ static void draw_zone(Diagram *diagram, const Lineup *lineup, Rect first, Rect l
     diagram_text(diagram, at, style, name);
 }
 
-static void draw_zones(Diagram *diagram, const Model *model, const Lineup *lineup)
+static void draw_zones(Diagram *diagram, const FigureInput *input, const Lineup *lineup)
 {
-    const HostState *hosts = model->state.hosts.items;
+    const HostState *hosts = input->model->state.hosts.items;
     for (uint32_t first = 0, end = 0; first < lineup->count; first = end) {
         const char *zone = hosts[lineup->hosts[first]].zone;
         while (end < lineup->count && strcmp(hosts[lineup->hosts[end]].zone, zone) == 0) end++;
         if (!zone[0]) continue;
         char name[ZONE_NAME_SIZE];
         model_zone_name(zone, name);
+        for (uint32_t i = first; i < end; i++)
+            relation_state_with(diagram, input,
+                                (Relation){TOPIC_NETWORK, lineup->hosts[i], "stands in", "stand in",
+                                           .object = HOST_NONE},
+                                "%s", name);
         draw_zone(diagram, lineup, lineup_cell(lineup, first), lineup_cell(lineup, end - 1), name);
     }
 }
@@ -212,6 +228,9 @@ static void draw_correction(Diagram *diagram, const FigureInput *input, const Li
     char text[OBJECT_TEXT_SIZE];
     snprintf(text, sizeof(text), "%s, epoch %" PRIu64, figure_node_look(input->model, owner).name,
              record.u.SLOTS_MOVED.epoch);
+    relation_state_with(diagram, input,
+                        (Relation){TOPIC_EVENTS, sender, "informs", NULL, record.host, record.seq},
+                        "of the claim of %s", text);
     diagram_arrow(diagram, record.seq, path, ARRAY_LENGTH(path), (ArrowStyle){0});
     diagram_pill(
         diagram,
@@ -247,11 +266,11 @@ void owners_draw(Diagram *diagram, const FigureInput *input)
     for (uint32_t i = 0; i < claims.count; i++) {
         Rect card = claim_rect(&lineup, area, i, claims.count);
         draw_claim(diagram, input, &claims.items[i], card);
-        draw_believers(diagram, &lineup, &claims.items[i], card);
+        draw_believers(diagram, input, &lineup, &claims.items[i], slot, card);
     }
     lineup_draw(diagram, input, &lineup);
     if (figure_lists(input, "show", "news")) draw_correction(diagram, input, &lineup);
-    else draw_zones(diagram, input->model, &lineup);
+    else draw_zones(diagram, input, &lineup);
     draw_unclaimed(diagram, input, &lineup, slot);
     lineup_draw_omitted(diagram, input, &lineup);
 }

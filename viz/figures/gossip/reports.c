@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/figures/gossip/lineup.h"
 #include "viz/figures/diagram/paragraph.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -50,6 +51,8 @@ static void draw_truth(Diagram *diagram, const FigureInput *input, const Lineup 
         lineup_draw(diagram, input, lineup);
         return;
     }
+    description_add_text(&diagram->description, TOPIC_OVERVIEW,
+                         "The true state of the nodes is hidden.");
     Rect cover =
         lineup->is_column ? rect_inset(lineup->row, 0, 8) : rect_inset(lineup->row, 8, PADDING);
     diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "unknown");
@@ -91,9 +94,10 @@ static void draw_names(Diagram *diagram, const FigureInput *input, const Lineup 
 }
 
 /* Draws the table cell with what `reporter` says of `subject`: ok, PFAIL or FAIL, in a coloured box if that fits. */
-static void draw_entry(Diagram *diagram, const TraceState *state, HostId reporter, HostId subject,
+static void draw_entry(Diagram *diagram, const FigureInput *input, HostId reporter, HostId subject,
                        Rect cell)
 {
+    const TraceState *state = &input->model->state;
     NodeId node = state->hosts.items[subject].node;
     uint16_t flags = node == NODE_NONE ? 0 : state_belief(state, reporter, node)->flags;
     const char *text = flags & FLAG_FAIL    ? "FAIL"
@@ -102,6 +106,9 @@ static void draw_entry(Diagram *diagram, const TraceState *state, HostId reporte
                                             : "?";
     FlagKind kind = flags & FLAG_FAIL ? FLAG_HARM : FLAG_NOTICE;
     bool is_failing = flags & (FLAG_FAIL | FLAG_PFAIL);
+    relation_state_with(diagram, input,
+                        (Relation){TOPIC_RESULT, reporter, "reports", "report", .object = subject},
+                        "as %s", flags ? text : "unknown");
     char name[OBJECT_TEXT_SIZE];
     snprintf(name, sizeof(name), "%u: %s", subject, text);
     if (is_failing && diagram_flag_width(diagram, kind, text) <= cell.w) {
@@ -129,11 +136,14 @@ static void draw_entries(Diagram *diagram, const FigureInput *input, const Lineu
                         (TextStyle){24, .align = ALIGN_CENTER, .color = diagram->colors.danger_text,
                                     .width = strip.w - 8},
                         "no reply");
+        relation_state(diagram, input,
+                       (Relation){TOPIC_RESULT, reporter, "gives no report", "give no report",
+                                  .object = HOST_NONE});
         return;
     }
     for (uint32_t i = 0; i < lineup->count; i++) {
         Rect cell = lineup_cell(lineup, i);
-        draw_entry(diagram, state, reporter, lineup->hosts[i],
+        draw_entry(diagram, input, reporter, lineup->hosts[i],
                    lineup->is_column ? (Rect){strip.x, cell.y, strip.w, cell.h}
                                      : (Rect){cell.x, strip.y, cell.w, strip.h});
     }

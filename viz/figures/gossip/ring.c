@@ -3,10 +3,12 @@
 
 #include "sim/trace/record.h"
 #include "viz/figures/diagram/paragraph.h"
+#include "viz/figures/input/relation.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 #define PLACES_MAX   12u
 #define LARGE_MAX    8u /* up to this many nodes are drawn at full size, and all have labels */
@@ -224,10 +226,13 @@ static void draw_ignored(Diagram *diagram, const Ring *ring, const TraceRecord *
             continue;
         bitset_add(senders, from);
         Curve curve = curve_between(diagram, ring, from, record.host, false);
-        if (curve.count > 0)
-            diagram_arrow(diagram, record.seq, curve.points, curve.count,
-                          (ArrowStyle){.color = diagram->colors.text3, .is_dashed = true})
-                ->host = from;
+        if (curve.count == 0) continue;
+        diagram_arrow(diagram, record.seq, curve.points, curve.count,
+                      (ArrowStyle){.color = diagram->colors.text3, .is_dashed = true})
+            ->host = from;
+        relation_state(
+            diagram, ring->input,
+            (Relation){TOPIC_RESULT, record.host, "ignores the gossip of", NULL, from, record.seq});
     }
 }
 
@@ -374,6 +379,42 @@ static void draw_note(Diagram *diagram, const Ring *ring, uint32_t place, Note n
     if (!is_one_line) diagram_text(diagram, (Point){at.x, at.y + 13}, style, note.value);
 }
 
+/* States what the label of a node, its badge and the arrow to it show. */
+static void describe_node(Diagram *diagram, const Ring *ring, HostId host, Note note)
+{
+    const FigureInput *input = ring->input;
+    const Fact *fact = ring->fact;
+    const Knowledge *knowledge = &fact->hosts.items[host];
+    if (place_of(ring, knowledge->from) < ring->count) {
+        bool is_timed = note.word && strcmp(note.word, "after") == 0;
+        relation_state_with(diagram, input,
+                            (Relation){TOPIC_KEYS, host, "has heard about", "have heard about",
+                                       fact->subject, knowledge->since.seq},
+                            "from %s%s%s", describe_host(input->model, knowledge->from),
+                            is_timed ? " after " : "", is_timed ? note.value : "");
+    }
+    if (!is_listener(ring, host) || host == fact->subject) return;
+    Relation relation = {TOPIC_RESULT, host, "suspects", "suspect", .object = fact->subject};
+    if (knowledge->is_origin) {
+        if (ring->has_opinions) relation.verb = relation.plural = "got no reply in time from";
+        relation_state(diagram, input, relation);
+    } else if (ring->has_opinions) {
+        relation_state(diagram, input,
+                       (Relation){TOPIC_RESULT, host, "still waits for", "still wait for",
+                                  .object = fact->subject});
+    } else if (knowledge->ignores > 0) {
+        relation_state_with(diagram, input,
+                            (Relation){TOPIC_RESULT, host, "has forgotten", "have forgotten",
+                                       .object = fact->subject},
+                            ", with a tombstone for another %s", note.value);
+    } else if (!knowledge->knows) {
+        relation_state_with(
+            diagram, input,
+            (Relation){TOPIC_RESULT, host, "does not know", "do not know", .object = HOST_NONE},
+            "%s %s", fact_words(fact), describe_host(input->model, fact->subject));
+    }
+}
+
 static void draw_node(Diagram *diagram, const Ring *ring, uint32_t place,
                       const TraceRecord *heartbeat)
 {
@@ -398,6 +439,7 @@ static void draw_node(Diagram *diagram, const Ring *ring, uint32_t place,
     if (is_counted && ignores == 0 && !ring->has_opinions) draw_badge(diagram, host, knows, corner);
     diagram_focus(diagram, true);
     Note note = note_of(ring, host);
+    describe_node(diagram, ring, host, note);
     if (note.word && (matters || ring->places <= LARGE_MAX))
         draw_note(diagram, ring, place, note, is_receiver && ring->fact->brings_fact);
 }
@@ -435,6 +477,8 @@ static void draw_count(Diagram *diagram, const Ring *ring)
     }
     if (listeners == 0) return;
     const char *name = ring->input->model->state.hosts.items[fact->subject].name;
+    description_add_text(&diagram->description, TOPIC_VERDICT, "%u of %u nodes know %s %s.",
+                         knowing, listeners, fact_words(fact), name);
     char text[OBJECT_TEXT_SIZE];
     if (fact->kind == FACT_NODE) snprintf(text, sizeof(text), "know of %s", name);
     else if (fact->kind == FACT_SLOTS) snprintf(text, sizeof(text), "know %s's slots", name);
@@ -507,6 +551,13 @@ void ring_draw(Diagram *diagram, const FigureInput *input, const Fact *fact,
     for (uint32_t place = 0; place < ring.count; place++)
         draw_node(diagram, &ring, place, heartbeat);
     if (ring.others > 0) draw_others(diagram, &ring);
+    if (heartbeat)
+        description_add_message(
+            &diagram->description,
+            (MessageStatement){heartbeat->seq, MESSAGE_SENDS,
+                               describe_host(input->model, heartbeat->u.HEARTBEAT.from),
+                               describe_host(input->model, heartbeat->host),
+                               .text = msg_word(heartbeat->u.HEARTBEAT.kind)});
     if (heartbeat && opened.count > 0) draw_opened(diagram, &ring, heartbeat, &opened);
     diagram->background = diagram->colors.stage;
 }

@@ -2,9 +2,11 @@
 #include "viz/figures/gossip/spread.h"
 
 #include "viz/figures/gossip/fact.h"
+#include "viz/figures/input/describe.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
+#include <stdio.h>
 
 #define SAMPLES   240U
 #define TICKS_MAX 8U
@@ -90,6 +92,10 @@ static void draw_curve_of(Diagram *diagram, const Spread *self)
         diagram_label(diagram, (Point){point.x - 6, point.y - 22},
                       (TextStyle){26, WEIGHT_BOLD, .align = ALIGN_RIGHT}, "%u", count);
         draw_disc(&diagram->list, point, 7, diagram->colors.text, STROKE_NONE);
+        char text[OBJECT_TEXT_SIZE];
+        snprintf(text, sizeof(text), "%u after %u s", count, (unsigned)(at / SIM_SEC));
+        description_add(&diagram->description, (Statement){TOPIC_RESULT, "A curve of their number",
+                                                           "reaches", .object = text});
     }
 }
 
@@ -107,6 +113,9 @@ static void draw_spread(Diagram *diagram, Spread *self)
     diagram_label(diagram, (Point){heading.x, heading.y + 60},
                   (TextStyle){.color = diagram->colors.text2}, "nodes know");
     draw_marks(diagram, self, side);
+    description_add_text(&diagram->description, TOPIC_RESULT, "%u of %u nodes know %s %s.", knowing,
+                         self->listeners, fact_words(&self->fact),
+                         describe_host(input->model, self->fact.subject));
     self->plot = (Rect){rest.x + 70, rest.y + 36, rest.w - 94, rest.h - 72};
     self->span = SIM_SEC * ((input->end.time - self->fact.begin) / SIM_SEC + 1);
     self->step = SIM_SEC *

@@ -12,6 +12,7 @@
 #define DOT_RADIUS  10.0f
 #define SLANT       10.0f
 #define COLUMNS_MAX 64u
+#define RESULTS_MAX 6u /* most changes in the results of a client's requests that are described */
 #define PAUSE_MIN   SIM_SEC /* writes further apart than this belong to separate periods */
 
 static uint32_t column_of(const Sequence *self, Instant instant)
@@ -131,6 +132,29 @@ static uint32_t target_of(const Sequence *self, uint32_t client, const Dot *dot)
     return sequence_track(self, dot->node);
 }
 
+/* States each change in the results of a client's requests, or in the node that answers them. */
+static void describe_requests(const Sequence *self, uint32_t client, const Dot *dots)
+{
+    static const char *const results[] = {[CLIENT_OK] = "succeed",
+                                          [CLIENT_REDIRECT] = "are redirected",
+                                          [CLIENT_ERROR] = "get errors",
+                                          [CLIENT_LOST] = "get no reply"};
+    const Dot *stated = NULL;
+    for (uint32_t i = 0, count = 0; i < COLUMNS_MAX && count < RESULTS_MAX; i++) {
+        const Dot *dot = &dots[i];
+        uint32_t node = sequence_track(self, dot->node);
+        if (!dot->has_ended || (stated && stated->end == dot->end &&
+                                (node == TRACK_NONE || stated->node == dot->node)))
+            continue;
+        sequence_state_event(self, &self->tracks[client], dot->sent, "sends requests%s%s, which %s",
+                             node == TRACK_NONE ? "" : " to ",
+                             node == TRACK_NONE ? "" : sequence_name(self, node),
+                             results[dot->end]);
+        stated = dot;
+        count++;
+    }
+}
+
 static void draw_requests(const Sequence *self, uint32_t client)
 {
     Diagram *diagram = self->diagram;
@@ -138,6 +162,7 @@ static void draw_requests(const Sequence *self, uint32_t client)
     Dot dots[COLUMNS_MAX] = {0};
     find_commands(self, track->host, dots);
     find_operations(self, track->host, dots);
+    describe_requests(self, client, dots);
     for (uint32_t i = 0; i < COLUMNS_MAX; i++) {
         const Dot *dot = &dots[i];
         if (!dot->is_set) continue;
@@ -171,6 +196,10 @@ void sequence_draw_bulk(const Sequence *self)
         if (!sequence_has_passed(self, copy->sent) || bitset_has(&drawn[copy->to], column))
             continue;
         bitset_add(&drawn[copy->to], column);
+        description_add(&self->diagram->description,
+                        (Statement){TOPIC_NODES, sequence_name(self, copy->from),
+                                    "sends copies of its writes to",
+                                    .object = sequence_name(self, copy->to)});
         uint16_t shard = model_shard_of(self->input->model, self->tracks[copy->from].host);
         diagram_object(self->diagram, OBJECT_SHAPE, self->tracks[copy->to].host, "copy")->state =
             sequence_has_passed(self, copy->arrived);
@@ -219,10 +248,19 @@ void sequence_draw_cap(const Sequence *self)
     for (uint32_t i = 0; i < self->track_count; i++) {
         const Transfer *lost = sequence_lost_copy(self, i, self->now);
         float left, right;
-        if (lost && find_ends(self, &self->tracks[lost->from], CLIENT_OK, &left, &right))
+        if (lost && find_ends(self, &self->tracks[lost->from], CLIENT_OK, &left, &right)) {
             sequence_draw_period(self, left, right, FLAG_HARM, "not consistent");
-        if (find_ends(self, &self->tracks[i], CLIENT_ERROR, &left, &right))
+            description_add_text(
+                &self->diagram->description, TOPIC_RESULT,
+                "The cluster is not consistent while %s acknowledges writes that %s never gets.",
+                sequence_name(self, lost->from), sequence_name(self, i));
+        }
+        if (find_ends(self, &self->tracks[i], CLIENT_ERROR, &left, &right)) {
             sequence_draw_period(self, left, right, FLAG_HARM, "not available");
+            description_add_text(&self->diagram->description, TOPIC_RESULT,
+                                 "The cluster is not available while %s refuses writes.",
+                                 sequence_name(self, i));
+        }
     }
 }
 
@@ -264,6 +302,8 @@ void sequence_draw_writes(const Sequence *self, const Track *track)
         float left = sequence_x(self, period.first), right = sequence_x(self, period.last);
         Rect rect = {left, track->y - track->breadth / 2, fmaxf(right - left, 4), track->breadth};
         const char *text = "acknowledges writes";
+        sequence_state_event(self, track, period.first, "%s for %s", text,
+                             rounded_span_text(period.last.time - period.first.time).chars);
         diagram_object(diagram, OBJECT_SHAPE, track->host, "writes");
         draw_rect(&diagram->list, sequence_rect(self, rect), 2, style.on, STROKE_NONE);
         if (self->has_columns) {
@@ -301,8 +341,11 @@ void sequence_draw_handover(const Sequence *self)
     Instant from = overlap ? new.first : old.last;
     Instant to = !overlap ? new.first : instant_is_before(old.last, new.last) ? old.last : new.last;
     char label[80];
-    snprintf(label, sizeof(label), "%s: %s writes", rounded_span_text(to.time - from.time).chars,
-             overlap ? "both acknowledge" : "neither acknowledges");
+    CountText span = rounded_span_text(to.time - from.time);
+    const char *who = overlap ? "both acknowledge" : "neither acknowledges";
+    snprintf(label, sizeof(label), "%s: %s writes", span.chars, who);
+    description_add_text(&self->diagram->description, TOPIC_RESULT, "For %s, %s writes.",
+                         span.chars, who);
     sequence_draw_period(self, sequence_x(self, from), sequence_x(self, to),
                          overlap ? FLAG_HARM : FLAG_NOTICE, label);
 }

@@ -175,15 +175,19 @@ void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     const Model *model = input->model;
     Notes notes = {0};
+    Instants instants = {0};
     Sequence self = {.diagram = diagram,
                      .input = input,
                      .has_columns = figure_lists(input, "show", "rows") ? figure_is_portrait(input)
                                                                         : figure_is_narrow(input),
                      .notes = &notes,
+                     .instants = &instants,
                      .end = input->end,
                      .now = {model->time, 2 * model->state.seq + 1}};
     if (self.end.seq < model->state.seq) self.end = (Moment){model->state.seq, model->time};
     Rect area = figure_title(diagram, input, NULL);
+    description_add_text(&diagram->description, TOPIC_OVERVIEW,
+                         "A timeline shows the events in order.");
     choose_tracks(&self);
     if (figure_lists(input, "show", "pair")) add_second_key(&self);
     if (self.has_columns) sequence_place_columns(&self, area);
@@ -197,6 +201,7 @@ void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
     if (!sequence_draw_thread(&self)) draw_timeline(&self);
     sequence_draw_notes(&self);
     array_deinit(NULL, &notes);
+    array_deinit(NULL, &instants);
     release(&self);
 }
 

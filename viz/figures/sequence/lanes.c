@@ -186,6 +186,39 @@ static bool take_band(const Sequence *self, const Track *track, float *left, flo
     return true;
 }
 
+static void describe_down(const Sequence *self, const Track *track, RoleChange role)
+{
+    if (role.at.order <= 2 * self->start.seq)
+        sequence_state_start(self, track, "is", "are", "down");
+    else sequence_state_event(self, track, role.at, role.is_shut_down ? "shuts down" : "crashes");
+}
+
+static void describe_value(const Sequence *self, const Track *track, const ValueChange *value)
+{
+    bool is_first = value == track->values.items;
+    char text[2 * OBJECT_TEXT_SIZE + 4];
+    snprintf(text, sizeof(text), "%s%s%s", figure_text(track->key).chars,
+             value->exists ? " = " : "", value->exists ? figure_text(value->value).chars : "");
+    if (value->change == KEY_CRASHED) {
+        RoleChange role = sequence_role_at(
+            track, (Instant){is_first ? self->start.time : value->at.time, UINT64_MAX});
+        role.at = value->at;
+        describe_down(self, track, role);
+    } else if (is_first) {
+        sequence_state_start(self, track, value->exists ? "has" : "lacks",
+                             value->exists ? "have" : "lack", text);
+    } else {
+        sequence_state_event(self, track, value->at, "%s %s",
+                             value->exists                          ? "now has"
+                             : is_empty_after_restart(track, value) ? "restarts without"
+                                                                    : "no longer has",
+                             text);
+    }
+    if (sequence_is_overwritten(self, track, value))
+        description_add_text(&self->diagram->description, TOPIC_RESULT, "The write %s is lost.",
+                             text);
+}
+
 static void draw_values(const Sequence *self, const Track *track)
 {
     const ValueChange *values = track->values.items;
@@ -198,6 +231,9 @@ static void draw_values(const Sequence *self, const Track *track)
         bool is_brief = right - x < (self->detail == DETAIL_BULK ? run : 1);
         bool is_joined = i + 1 < count && is_brief && (next - right < run || right - left < 8);
         x = right;
+        bool is_one_of_many = self->detail == DETAIL_BULK && i > 0 && i + 1 < count &&
+                              values[i].exists && values[i + 1].exists;
+        if (!is_one_of_many) describe_value(self, track, &values[i]);
         if (is_joined) continue;
         for (Rect band; take_band(self, track, &left, right, &band);)
             draw_value(self, track, &values[first], &values[i], band);
@@ -230,6 +266,17 @@ static void draw_role(const Sequence *self, const Track *track, RoleChange role,
         diagram_text(diagram, (Point){rect.x + PADDING + 2, track->y}, style, word);
 }
 
+static void describe_role(const Sequence *self, const Track *track, RoleChange role)
+{
+    if (role.is_down) describe_down(self, track, role);
+    else if (role.at.order > 2 * self->start.seq)
+        sequence_state_event(self, track, role.at, "is now a %s",
+                             role.is_replica ? "replica" : "primary");
+    else if (role.is_replica)
+        sequence_state_start(self, track, "is a replica", "are replicas", NULL);
+    else sequence_state_start(self, track, "is a primary", "are primaries", NULL);
+}
+
 static void draw_roles(const Sequence *self, const Track *track)
 {
     Instant start = instant_of(self->start.seq, self->start.time);
@@ -241,12 +288,14 @@ static void draw_roles(const Sequence *self, const Track *track)
         if (next.is_down == role.is_down && next.is_replica == role.is_replica) continue;
         float right = sequence_x(self, next.at);
         if (right - left >= 8) {
+            describe_role(self, track, role);
             for (Rect band; take_band(self, track, &left, right, &band);)
                 draw_role(self, track, role, band);
             left = right;
         }
         role = next;
     }
+    describe_role(self, track, role);
     for (Rect band; take_band(self, track, &left, lane_end(self), &band);)
         draw_role(self, track, role, band);
 }
@@ -288,6 +337,8 @@ static void draw_claim_or_crash(const Sequence *self, const Track *track, bool i
         float right =
             sequence_has_passed(self, next.at) ? sequence_x(self, next.at) : lane_end(self);
         if (role.is_down) {
+            if (!instant_is_before(role.at, from) || from.order <= 2 * self->start.seq)
+                describe_down(self, track, role);
             for (Rect band; take_band(self, track, &left, right, &band);)
                 draw_role(self, track, role, band);
         } else {
@@ -318,6 +369,20 @@ bool sequence_claims_at(const Sequence *self, HostId host, uint32_t slot, uint64
     return is_owner;
 }
 
+static void describe_claim(const Sequence *self, const Track *track, uint32_t slot, bool is_owner,
+                           Instant from)
+{
+    char text[16];
+    snprintf(text, sizeof(text), "slot %u", slot);
+    if (sequence_role_at(track, from).is_down) return;
+    if (from.order > 2 * self->start.seq)
+        sequence_state_event(self, track, from, "%s claims %s", is_owner ? "now" : "no longer",
+                             text);
+    else
+        sequence_state_start(self, track, is_owner ? "claims" : "does not claim",
+                             is_owner ? "claim" : "do not claim", text);
+}
+
 /* The periods in which the node believes that it owns the slot. */
 static void draw_claims(const Sequence *self, const Track *track, uint32_t slot)
 {
@@ -332,11 +397,13 @@ static void draw_claims(const Sequence *self, const Track *track, uint32_t slot)
         if (is_owner != was_owner && record.seq > self->start.seq) {
             Instant to = instant_of(record.seq, record.time);
             draw_claim_or_crash(self, track, was_owner, from, to);
+            describe_claim(self, track, slot, was_owner, from);
             from = to;
         }
         was_owner = is_owner;
     }
     draw_claim_or_crash(self, track, was_owner, from, INSTANT_NEVER);
+    describe_claim(self, track, slot, was_owner, from);
 }
 
 static void draw_unknown(const Sequence *self, const Track *track)
@@ -350,6 +417,8 @@ static void draw_unknown(const Sequence *self, const Track *track)
     diagram_object(diagram, OBJECT_SHAPE, track->host, "unknown");
     draw_rect(&diagram->list, rect, 6, style.on, STROKE_NONE);
     diagram_text(diagram, rect_center(rect), style, "?");
+    description_add_text(&diagram->description, TOPIC_NODES, "What happens at %s is hidden.",
+                         sequence_name(self, (uint32_t)(track - self->tracks)));
 }
 
 static void draw_bands(const Sequence *self, const Track *track)
@@ -388,6 +457,20 @@ void sequence_draw_actor(const Sequence *self, const Track *track)
                    (Rect){center.x - width / 2, center.y - height / 2 - 6, width, height});
 }
 
+/* States a network cut below the lane `above`, and its end. */
+static void describe_partition(const Sequence *self, const Fault *cut, uint32_t above)
+{
+    for (uint32_t a = 0; a <= above; a++) {
+        for (uint32_t b = above + 1; b < self->track_count && !self->tracks[b].is_second; b++)
+            sequence_state(self, instant_of(cut->seq, cut->from),
+                           (Statement){TOPIC_EVENTS, sequence_name(self, a), "gets cut off from",
+                                       "get cut off from", .object = sequence_name(self, b)});
+    }
+    if (cut->end_seq <= self->now.order / 2)
+        sequence_state(self, instant_of(cut->end_seq, cut->to),
+                       (Statement){TOPIC_EVENTS, "The network cut", .verb = "ends"});
+}
+
 static void draw_partitions(const Sequence *self)
 {
     const FaultList *faults = &self->input->index->facts->faults;
@@ -407,6 +490,7 @@ static void draw_partitions(const Sequence *self)
         Rect rect = {left, gap_y(self, above) - WALL_HEIGHT / 2,
                      fmaxf(right - left, PARTITION_WIDTH), WALL_HEIGHT};
         diagram_partition(self->diagram, sequence_rect(self, rect));
+        describe_partition(self, fault, above);
     }
 }
 

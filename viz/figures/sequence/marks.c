@@ -16,6 +16,7 @@ typedef struct MapEntry {
     HostId owner;
     bool is_reloaded;
     float left;
+    Instant at;
 } MapEntry;
 
 static void draw_entry(const Sequence *self, const Track *track, MapEntry entry, float right)
@@ -27,6 +28,9 @@ static void draw_entry(const Sequence *self, const Track *track, MapEntry entry,
     snprintf(text, sizeof(text), "%s: %u \xE2\x86\x92 %.16s",
              entry.is_reloaded ? "reloaded" : "map", entry.slot,
              model->state.hosts.items[entry.owner].name);
+    sequence_state_event(self, track, entry.at, "has a %sslot map that assigns slot %u to %s",
+                         entry.is_reloaded ? "reloaded " : "", entry.slot,
+                         model->state.hosts.items[entry.owner].name);
     TextStyle style = {
         .weight = WEIGHT_BOLD, .color = diagram->colors.text, .on = diagram->colors.well};
     if (self->has_columns) {
@@ -49,7 +53,7 @@ void sequence_draw_map(const Sequence *self, const Track *track)
         if (key.size > 0) slot = request_key_slot(key);
     }
     if (slot < 0) return;
-    MapEntry entry = {(uint16_t)slot, HOST_NONE, false, self->plot.x};
+    MapEntry entry = {(uint16_t)slot, HOST_NONE, false, self->plot.x, {0, 0}};
     Records records =
         records_between(&self->input->index->records, TRACE_CLIENT_MAP, 0, self->now.order / 2);
     for (TraceRecord record; records_take_first(&records, &record);) {
@@ -60,7 +64,8 @@ void sequence_draw_map(const Sequence *self, const Track *track)
                              self->input->model->state.hosts.count, &changes))
             next.owner = clientmap_host(&changes, entry.slot);
         if (record.seq > self->start.seq) {
-            next.left = sequence_x(self, instant_of(record.seq, record.time));
+            next.at = instant_of(record.seq, record.time);
+            next.left = sequence_x(self, next.at);
             /* A redirect changes only one slot, so if the neighbouring slot has changed too, the map was reloaded. */
             next.is_reloaded = clientmap_host(&changes, entry.slot ^ 1) != HOST_NONE;
         }
@@ -102,6 +107,9 @@ static void draw_offsets(const Sequence *self, uint32_t index)
         if (!sequence_offset(self, index, seq, &offset)) continue;
         char text[OBJECT_TEXT_SIZE];
         snprintf(text, sizeof(text), "offset %" PRIu64, offset);
+        if (!is_old)
+            description_add_text(&self->diagram->description, TOPIC_RESULT, "%s is at %s.",
+                                 sequence_name(self, index), text);
         TextStyle style = {.weight = WEIGHT_BOLD, .color = is_old ? colors->text2 : colors->text};
         Point at = {(i > 0 ? sequence_x(self, values[i].at) : self->plot.x) + 14, track->y};
         if (self->has_columns) {
@@ -150,6 +158,8 @@ void sequence_draw_election(const Sequence *self)
     char label[OBJECT_TEXT_SIZE];
     snprintf(label, sizeof(label), "%.16s waits for votes",
              self->input->model->state.hosts.items[asked.host].name);
+    sequence_state_event(self, &self->tracks[sequence_track(self, asked.host)],
+                         instant_of(asked.seq, asked.time), "waits for votes");
     sequence_draw_period(self, sequence_x(self, instant_of(asked.seq, asked.time)),
                          sequence_x(self, to), FLAG_NOTICE, label);
 }
@@ -213,9 +223,10 @@ bool sequence_marks_below(const Sequence *self, uint32_t track)
 
 /* Draws a word beside a host's lane, with a line to the point in time that it describes. */
 static void draw_mark(const Sequence *self, uint32_t index, Instant at, Color color,
-                      const char *text)
+                      const char *text, const char *event)
 {
     const Track *track = &self->tracks[index];
+    sequence_state_event(self, track, at, "%s", event);
     TextStyle style = {.weight = WEIGHT_BOLD, .color = color};
     float x = sequence_x(self, at), half = track->breadth / 2;
     float side = sequence_marks_below(self, index) ? 1 : -1;
@@ -237,16 +248,19 @@ void sequence_draw_marks(const Sequence *self, uint32_t track)
         const ValueChange *value = &self->tracks[track].values.items[i];
         if (sequence_has_passed(self, value->at) &&
             sequence_loses_write(self, &self->tracks[track], value))
-            draw_mark(self, track, value->at, colors->danger_text, "lost");
+            draw_mark(self, track, value->at, colors->danger_text, "lost",
+                      "loses a write that no other node has");
     }
     Instant at = sequence_timeout(self, track);
-    if (sequence_has_passed(self, at)) draw_mark(self, track, at, colors->text, "node timeout");
+    if (sequence_has_passed(self, at))
+        draw_mark(self, track, at, colors->text, "node timeout", "reaches its node timeout");
     at = sequence_promotion(self, track);
     if (!sequence_has_passed(self, at)) return;
-    draw_mark(self, track, at, colors->text, "promoted");
+    draw_mark(self, track, at, colors->text, "promoted", "is promoted");
     const Transfer *lost = sequence_lost_copy(self, track, at);
     if (lost && self->detail != DETAIL_BULK && self->track_count <= 3)
-        draw_mark(self, lost->from, lost->sent, colors->danger_text, "not copied");
+        draw_mark(self, lost->from, lost->sent, colors->danger_text, "not copied",
+                  "fails to copy this write before the promotion");
 }
 
 /* --- transactions --- */
@@ -272,8 +286,11 @@ void sequence_draw_queue(const Sequence *self)
         if (!self->has_columns) text_append(&label, " %s", figure_text(key).chars);
         text_append(&label, " (slot %d)", request_key_slot(key));
     }
-    if (label.size > 0)
+    if (label.size > 0) {
         sequence_draw_period(self, sequence_x(self, from), sequence_x(self, to), FLAG_NOTICE,
                              text_chars(&label));
+        description_add_text(&self->diagram->description, TOPIC_RESULT, "The transaction has %s.",
+                             label.chars);
+    }
     text_deinit(&label);
 }

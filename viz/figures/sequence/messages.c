@@ -81,7 +81,7 @@ Point sequence_draw_flight(const Sequence *self, Transfer flight, Point from, Po
 {
     Diagram *diagram = self->diagram;
     const Fault *cut = sequence_cut(self, flight.from, flight.to, flight.sent);
-    uint64_t message = flight.sent.order * TRACKS_MAX + flight.to;
+    uint64_t message = sequence_message(flight.sent, flight.to);
     bool has_arrived = sequence_has_passed(self, flight.arrived);
     if (self->tracks[flight.to].is_unknown) {
         to = point_between(from, to, 0.6f);
@@ -129,6 +129,11 @@ static void draw_transfer(const Sequence *self, Transfer flight, bool is_dashed,
     Color color = diagram_stroke(diagram, shard);
     Point tip = sequence_draw_flight(
         self, flight, from, to, (ArrowStyle){.color = color, .width = 4, .is_dashed = is_dashed});
+    sequence_state_flight(self, flight,
+                          is_dashed        ? "a confirmation"
+                          : flight.is_full ? "a full copy"
+                                           : "a copy of the write",
+                          false);
     if (flight.is_full && sequence_has_passed(self, flight.arrived))
         sequence_note(self, from, to, (TextStyle){.color = diagram->colors.text}, "full copy");
     if (label && !flight.is_full && self->signal_count > 0) {
@@ -165,12 +170,20 @@ static void draw_link(const Sequence *self, const SlowLink *link)
     Point lower = sequence_port(self, link->lower, link->upper, link->at);
     Point middle = {upper.x, (upper.y + lower.y) / 2};
     ArrowStyle style = {.color = diagram->colors.text2, .width = 2, .is_dashed = true};
-    draw_arrow(self, link->at.order * TRACKS_MAX, (Point[]){middle, upper}, 2, style);
-    draw_arrow(self, link->at.order * TRACKS_MAX + 1, (Point[]){middle, lower}, 2, style);
     char text[OBJECT_TEXT_SIZE];
     TextStyle plain = {.color = diagram->colors.text2};
     snprintf(text, sizeof(text), "%s %s", rounded_span_text(link->latency).chars,
              link->is_one_way ? "one way" : "each way");
+    char tail[OBJECT_TEXT_SIZE + 16];
+    snprintf(tail, sizeof(tail), "now takes %s", text);
+    for (uint32_t i = 0; i < 2; i++) {
+        uint64_t id = sequence_message(link->at, i);
+        draw_arrow(self, id, (Point[]){middle, i == 0 ? upper : lower}, 2, style);
+        sequence_state(self, link->at,
+                       (Statement){TOPIC_EVENTS, "The link", "between", NULL,
+                                   sequence_name(self, i == 0 ? link->upper : link->lower), tail,
+                                   id});
+    }
     if (self->has_columns) sequence_note(self, upper, lower, plain, text);
     else
         sequence_label(self, (Point){lower.x + 14, self->tracks[link->lower].y - self->pitch / 2},
@@ -198,7 +211,7 @@ static float pill_size(const Sequence *self)
 
 static PillLook request_pill(const Sequence *self, const Call *call)
 {
-    return (PillLook){.message = call->sent.order,
+    return (PillLook){.message = sequence_message(call->sent, call->node),
                       .text = call->exchange.request,
                       .size = pill_size(self),
                       .width = PILL_WIDTH_MAX};
@@ -221,7 +234,7 @@ static PillLook reply_pill(const Sequence *self, const Call *call, char *text)
                       (request_is_word(command, "get") &&
                        trace_text_equal(exchange->key, self->tracks[call->node].key) &&
                        sequence_lost_copy(self, call->node, call->sent));
-    return (PillLook){.message = call->ended.order,
+    return (PillLook){.message = sequence_message(call->ended, call->client),
                       .kind = exchange->is_ask ? PILL_ASK
                               : has_failed     ? PILL_ERROR
                                                : PILL_REPLY,
@@ -311,6 +324,31 @@ static void draw_waiting(const Sequence *self, const Call *call, CallPath path)
     else if (right - path.sent.x >= WAIT_LABEL_MIN) sequence_label(self, at, style, text);
 }
 
+static void describe_reply(const Sequence *self, const Call *call)
+{
+    const Exchange *exchange = &call->exchange;
+    const char *client = sequence_name(self, call->client), *node = sequence_name(self, call->node);
+    if (!sequence_has_passed(self, call->ended)) {
+        if (call->is_held)
+            sequence_state(self, self->now,
+                           (Statement){TOPIC_EVENTS, client, "still waits for", .object = node});
+        return;
+    }
+    char verb[COMPACT_SIZE], tail[OBJECT_TEXT_SIZE] = "";
+    snprintf(verb, sizeof(verb), "replies \"%s\" to", exchange->reply);
+    if (shows_stale(self, call)) snprintf(tail, sizeof(tail), ", which is stale");
+    else if (call->is_held)
+        snprintf(tail, sizeof(tail), "after %s",
+                 rounded_span_text(call->ended.time - call->sent.time).chars);
+    Statement reply = {
+        TOPIC_EVENTS, node, verb, NULL, client, tail, sequence_message(call->ended, call->client)};
+    if (!exchange->has_reply) reply.verb = "has not replied to";
+    else if (self->tracks[call->node].is_unknown) reply.verb = "gives a hidden reply to";
+    else if (exchange->is_refused) reply.verb = "refuses the connection of";
+    /* A redirect shares its record with the request that follows it, and is stated first. */
+    sequence_state(self, call->ended, reply);
+}
+
 static void draw_call_arrows(const Sequence *self, const Call *call)
 {
     const Theme *colors = &self->diagram->colors;
@@ -320,9 +358,11 @@ static void draw_call_arrows(const Sequence *self, const Call *call)
     if (sequence_cut(self, call->client, call->node, call->sent))
         request.arrived = call->is_stuck ? INSTANT_NEVER : call->arrived;
     if (call->is_held) draw_waiting(self, call, path);
+    sequence_state_flight(self, request, call->exchange.request, true);
+    describe_reply(self, call);
     if (self->tracks[call->node].is_unknown && call->exchange.has_reply &&
         sequence_has_passed(self, call->ended)) { /* the reply proves that the request arrived */
-        draw_arrow(self, call->sent.order * TRACKS_MAX + call->node,
+        draw_arrow(self, sequence_message(call->sent, call->node),
                    (Point[]){path.sent, path.arrived}, 2, style);
     } else {
         sequence_draw_flight(self, request, path.sent, path.arrived, style);
@@ -333,12 +373,13 @@ static void draw_call_arrows(const Sequence *self, const Call *call)
         Transfer reply = {call->node, call->client, call->arrived, INSTANT_NEVER, {0}, false};
         sequence_draw_flight(self, reply, (Point){path.arrived.x + 16, path.arrived.y}, path.ended,
                              style);
+        sequence_state_flight(self, reply, "a reply", false);
     }
     if (call->confirmation.from != TRACK_NONE)
         draw_transfer(self, call->confirmation, true, "confirmation");
     if (!call->exchange.has_reply || !sequence_has_passed(self, call->ended)) return;
     style.is_dashed = call->exchange.is_ask;
-    draw_arrow(self, call->ended.order * TRACKS_MAX + call->client,
+    draw_arrow(self, sequence_message(call->ended, call->client),
                (Point[]){path.replied, path.ended}, 2, style);
 }
 
@@ -453,6 +494,10 @@ void sequence_draw_lag(const Sequence *self)
         bool has_label = !is_labelled && (has_arrived || copy->arrived.time == SIM_TIME_NEVER);
         sequence_draw_period(self, left, right, FLAG_HARM, has_label ? label : NULL);
         is_labelled = is_labelled || has_label;
+        if (has_label)
+            description_add_text(&self->diagram->description, TOPIC_RESULT,
+                                 "The replica %s is behind for %s.", sequence_name(self, copy->to),
+                                 rounded_span_text(until.time - copy->sent.time).chars);
     }
 }
 

@@ -86,6 +86,8 @@ void sequence_draw_pause(const Sequence *self, const Track *track, const Pause *
     snprintf(text, sizeof(text), "%s%s%s%.20s", pause->kind == PAUSE_WRITES ? "writes " : "",
              words[pause->kind], is_whole ? " for " : "",
              is_whole ? rounded_span_text(pause->to.time - pause->from.time).chars : "");
+    sequence_state_event(self, track, pause->from, "%s %s",
+                         pause->kind == PAUSE_WRITES ? "has its" : "becomes", text);
     diagram_object(self->diagram, OBJECT_SHAPE, track->host, words[pause->kind]);
     symbol_availability(self->diagram, rect,
                         pause->kind < PAUSE_BLOCKED ? RANGE_PAUSED : RANGE_WAITING, COLOR_NONE);

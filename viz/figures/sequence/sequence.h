@@ -141,6 +141,7 @@ typedef struct Note {
 } Note;
 
 typedef ARRAY_OF(Note) Notes;
+typedef ARRAY_OF(Instant) Instants;
 
 typedef enum Detail { DETAIL_FULL, DETAIL_COMPACT, DETAIL_BULK, DETAIL_TRAFFIC } Detail;
 
@@ -154,6 +155,8 @@ typedef struct Sequence {
     bool has_columns;
     Rect heads;   /* room for the actors above vertical lanes, in figure coordinates */
     Notes *notes; /* labels without a fixed place, which are collected here and drawn last */
+    Instants
+        *instants; /* the time of each statement of the description; NULL in the Messages tab */
     Detail detail;
     bool hides_backstage;
     Moment start, end;
@@ -184,6 +187,26 @@ static inline Rect sequence_rect(const Sequence *self, Rect rect)
 {
     return self->has_columns ? (Rect){rect.y, rect.x, rect.h, rect.w} : rect;
 }
+
+/* Returns the id that the arrow, the label and the description of a message share. */
+static inline uint64_t sequence_message(Instant at, uint32_t receiver)
+{
+    return at.order * TRACKS_MAX + receiver;
+}
+
+/* --- describe.c --- */
+
+const char *sequence_name(const Sequence *self, uint32_t track);
+/* Adds a statement to the description, after those of the same or an earlier time. */
+void sequence_state(const Sequence *self, Instant at, Statement statement);
+/* States what the host of a lane does, such as "crashes". */
+void sequence_state_event(const Sequence *self, const Track *track, Instant at, const char *format,
+                          ...) __attribute__((format(printf, 4, 5)));
+/* States what a lane shows at the start of the time axis. */
+void sequence_state_start(const Sequence *self, const Track *track, const char *verb,
+                          const char *plural, const char *object);
+/* States a message that sequence_draw_flight draws, and whether it has arrived. */
+void sequence_state_flight(const Sequence *self, Transfer flight, const char *what, bool is_quoted);
 
 /* --- events.c --- */
 

@@ -6,6 +6,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #define PING_OVERDUE (500 * SIM_MS)
 
@@ -299,6 +300,13 @@ void sequence_draw_signals(const Sequence *self)
             to = sequence_draw_flight(self, flight, from, to,
                                       (ArrowStyle){.color = self->diagram->colors.text});
         }
+        const char *space = strchr(signal->text, ' ');
+        if (flight.to == flight.from && space)
+            sequence_state(self, flight.sent,
+                           (Statement){TOPIC_EVENTS, sequence_name(self, flight.from), "suspects",
+                                       "suspect", space + 1,
+                                       .message = sequence_message(flight.sent, flight.to)});
+        else sequence_state_flight(self, flight, signal->text, true);
         if (signal->is_periodic && sequence_cut(self, flight.from, flight.to, flight.sent))
             continue;
         if (sequence_has_passed(self, flight.arrived) &&
@@ -306,7 +314,7 @@ void sequence_draw_signals(const Sequence *self)
             from.x = to.x; /* the message has waited at the network cut */
         sequence_note(self, from, to, (TextStyle){0}, signal->text);
         self->notes->items[self->notes->count - 1].pill =
-            (PillLook){.message = flight.sent.order,
+            (PillLook){.message = sequence_message(flight.sent, flight.to),
                        .kind = signal->kind,
                        .text = signal->text,
                        .number = has_numbers ? i + 1 : 0,

@@ -72,6 +72,16 @@ static void draw_step(const Sequence *self, uint32_t from, uint32_t to, float x,
     else sequence_label(self, (Point){x + 14, (a.y + b.y) / 2}, style, text);
 }
 
+static void describe_step(const Sequence *self, uint32_t from, uint32_t to, uint32_t order,
+                          const char *verb, const char *text)
+{
+    char words[2 * EXCHANGE_LABEL_SIZE];
+    snprintf(words, sizeof(words), "%s \"%s\" to", verb, text);
+    sequence_state(self, (Instant){0, order},
+                   (Statement){TOPIC_EVENTS, sequence_name(self, from), words, NULL,
+                               sequence_name(self, to), .message = from * TRACKS_MAX + to});
+}
+
 static void draw_one_thread(const Sequence *self)
 {
     const Theme *colors = &self->diagram->colors;
@@ -80,13 +90,23 @@ static void draw_one_thread(const Sequence *self)
         const Call *call = call_by_reply(self, turn);
         if (!sequence_has_passed(self, call->sent)) continue;
         draw_step(self, call->client, NODE, bound_x(self, 0) + 4, call->exchange.request);
-        if (turn > 0)
+        describe_step(self, call->client, NODE, 0, "sends", call->exchange.request);
+        if (turn > 0) {
             draw_block(self, call->client, bound_x(self, 0) + 12, bound_x(self, 1), colors->raised,
                        colors->text, "waits for the thread");
-        if (sequence_has_passed(self, self->tracks[NODE].values.items[turn + 1].at))
+            sequence_state_event(self, &self->tracks[call->client], (Instant){0, 0},
+                                 "waits for the thread");
+        }
+        if (sequence_has_passed(self, self->tracks[NODE].values.items[turn + 1].at)) {
             draw_command(self, call, NODE, turn);
-        if (sequence_has_passed(self, call->ended))
+            sequence_state_event(self, &self->tracks[NODE], (Instant){0, turn + 1},
+                                 "now has %s = %s", figure_text(self->tracks[NODE].key).chars,
+                                 value_after(self, turn + 1).chars);
+        }
+        if (sequence_has_passed(self, call->ended)) {
             draw_step(self, NODE, call->client, bound_x(self, turn + 1) - 10, call->exchange.reply);
+            describe_step(self, NODE, call->client, turn + 1, "replies", call->exchange.reply);
+        }
     }
 }
 
@@ -106,8 +126,15 @@ static void draw_race(const Sequence *self)
         draw_command(self, call, call->client, 0);
         snprintf(text, sizeof(text), "reads %.8s", value_after(self, 0).chars);
         draw_step(self, NODE, call->client, bound_x(self, 0) + 10, text);
+        const char *thread = call->client == 0 ? "Thread 1" : "Thread 2";
+        sequence_state(self, (Instant){0, 0},
+                       (Statement){TOPIC_EVENTS, thread, text, NULL, "from memory",
+                                   .message = NODE * TRACKS_MAX + call->client});
         snprintf(text, sizeof(text), "stores %.8s", value_after(self, 1).chars);
         draw_step(self, call->client, NODE, bound_x(self, 1) - 10, text);
+        sequence_state(self, (Instant){0, 1},
+                       (Statement){TOPIC_EVENTS, thread, text, NULL, "in memory",
+                                   .message = call->client * TRACKS_MAX + NODE});
     }
     FigureText key = figure_text(self->tracks[NODE].key);
     float stored = bound_x(self, 1) - 18;
@@ -115,6 +142,8 @@ static void draw_race(const Sequence *self)
     draw_block(self, NODE, self->plot.x, stored, colors->raised, colors->text, text);
     snprintf(text, sizeof(text), "%.16s %.8s, not %.8s", key.chars, value_after(self, 1).chars,
              value_after(self, 2).chars);
+    description_add_text(&self->diagram->description, TOPIC_RESULT, "So %s ends at %s, not %s.",
+                         key.chars, value_after(self, 1).chars, value_after(self, 2).chars);
     draw_block(self, NODE, stored, rect_right(self->plot) + 4, colors->danger_bg,
                colors->danger_text, text);
 }

@@ -41,6 +41,7 @@ static Instant draw_timeout(const Sequence *self, uint32_t track, const TraceRec
     snprintf(text, sizeof(text), "%.16s's node timeout",
              self->input->model->state.hosts.items[suspicion->host].name);
     draw_timer(self, track, (Instant){end.time - suspicion->u.SUSPECTED.silence, 0}, end, text);
+    sequence_state(self, end, (Statement){TOPIC_EVENTS, text, .verb = "expires"});
     return end;
 }
 
@@ -109,6 +110,7 @@ void sequence_draw_ack_age(const Sequence *self)
     char label[80];
     snprintf(label, sizeof(label), "%s from last ACK to first refusal",
              rounded_span_text(refused.time - acked.time).chars);
+    description_add_text(&self->diagram->description, TOPIC_RESULT, "It takes %s.", label);
     sequence_draw_period(self, sequence_x(self, acked), sequence_x(self, refused), FLAG_NOTICE,
                          label);
 }
