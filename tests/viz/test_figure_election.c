@@ -215,13 +215,13 @@ static void a_portrait_area_has_room_for_both_votes(void)
               diagram_find(still, OBJECT_PILL, N3, "V"));
     Text words = {0};
     description_write(&still->description, " ", &words);
-    CU_ASSERT(strstr(words.chars, "A vote from n2.") && !strstr(words.chars, "Message V"));
+    CU_ASSERT(strstr(words.chars, "n2 and n3 have voted for n4. n4 has votes from 2 of 3"));
     text_clear(&words);
     expect_meter(still, "suspects", "ccs");
     expect_meter(still, "votes", "ccs");
     CU_ASSERT(still_has_text(still_of_beat(&bench, 10), "Vote: "));
-    description_write(&still_of_beat(&bench, 1)->description, " ", &words);
-    CU_ASSERT(strstr(words.chars, "n1 is a primary") && !strstr(words.chars, "primary, primary"));
+    description_write(&still_of_beat(&bench, 6)->description, " ", &words);
+    CU_ASSERT(strstr(words.chars, ". n2 suspects n1. ") && !strstr(words.chars, "n3 suspect"));
     text_deinit(&words);
     bench_close(&bench);
 }

@@ -1,11 +1,13 @@
 /* test_figure_sequence.c -- the sequence figure: values, stale reads, cuts, bulk traffic and breaks. */
 #include "tests/viz/figure_bench.h"
 
+#include "tests/support/script_run.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 void test_figure_sequence_suite(void);
@@ -69,6 +71,26 @@ static void only_reads_between_the_ok_and_the_copy_are_stale(void)
     still = still_of_beat(&bench, 2);
     CU_ASSERT(still_has_text(still, "SET cart:mia jam"));
     CU_ASSERT_FALSE(still_has_text(still, "stale") || still_has_text(still, "behind"));
+    bench_close(&bench);
+}
+
+/* build/beats checks each sentence alone, and so does not notice a wrong order. */
+static void the_description_has_the_order_of_the_events(void)
+{
+    static Bench bench;
+    Text words = {0};
+    size_t size = 0;
+    char *source = script_read_file("scenarios/lessons/08-primaries-and-replicas.lua", &size);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(source);
+    bench_open(&bench, source);
+    free(source);
+    description_write(&still_of_beat(&bench, 6)->description, " ", &words);
+    CU_ASSERT_PTR_NOT_NULL(strstr(
+        words.chars, "shop sends \"SET cart:mia 3\" to n1. n1 now has cart:mia = 3. "
+                     "n1 sends a copy of the write to n4. n1 replies \"OK\" to shop. "
+                     "app sends \"GET cart:mia\" to n4. n4 replies \"2\" to app, which is stale. "
+                     "n4 now has cart:mia = 3."));
+    text_deinit(&words);
     bench_close(&bench);
 }
 
@@ -589,6 +611,7 @@ void test_figure_sequence_suite(void)
     CU_ADD_TEST(suite, a_lane_shows_an_earlier_crash_until_the_restart);
     CU_ADD_TEST(suite, a_restart_of_a_live_process_is_no_crash);
     CU_ADD_TEST(suite, only_reads_between_the_ok_and_the_copy_are_stale);
+    CU_ADD_TEST(suite, the_description_has_the_order_of_the_events);
     CU_ADD_TEST(suite, wait_blocks_and_a_cut_stops_the_copy);
     CU_ADD_TEST(suite, a_queue_a_promotion_and_a_map_are_marked);
     CU_ADD_TEST(suite, a_replica_reaches_the_offset_of_its_paused_primary);

@@ -328,7 +328,7 @@ static const int causes[] = {TRACE_PROCESS_EXITED,   TRACE_PROCESS_FROZEN, TRACE
 static bool bar_is_true(const Sentence *sentence)
 {
     static const int ends[] = {TRACE_ROLE_CHANGED, TRACE_CLEARED, TRACE_NET_RULE_REMOVED, -1};
-    uint32_t choice = sentence->choices[0];
+    uint32_t choice = sentence->choices[1];
     for (uint32_t i = 0; i < ARRAY_LENGTH(causes); i++) {
         RecordSummary cause = {causes[i], i < 2 ? sentence->hosts[0].items[0] : HOST_NONE,
                                HOST_NONE, ANY_NUMBER};
@@ -409,7 +409,7 @@ const SentencePattern election_sentences[] = {
     {"@ (is|are) refused a vote by @.", holds, IS_REFUSED},
     {"@ (sends|send) a vote to @, which has not counted it.", relations_are_recorded,
      TRACE_VOTE_GRANTED},
-    {"@ (has|have) voted for @.", relations_are_recorded, TRACE_VOTE_GRANTED},
+    {"@ (has voted|have voted|voted earlier) for @.", relations_are_recorded, TRACE_VOTE_GRANTED},
     {"@ (has|have) suspected @.", holds, HAS_SUSPECTED},
     {"@ (has|have) asked for votes.", relations_are_recorded, TRACE_ELECTION_STARTED},
     {"@ (has|have) asked for votes in epoch #.", relations_are_recorded, TRACE_ELECTION_STARTED},
@@ -455,7 +455,8 @@ const SentencePattern election_sentences[] = {
     {"@ answers again.", some_node_has_record, TRACE_CLEARED},
     {"@ is replaced in a manual failover, which needs no failure reports.", some_node_has_record,
      TRACE_MANUAL_FAILOVER},
-    {"A time bar begins when @ (crashes|freezes|is cut off|loses a link|falls silent), and is # s "
+    {"A (bar for the outage|time bar) begins when @ (crashes|freezes|is cut off|loses a link|falls "
+     "silent), and is # s "
      "long.",
      bar_is_true, 0},
     {"It shows *.", phases_are_true, 0},

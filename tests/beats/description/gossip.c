@@ -181,7 +181,10 @@ static bool pair_holds(const Sentence *sentence, HostId a, HostId b)
         return !belief.known && relations_have_record(sentence, TRACE_PEER_REMOVED, a, b);
     case IS_UNKNOWN: return !belief.known;
     case LACKS_FACT: return !knows(sentence, a, b, sentence->choices[1]);
-    case HAS_HEARD: return has_learned_from(sentence, a, sentence->hosts[2].items[0]);
+    case HAS_HEARD:
+        return has_learned_from(sentence, a, b) &&
+               knows(sentence, a, sentence->hosts[2].items[0], sentence->choices[1] % 3) ==
+                   (sentence->choices[1] < 3);
     case SENDS: return has_sent(sentence, a, b);
     case IGNORES:
         return relations_have_record(sentence, TRACE_HEARTBEAT, b, a) &&
@@ -275,6 +278,24 @@ static bool curve_is_true(const Sentence *sentence)
     return find(sentence, TRACE_PROCESS_STARTED, HOST_NONE, HOST_NONE, &start) &&
            sentence_each_item(sentence, &(NamedHosts){{start.host}, 1}, sentence->texts[0],
                               is_on_curve);
+}
+
+static bool is_isolated(const Sentence *sentence, HostId host, HostId unused)
+{
+    (void)unused;
+    for (uint32_t i = 0; i < sentence->state->hosts.count; i++) {
+        if (i != host && relations_belief(sentence, host, (HostId)i).up &&
+            is_usable(sentence, host, (HostId)i) &&
+            !rules_close_port(sentence->state->rules.items, sentence->state->rules.count, host,
+                              (HostId)i, PORT_BUS))
+            return false;
+    }
+    return true;
+}
+
+static bool are_isolated(const Sentence *sentence)
+{
+    return relations_each_pair(sentence, is_isolated);
 }
 
 static bool all_refuse(const Sentence *sentence)
@@ -371,15 +392,17 @@ const SentencePattern gossip_sentences[] = {
     {"@ (has|have) forgotten @*.", holds, HAS_FORGOTTEN},
     {"@ (does|do) not know of @.", holds, IS_UNKNOWN},
     {"@ (does|do) not know (of|the slots of|of the suspicion about) @.", holds, LACKS_FACT},
-    {"@ (has|have) heard about @ from @*.", holds, HAS_HEARD},
+    {"@ (has|have) learned from @ (of|the slots of|of the suspicion about|of the removal of) @*.",
+     holds, HAS_HEARD},
     {"@ (sends|send) \"*\" to @*.", holds, SENDS},
     {"@ (ignores|ignore) the gossip of @.", holds, IGNORES},
     {"@ informs @ of the claim of @, epoch #.", holds, INFORMS},
     {"@ (has opened a connection|is newly connected|are newly connected|has a one-way "
      "connection|have a one-way connection) to @.",
      holds, IS_CONNECTED},
+    {"@ (has|have) no connection.", are_isolated, 0},
     {"@ has no connection to @*.", holds, IS_UNCONNECTED},
-    {"@ (is|are) told to meet @.", holds, MEETS},
+    {"@ (has|have) received CLUSTER MEET for @.", holds, MEETS},
     {"@ (listens|listen) on port # for clients and on port # for nodes.", holds, LISTENS},
     {"@ (stands|stand) in (zone |)*.", holds, STANDS_IN},
     {"@ (believes|believe) that @ owns slot #.", holds, BELIEVES},

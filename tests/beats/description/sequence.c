@@ -366,7 +366,7 @@ const SentencePattern sequence_sentences[] = {
     {"@ waits for votes.", has_record, TRACE_ELECTION_STARTED},
     {"@ waits for the thread.", has_record, TRACE_REQUEST_SENT},
     {"@ is promoted.", has_record, TRACE_ROLE_CHANGED},
-    {"@ (loses a write that no other node has|fails to copy this write before the promotion).",
+    {"@ (loses a write that no other node has|holds a write that will never be copied).",
      has_record, TRACE_KEY_CHANGED},
     {"@ is at offset #.", relations_are_recorded, TRACE_SELF_OFFSET},
     {"The write * = * is lost.", was_stored, 1},

@@ -136,7 +136,10 @@ static void draw_voter(const Race *self, uint32_t index)
         relation_state_flag(diagram, self->input, host, "FAIL");
         return;
     }
-    arrows_describe(diagram, self->input, (Arrow){ARROW_VOTE, host, chosen, 0, 0});
+    if (!has_vote(self, &self->candidates[0], host) && !has_vote(self, &self->candidates[1], host))
+        relation_state(diagram, self->input,
+                       (Relation){TOPIC_RESULT, host, "voted earlier for", "voted earlier for",
+                                  .object = chosen});
     char text[OBJECT_TEXT_SIZE];
     snprintf(text, sizeof(text), "%s %s", self->pitch > 130 ? "voted:" : "for",
              form_name(self->input, chosen));

@@ -12,14 +12,15 @@
 
 #include <math.h>
 
-#define METERS_WIDTH 420.0f
-#define COLUMN_GAP   90.0f /* largest gap between the nodes and the quorum meters beside them */
-#define NODES_WIDTH  690.0f
-#define NODES_HEIGHT 330.0f
-#define NODES_SNUG   290.0f /* above this height, room is left for labels below the replicas */
-#define NOTE_ROOM    28.0f
-#define TOP_MARGIN   12.0f
-#define ROW_GAP      14.0f /* gap above the bar that shows the phases of the outage */
+#define METERS_WIDTH  420.0f
+#define COLUMN_GAP    90.0f /* largest gap between the nodes and the quorum meters beside them */
+#define NODES_WIDTH   690.0f
+#define NODES_HEIGHT  330.0f
+#define NODES_SNUG    290.0f /* above this height, room is left for labels below the replicas */
+#define NOTE_ROOM     28.0f
+#define TOP_MARGIN    12.0f
+#define ROW_GAP       14.0f /* gap above the bar that shows the phases of the outage */
+#define RANGES_STATED 3U    /* with more shards, their slots would crowd the description */
 
 typedef struct Places {
     Rect nodes, meters;
@@ -122,6 +123,7 @@ void election_figure_draw(Diagram *diagram, const FigureInput *input)
     cluster_overview_draw(diagram, &focused, places.nodes);
     describe_nodes(diagram, input);
     describe_cuts(diagram, input);
+    if (input->model->shards.count <= RANGES_STATED) describe_ranges(diagram, input);
     diagram->background = diagram->colors.stage;
     protocol_draw(diagram, input, &failover, places.nodes);
     meters_draw(diagram, input, &failover, places.meters);

@@ -168,7 +168,7 @@ static void draw_meter(Diagram *diagram, const FigureInput *input, Voters meter,
                         .color = meter.is_harm ? diagram->colors.danger_text : COLOR_NONE,
                         .width = rect.w},
             "%s", meter.answer);
-        meters_describe(diagram, input, &meter);
+        if (diagram->in_focus) meters_describe(diagram, input, &meter);
     }
     voters_deinit(&meter);
 }

@@ -7,6 +7,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 #define TICKS_HEIGHT   30.0f
 #define BAR_HEIGHT     42.0f
@@ -271,10 +272,13 @@ static void draw_ticks(Diagram *diagram, const FigureInput *input, const Failove
 static void describe_bar(Diagram *diagram, const FigureInput *input, const Failover *failover,
                          const TimeAxis *axis, const Phases *phases)
 {
+    bool is_undivided = strcmp(phases->items[0].name, "Outage") == 0;
     description_add_text(
-        &diagram->description, TOPIC_VERDICT, "A time bar begins when %s %s, and is %s long.",
+        &diagram->description, TOPIC_VERDICT, "%s begins when %s %s, and is %s long.",
+        is_undivided ? "A bar for the outage" : "A time bar",
         describe_host(input->model, failover->subject), cause_of(input->model, failover),
         span_text(axis->end - axis->begin, true).chars);
+    if (is_undivided) return;
     for (const Phase *phase = phases->items; phase < phases->items + phases->count; phase++) {
         char text[OBJECT_TEXT_SIZE];
         snprintf(text, sizeof(text), "\"%s\" from %s", phase->name,

@@ -143,7 +143,7 @@ static void describe_pair(const Mesh *self, HostId a, HostId b, PairState state,
     static const char *const verbs[][2] = {
         [PAIR_NEW] = {"is newly connected to", "are newly connected to"},
         [PAIR_CUT] = {"is cut off from", "are cut off from"},
-        [PAIR_MET] = {"is told to meet", "are told to meet"},
+        [PAIR_MET] = {"has received CLUSTER MEET for", "have received CLUSTER MEET for"},
         [PAIR_SINGLE] = {"has a one-way connection to", "have a one-way connection to"}};
     if (state == PAIR_CONNECTED)
         description_add(&self->diagram->description,
@@ -152,6 +152,16 @@ static void describe_pair(const Mesh *self, HostId a, HostId b, PairState state,
     else
         relation_state(self->diagram, self->input,
                        (Relation){TOPIC_KEYS, a, verbs[state][0], verbs[state][1], b, line});
+}
+
+static void describe_isolation(const Mesh *self, uint32_t place)
+{
+    for (uint32_t i = 0; i < self->count; i++) {
+        if (i != place && state_of(self, place, i) != PAIR_NONE) return;
+    }
+    relation_state(self->diagram, self->input,
+                   (Relation){TOPIC_KEYS, self->hosts[place], "has no connection",
+                              "have no connection", .object = HOST_NONE});
 }
 
 static void draw_pair(const Mesh *self, uint32_t a, uint32_t b, PairState state)
@@ -390,6 +400,7 @@ void mesh_draw(Diagram *diagram, const FigureInput *input)
         diagram_node(diagram, figure_node_look(self.model, self.hosts[i]),
                      rect_center(self.bodies[i]), self.size);
         draw_notes(&self, i);
+        if (self.total == self.count) describe_isolation(&self, i);
     }
     for (uint32_t i = 0; i < self.count && !hides_flags(&self); i++) draw_flag(&self, i);
 

@@ -388,10 +388,12 @@ static void describe_node(Diagram *diagram, const Ring *ring, HostId host, Note 
     if (place_of(ring, knowledge->from) < ring->count) {
         bool is_timed = note.word && strcmp(note.word, "after") == 0;
         relation_state_with(diagram, input,
-                            (Relation){TOPIC_KEYS, host, "has heard about", "have heard about",
-                                       fact->subject, knowledge->since.seq},
-                            "from %s%s%s", describe_host(input->model, knowledge->from),
-                            is_timed ? " after " : "", is_timed ? note.value : "");
+                            (Relation){TOPIC_KEYS, host, "has learned from", "have learned from",
+                                       knowledge->from, knowledge->since.seq},
+                            "%s %s%s%s",
+                            knowledge->ignores > 0 ? "of the removal of" : fact_words(fact),
+                            describe_host(input->model, fact->subject), is_timed ? " after " : "",
+                            is_timed ? note.value : "");
     }
     if (!is_listener(ring, host) || host == fact->subject) return;
     Relation relation = {TOPIC_RESULT, host, "suspects", "suspect", .object = fact->subject};

@@ -260,7 +260,7 @@ void sequence_draw_marks(const Sequence *self, uint32_t track)
     const Transfer *lost = sequence_lost_copy(self, track, at);
     if (lost && self->detail != DETAIL_BULK && self->track_count <= 3)
         draw_mark(self, lost->from, lost->sent, colors->danger_text, "not copied",
-                  "fails to copy this write before the promotion");
+                  "holds a write that will never be copied");
 }
 
 /* --- transactions --- */
