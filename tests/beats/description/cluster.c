@@ -514,9 +514,9 @@ const SentencePattern cluster_sentences[] = {
     {"There are # more sides.", has_more_sides, 0},
     {"The side of @ reaches # of # primaries, which is (a|no) majority.", reaches_primaries, 0},
     {"The cluster reaches # of # primaries, which is (a|no) majority.", reaches_primaries, 0},
-    {"The link from * to * and back is cut.", has_faulty_link, true},
+    {"The link from * to * is cut in both directions.", has_faulty_link, true},
     {"The link from * to * is cut.", has_faulty_link, false},
-    {"The link from * to * and back has the fault \"*\".", has_faulty_link, true},
+    {"The link from * to * has the fault \"*\" in both directions.", has_faulty_link, true},
     {"The link from * to * has the fault \"*\".", has_faulty_link, false},
     {"@ (is|are) in zone *.", is_in_named_zone, 0},
 

@@ -117,9 +117,10 @@ static void draw_zone_ballot(const Cluster *self, uint32_t row)
     if (self->is_portrait) /* in portrait, the box goes below the name of the zone */
         box =
             (Rect){side->rect.x + 8, middle + 12, cluster_zone_label_width(self) + 8, FLAG_HEIGHT};
-    description_add_text(&self->diagram->description, TOPIC_RESULT,
-                         "In zone %s, %u of %u primaries can vote.", self->zones[row],
-                         tally.running, tally.voters);
+    if (tally.voters > 0)
+        description_add_text(&self->diagram->description, TOPIC_RESULT,
+                             "In zone %s, %u of %u primaries can vote.", self->zones[row],
+                             tally.running, tally.voters);
     snprintf(name, sizeof(name), "ballot %u", row);
     draw_ballot(self->diagram, name, tally, text, box);
 }

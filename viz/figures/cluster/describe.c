@@ -135,9 +135,9 @@ void cluster_describe_quorum(Diagram *diagram, const Model *model, HostId host, 
 void cluster_describe_link(Diagram *diagram, const char *from, const char *to, bool is_one_way,
                            const char *fault)
 {
-    description_add_text(&diagram->description, TOPIC_NETWORK, "The link from %s to %s%s %s.", from,
-                         to, is_one_way ? "" : " and back",
-                         fault ? bands_text("has the fault \"%s\"", fault).chars : "is cut");
+    description_add_text(&diagram->description, TOPIC_NETWORK, "The link from %s to %s %s%s.", from,
+                         to, fault ? bands_text("has the fault \"%s\"", fault).chars : "is cut",
+                         is_one_way ? "" : " in both directions");
 }
 
 void cluster_describe_copy(Diagram *diagram, const char *primary, const char *replica,

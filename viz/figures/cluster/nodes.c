@@ -97,7 +97,7 @@ static void draw_link(const Cluster *self, const NodeBox *replica)
                  !cluster_link_is_up(self, host));
     if (!replica->look.is_down && !cluster_link_is_up(self, host))
         description_add(&self->diagram->description,
-                        (Statement){TOPIC_NODES, replica->look.name,
+                        (Statement){TOPIC_RESULT, replica->look.name,
                                     "has no working replication link",
                                     .plural = "have no working replication link"});
 }
