@@ -392,6 +392,8 @@ static void a_concealed_cluster_shows_only_what_was_printed(void)
     CU_ASSERT_EQUAL(still_count(next(&play), OBJECT_RANGE), 1);
     CU_ASSERT(describes(&play, "n2 is a primary") &&
               describes(&play, "n1, n3, n4, n5 and n6 are in an unknown state"));
+    CU_ASSERT(
+        describes(&play, "redis-cli sends \"CLUSTER NODES\" to n2. n2 replies to redis-cli."));
     CU_ASSERT(has_label(next(&play), 0, "FAIL"));
     CU_ASSERT_FALSE(describes(&play, "n1 is down") || describes(&play, "link up"));
     for (int restarts = 0; restarts < 2; restarts++) {
@@ -478,8 +480,9 @@ static void the_keys_of_a_goal_are_split_stranded_or_stale(void)
     CU_ASSERT(key_style(still, 1, "b") == KEY_SHOWN && key_style(still, 0, "{b}2") == KEY_SHOWN);
     CU_ASSERT(key_style(still, 0, "b") == UINT32_MAX && has_pin(still, "slot 3300"));
     CU_ASSERT_EQUAL(key_style(next(&play), 1, "b"), KEY_AT_RISK);
-    CU_ASSERT_FALSE(describes(&play, "old value"));
-    CU_ASSERT(has_label(next(&play), HOST_NONE, "bus link only") && describes(&play, "old value"));
+    CU_ASSERT_FALSE(describes(&play, "stale"));
+    CU_ASSERT(has_label(next(&play), HOST_NONE, "bus link only") &&
+              describes(&play, "n5 has the stale value {b}2"));
     play.live.figure.revealed_since = play.model.state.seq;
     CU_ASSERT(still_count(draw(&play, FIGURE_TERMINAL), OBJECT_KEY) == 0 &&
               !has_pin(still, "slot 3300"));

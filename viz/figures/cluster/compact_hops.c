@@ -8,6 +8,7 @@
 #include "viz/figures/cluster/describe.h"
 
 #include <math.h>
+#include <string.h>
 
 #define MESSAGES_MAX (2 * COMPACT_HOPS)
 #define HALF_PAIR    9.0F /* half the distance between the arrows of request and reply */
@@ -20,7 +21,8 @@
 #define ROW_ARROW    22.0F
 #define COST_OVERLAP 1000.0F
 /* A layout's penalty for moving redis-cli from its usual place. A label's penalty is about the rank of its place. */
-#define COST_MOVE 3.5F
+#define COST_MOVE  3.5F
+#define LONG_REPLY "reply" /* the label of a reply that has no short form */
 
 typedef struct Message {
     FigureText text;
@@ -59,7 +61,7 @@ uint32_t compact_hop_hosts(const Cluster *cluster, HostId hosts[COMPACT_HOPS])
 
 static Message reply_of(const Cluster *cluster, const TerminalHop *hop, uint32_t number)
 {
-    Message reply = {bands_text("%s", hop->reply[0] ? hop->reply : "reply"),
+    Message reply = {bands_text("%s", hop->reply[0] ? hop->reply : LONG_REPLY),
                      {hop->reply_seq, PILL_REPLY, .number = number},
                      number,
                      .has_arrow = true};
@@ -290,8 +292,11 @@ static void describe_message(const Cluster *cluster, const Message *message)
     uint64_t id = message->look.message;
     if (!message->has_arrow) /* a connection error, or a missing reply */
         description_add(description, (Statement){TOPIC_EVENTS, "redis-cli",
-                                                 bands_text("has \"%s\" from", text).chars,
+                                                 bands_text("gets \"%s\" from", text).chars,
                                                  .object = node, .message = id});
+    else if (strcmp(text, LONG_REPLY) == 0)
+        description_add(description, (Statement){TOPIC_EVENTS, node, "replies to",
+                                                 .object = "redis-cli", .message = id});
     else if (message->look.kind == PILL_REQUEST)
         description_add_message(
             description, (MessageStatement){id, MESSAGE_SENDS, "redis-cli", node, .text = text});

@@ -67,7 +67,7 @@ static void describe_tally(const Cluster *cluster, const NodeTally *tally)
     text_append(&text, "%s", tally->failure ? "has gone silent" : tally->before.chars);
     if (tally->count > 0) text_append(&text, " %s", cluster_names(cluster->model, hosts).chars);
     if (tally->after.chars[0])
-        text_append(&text, "%s %s", tally->count > 0 ? ";" : "", tally->after.chars);
+        text_append(&text, "%s %s", tally->after.chars[0] == '(' ? "" : ";", tally->after.chars);
     description_add_text(&cluster->diagram->description, TOPIC_VERDICT, "%s", text_chars(&text));
     text_deinit(&text);
 }

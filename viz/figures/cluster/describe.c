@@ -73,6 +73,7 @@ void cluster_describe_note(Diagram *diagram, const char *subject, const char *no
         {"down"},
         {"frozen"},
         {"no slots"},
+        {"not running"},
         {"primary"},
         {"replica of "},
         {"role?"},
