@@ -38,7 +38,7 @@ export async function testKeyboard(setup: Setup): Promise<void> {
   await tab.open("beats");
   await says(page, /Three primaries share the slots\./);
   assert.equal(await page.locator(".sentence strong").innerText(), "slots");
-  assert.match((await page.locator("#figure-description").textContent()) ?? "", /Slots 0 to 5460: owned by n1\./);
+  assert.match((await page.locator("#figure-description").textContent()) ?? "", /n1 owns slots 0 to 5460\./);
   assert.equal(await page.locator(".editor").count(), 0, "the script would reveal the answers");
   await tab.checkAccessibility("a beat");
 
