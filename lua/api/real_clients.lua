@@ -1,6 +1,7 @@
--- This module lets faults affect the real clients of `slotscope serve`. One client machine represents all of them, or those of one program.
+-- This module lets a scenario question the real clients of `slotscope serve`, and lets faults affect them. One client machine represents all of them, or those of one program.
 local core = require "core"
-local check, errors = require "base.check", require "base.errors"
+local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
+local scheduler = require "base.scheduler"
 local clients, registry = require "hosts.clients", require "hosts.registry"
 local fail, shown = errors.fail, errors.shown
 
@@ -9,6 +10,7 @@ local FIRST_IP = 0x0A020001
 local PROGRAM_MAX = 23 -- bytes in the name of a real client's program; must fit GATE_PROGRAM_SIZE
 local NAME_MAX = 20 -- bytes of a host's name, without a number that makes it unique
 local COUNT_MAX = 1000000000
+local LINE_MAX = 500 -- bytes; every pipe takes a line of this size at once
 local machines = {} -- name of a program -> the simulated client host that stands for its connections; "" is all programs
 
 ---@param program string?
@@ -35,6 +37,24 @@ function real_clients.drop_reply(options)
   if not program then fail("drop_reply: to must be a result of real_clients, not %s", shown(options.to)) end
   local why = core.drop_reply(host, program, check.integer(options.count or 1, 0, COUNT_MAX, "drop_reply: count"), options.writes_only)
   if why then fail("drop_reply: %s", why) end
+end
+
+---@param line string
+---@param timeout DurationLike?
+---@return string? answer
+---@return string? problem
+function real_clients.ask(line, timeout)
+  if type(line) ~= "string" or #line > LINE_MAX or line:find "[\0\r\n]" then
+    fail("ask expects one line of at most %d bytes, as in ask \"GET a\", not %s", LINE_MAX, shown(line))
+  end
+  local why = core.ask(line, duration.to_ns(timeout or "15s", "ask: timeout"))
+  if why then fail("ask: %s", why) end
+  while true do
+    scheduler.wait "2ms"
+    local text, is_answer = core.answer()
+    if is_answer then return text end
+    if text then return nil, text end
+  end
 end
 
 return real_clients

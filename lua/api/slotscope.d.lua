@@ -1545,6 +1545,13 @@ function real_clients(program) end
 ---@param options DropReplyOptions
 function drop_reply(options) end
 
+---Sends a line to the program of `slotscope serve FILE -- PROGRAM`, and waits for the line that it prints.
+---@param line string
+---@param timeout? DurationLike Default: 15 s.
+---@return string? answer
+---@return string? problem Why there is no answer.
+function ask(line, timeout) end
+
 ---@class PublishOptions
 ---@field ip string
 ---@field port? integer Of the first node. Default: 7001.

@@ -10,6 +10,7 @@
 #include "lua/host/judge.h"
 #include "lua/host/poll.h"
 #include "lua/host/pool.h"
+#include "lua/host/script_ask.h"
 #include "lua/host/script_lines.h"
 #include "sim/analysis/check/check.h"
 #include "sim/analysis/check/ledger.h"
@@ -190,6 +191,8 @@ struct Script {
     bool has_given_text;
     int table_text; /* a Lua registry reference to the function that formats a table in errors */
     bool reveals; /* the scenario calls reveal() itself, so answers are not shown before the end */
+    ProgramExchange exchange;
+    bool asks;                /* the script is served, and its source calls `ask` */
     uint32_t beat_estimate;   /* the beats counted in the source; 0: the script is not a lesson */
     bool is_lab, has_learner; /* the scenario is a lab; its goals wait for a learner */
     uint64_t settings_hash; /* a hash of the server settings that were last written to the trace */
@@ -331,7 +334,7 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_control_functions[], core_chaos_functions[], core_terminal_functions[], reply_functions[];
 /* These C functions of `core` skip sandbox_meter_core: they read no string and take a fixed number of arguments. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
-extern const luaL_Reg core_lab_functions[], core_replay_functions[];
+extern const luaL_Reg core_lab_functions[], core_replay_functions[], core_ask_functions[];
 /* Loads the scenario language (lua/api/init.lua). Pops the table that its modules use as their globals. */
 bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* pushes the private require() of the lua/api modules */

@@ -1,4 +1,4 @@
-/* beats.c -- This file recognises a lesson or a lab by the calls in its source (beats.h). */
+/* beats.c -- This file recognises a lesson, a lab or an assignment by the calls in its source (beats.h). */
 #include "lua/syntax/beats.h"
 
 #include "lua/syntax/tokens.h"
@@ -45,11 +45,21 @@ uint32_t beats_count(Slice source)
     return count;
 }
 
-bool beats_has_goals(Slice source)
+static bool calls_builtin(Slice source, const char *name)
 {
     Tokens tokens = {0};
     tokens_cut(source, &tokens);
-    bool has_goals = count_builtin_calls(&tokens, "goal") > 0;
+    bool calls = count_builtin_calls(&tokens, name) > 0;
     array_deinit(NULL, &tokens);
-    return has_goals;
+    return calls;
+}
+
+bool beats_has_goals(Slice source)
+{
+    return calls_builtin(source, "goal");
+}
+
+bool beats_has_asks(Slice source)
+{
+    return calls_builtin(source, "ask");
 }

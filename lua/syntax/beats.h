@@ -1,4 +1,4 @@
-/* beats.h -- These functions recognise a lesson or a lab from its source, because lua/host must know the kind of a
+/* beats.h -- These functions recognise a lesson, a lab or an assignment from its source, because lua/host must know the kind of a
  * script before it runs. */
 #ifndef SYNTAX_BEATS_H
 #define SYNTAX_BEATS_H
@@ -10,5 +10,7 @@
 uint32_t beats_count(Slice source);
 /* Returns true if the script calls `goal`, and does not seem to define that name itself. */
 bool beats_has_goals(Slice source);
+/* Returns true if the script calls `ask`, and does not seem to define that name itself. */
+bool beats_has_asks(Slice source);
 
 #endif

@@ -17,10 +17,10 @@ BROWSER_TESTS = Path("tests/e2e/web")  # make test-web
 OWN_TARGET = {"compilers.sh", "machines.sh", "linters.sh"}  # make test-compilers, make test-machines, make lint
 RELEASE_ONLY = {"install.sh", "packages.sh", "manual.py", "desktop.sh"}  # the last hides /proc from the program
 FIXED_PORTS = [f"tests/real/gateway/{name}.sh" for name in ("verbs", "clients", "codegen", "data", "view")]
-NEED_REDIS_PY = ["tests/real/gateway/applications.py", "tests/real/gateway/oracle.py"]
+NEED_REDIS_PY = ["tests/real/gateway/applications.py", "tests/real/gateway/oracle.py", "tests/e2e/assignment/stages.py"]
 REPAIRS = "tests/real/broken/break_clusters.py"
 OUTSIDE_E2E = [
-    *NEED_REDIS_PY,
+    *(script for script in NEED_REDIS_PY if not script.startswith("tests/e2e")),
     "tests/real/chaos/expose.py",
     "tests/real/gateway/network.py",
     "tests/real/gateway/suite/test_steps.py",

@@ -40,20 +40,18 @@ static int view_exam(Shell *shell, const Options *options)
     return status;
 }
 
-static int view_served(App *app, const Options *options)
+static int view_served(Serving *serving, App *app, const Options *options)
 {
     Error err = {{0}};
-    Serving serving = {app, serve_open(app, options, &err), 0};
-    if (!serving.gateway) return loop_refuse(err.text);
-    shell_push(app->shell, &serve_screen_kind, &serving, NULL);
+    if (!serve_open(serving, app, options, &err)) return loop_refuse(err.text);
+    shell_push(app->shell, &serve_screen_kind, serving, NULL);
     run_open(app);
     int status = show_window(app->shell, options);
-    shell_remove(app->shell, &serving, NULL);
+    shell_remove(app->shell, serving, NULL);
     if (options->record && !file_write_trace(options->record, app->source.trace, &err))
         status = loop_refuse(err.text);
     else if (options->record && recorded_credentials_exist(app->source.trace))
         report_credentials(options->record);
-    gateway_destroy(serving.gateway);
     return status;
 }
 
@@ -128,11 +126,15 @@ static void read_stored_state(Options *options)
 static int open_run(Options *options, Start *start)
 {
     Error err = {{0}};
-    if (options->port > 0) serve_options(options);
+    Serving serving = {0};
+    if (options->port > 0 && !serve_prepare(&serving, options, &err)) return loop_refuse(err.text);
     bool shows_times = options->pictures.times && !options->has_fork;
     options->app.source.reads_lazily = (!options->render || shows_times) && !options->has_beat;
     App *app = app_create(options->file, &options->app, &err);
-    if (!app) return loop_refuse(err.text);
+    if (!app) {
+        serve_close(&serving);
+        return loop_refuse(err.text);
+    }
     if (!options->render || options->has_fork) app->log = stdout;
     LearnerStore store = work_folder_store(&options->progress_path);
     if (start && !options->has_fork) learner_attach(app, &store);
@@ -140,8 +142,10 @@ static int open_run(Options *options, Start *start)
     if (app->source.file) warnings_print_trace(options, options->file);
     int status = options->has_beat && !show_beat(app, options, &err) ? loop_refuse(err.text)
                  : options->render                                   ? render_run(app, options)
-                 : options->port > 0                                 ? view_served(app, options)
-                                                                     : view_run(app, options);
+                 : options->port > 0 ? view_served(&serving, app, options)
+                                     : view_run(app, options);
+    int graded = serve_close(&serving);
+    if (status == 0) status = graded;
     if (start && start->run != app) return status; /* the user has left this run */
     if (!options->render && app->source.status == SCRIPT_FAILED) status = STATUS_REFUSED;
     if (status == 0) warnings_print_app(options, app);

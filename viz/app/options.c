@@ -147,7 +147,11 @@ static bool check_course(const CommandLine *line, const Options *o, Error *err)
 
 static bool read_files(CommandLine *line, Options *o, Error *err)
 {
-    uint32_t count = line->operands.count, limit = o->plot ? PLOT_FILES_MAX : 1;
+    if (is_command(line, "serve") && line->operands.count > line->trailing) {
+        o->command_count = line->trailing;
+        o->command = line->operands.items + line->operands.count - line->trailing;
+    }
+    uint32_t count = line->operands.count - o->command_count, limit = o->plot ? PLOT_FILES_MAX : 1;
     if (count > limit)
         return error_set(err, "unexpected argument \"%s\"; expected at most %u file%s",
                          line->operands.items[limit], limit, o->plot ? "s" : "");

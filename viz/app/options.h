@@ -54,9 +54,11 @@ typedef struct Options {
     SimTime beat_time;  /* the time in "--beat 15s", for a walkthrough; else SIM_TIME_NEVER */
     bool
         wants_moment; /* an option chooses a moment or a detail of the run, and not a beat or a step */
-    uint16_t port;    /* the first node's port for real clients; 0 if none are served */
-    const char *address;            /* the address to listen on (--bind) */
-    const char *record;             /* the file to record the session to, or NULL */
+    const char *const *command; /* the program that a served scenario grades, with its arguments */
+    uint32_t command_count;
+    uint16_t port;       /* the first node's port for real clients; 0 if none are served */
+    const char *address; /* the address to listen on (--bind) */
+    const char *record;  /* the file to record the session to, or NULL */
     const char *rdb[RDB_FILES_MAX]; /* the RDB files whose keys the nodes start with */
     uint32_t rdb_count;
     FutureChange fork; /* how the second branch differs from the first, if has_fork is set */

@@ -8,6 +8,7 @@
 #include "viz/os/files.h"
 #include "viz/os/interrupt.h"
 #include "viz/os/report.h"
+#include "viz/text/printer.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -15,7 +16,27 @@
 
 #define TURN_MS 4 /* the window is looked after so often */
 
-void serve_options(Options *options)
+static uint16_t pick_port(void *state, uint32_t number, Error *err)
+{
+    return free_ports_get(state, number, err);
+}
+
+static bool prepare_assignment(Serving *serving, Options *options, Error *err)
+{
+    SourceOptions *source = &options->app.source;
+    bool is_any_address = strcmp(options->address, "0.0.0.0") == 0;
+    AssignmentConfig config = {
+        options->command, options->command_count, is_any_address ? "127.0.0.1" : options->address,
+        stdout,           PRINTER_WIDTH,          .is_watched = true};
+    serving->assignment = assignment_create(&config, err);
+    if (serving->assignment && !options->line->values[OPTION_PORT].given) {
+        source->pick_port_state = serving->free_ports = free_ports_create(source->real_ip);
+        source->pick_port = pick_port;
+    }
+    return serving->assignment != NULL;
+}
+
+bool serve_prepare(Serving *serving, Options *options, Error *err)
 {
     struct timespec now;
     uint32_t ip;
@@ -26,6 +47,7 @@ void serve_options(Options *options)
     source->real_ip = slice_ip(slice_of(options->address), &ip) && ip != 0 ? ip : 0x7F000001;
     source->has_level = true; /* messages of a day would fill the memory */
     source->level = 1;
+    return options->command_count == 0 || prepare_assignment(serving, options, err);
 }
 
 static void run(void *state, SimTime until)
@@ -38,18 +60,18 @@ static bool obey(void *state, const Slices *words, int64_t *ticket, Reply *reply
     return script_control(((App *)state)->source.script, words, ticket, reply);
 }
 
-Gateway *serve_open(App *app, const Options *options, Error *err)
+bool serve_open(Serving *serving, App *app, const Options *options, Error *err)
 {
     GatewayConfig config = {.address = options->address,
                             .records = options->record != NULL,
                             .is_seen = true,
                             .state = app,
                             .run = run,
-                            .obey = obey};
-    if (!app->source.script) {
-        error_set(err, "%s is a trace; real clients need a scenario", options->file);
-        return NULL;
-    }
+                            .free_ports = serving->free_ports,
+                            .obey = serving->assignment ? assignment_refuse_control : obey};
+    serving->app = app;
+    if (!app->source.script)
+        return error_set(err, "%s is a trace; real clients need a scenario", options->file);
     interrupt_catch(); /* a signal ends it as closing the window does: the record is written */
     source_run(&app->source, 1);
     for (uint32_t i = 0; i < options->rdb_count; i++) {
@@ -60,10 +82,37 @@ Gateway *serve_open(App *app, const Options *options, Error *err)
         report_print(stderr, "%s", text_chars(&warnings));
         text_deinit(&warnings);
         bytes_deinit(&rdb);
-        if (!ok) return NULL;
+        if (!ok) return false;
     }
     app->ui.is_served = true;
-    return gateway_create(script_sim(app->source.script), &config, err);
+    serving->gateway = gateway_create(script_sim(app->source.script), &config, err);
+    return serving->gateway != NULL;
+}
+
+static void finish_grading(Serving *serving, const char *problem)
+{
+    serving->is_graded = true;
+    serving->status = assignment_finish(serving->assignment, serving->app->source.script, problem);
+    if (problem[0]) report_error("slotscope", problem);
+}
+
+static void grade(Serving *serving)
+{
+    const Source *source = &serving->app->source;
+    if (!serving->assignment || serving->is_graded) return;
+    assignment_turn(serving->assignment, source->script);
+    if (source->status != SCRIPT_RUNNING)
+        finish_grading(serving, source->status == SCRIPT_FAILED ? source->failure.text : "");
+}
+
+int serve_close(Serving *serving)
+{
+    if (serving->assignment && serving->gateway && !serving->is_graded)
+        finish_grading(serving, "the window was closed before all stages were graded");
+    assignment_destroy(serving->assignment);
+    gateway_destroy(serving->gateway);
+    free_ports_destroy(serving->free_ports);
+    return serving->status;
 }
 
 /* Has somebody gone back from what was shown last? Then the nodes wait until he comes again. */
@@ -75,13 +124,18 @@ static bool looks_back(App *app)
     return true;
 }
 
-bool serve_frame(App *app, Gateway *gateway, uint32_t frame_ms, Error *err)
+/* Serves the clients for `frame_ms`, then shows the end of the run unless the user is looking at the past. */
+static bool serve_frame(Serving *serving, uint32_t frame_ms, Error *err)
 {
+    App *app = serving->app;
+    Gateway *gateway = serving->gateway;
     bool is_present = !looks_back(app);
     if (interrupt_signal) app->shell->wants_quit = true;
     gateway_pause(gateway, app->ui.paused || app->ui.question_open);
-    for (uint32_t passed = 0; passed < frame_ms; passed += TURN_MS)
+    for (uint32_t passed = 0; passed < frame_ms; passed += TURN_MS) {
         if (!gateway_turn(gateway, TURN_MS, err)) return false;
+        grade(serving);
+    }
     SimTime end = source_end(&app->source);
     bool is_new = app->time < end || app->model.state.seq < trace_count(app->source.trace);
     if (!is_present || !is_new || app->ui.question_open) return true;
@@ -99,7 +153,7 @@ static int work(void *self, Shell *shell)
     uint32_t frame_ms = 3 * busy > FRAME_MS ? (uint32_t)(3 * busy) : FRAME_MS;
     App *app = serving->app;
     SimTime before = source_end(&app->source);
-    if (!serve_frame(app, serving->gateway, frame_ms, &shell->problem)) shell->wants_quit = true;
+    if (!serve_frame(serving, frame_ms, &shell->problem)) shell->wants_quit = true;
     uint64_t now = shell->wall.milliseconds(shell->wall.state);
     uint32_t ms = serving->left_at ? (uint32_t)(now - serving->left_at) : 0;
     if (!app->ui.paused && !app->ui.question_open)

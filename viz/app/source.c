@@ -66,6 +66,8 @@ static bool start_script(Source *source, Error *err)
                              .setting_count = source->options.setting_count,
                              .real_ip = source->options.real_ip,
                              .real_port = source->options.real_port,
+                             .pick_port = source->options.pick_port,
+                             .pick_port_state = source->options.pick_port_state,
                              .unix_ms = source->options.unix_ms,
                              .variation = source->options.variation,
                              .pause = source->options.pause,

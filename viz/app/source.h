@@ -17,6 +17,8 @@ typedef struct SourceOptions {
     uint32_t setting_count;
     uint32_t real_ip; /* the IPv4 address at which real clients reach the nodes */
     uint16_t real_port;
+    uint16_t (*pick_port)(void *state, uint32_t number, Error *err); /* as in ScriptOptions */
+    void *pick_port_state;
     uint64_t unix_ms;
     ScriptVariation variation;
     bool is_unseen; /* the run is only measured, so it needs no keyframes and no log of the bus */

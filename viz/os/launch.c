@@ -17,8 +17,6 @@
 /* A signal repeated within this time is forwarded only once: timeout(1) signals a process and then its group. */
 #define REPEAT_SECONDS 0.1
 
-enum { STATUS_NOT_EXECUTABLE = 126, STATUS_NOT_FOUND = 127, STATUS_SIGNAL = 128 };
-
 static const int forwarded[] = {SIGINT,  SIGTERM, SIGHUP, SIGQUIT, SIGUSR1, SIGUSR2, SIGTSTP,
 #ifdef SIGWINCH
                                 SIGWINCH
@@ -26,14 +24,15 @@ static const int forwarded[] = {SIGINT,  SIGTERM, SIGHUP, SIGQUIT, SIGUSR1, SIGU
 };
 
 struct Launch {
-    pid_t pid;      /* of the user's command; also the ID of its process group */
-    pid_t guard;    /* a helper process that ends the user's command if this process dies */
-    int start;      /* pipe that sends the environment to the forked child, which execs on EOF */
-    int lifeline;   /* a pipe to the guard process, which sees EOF on it if this process dies */
-    int terminal;   /* the controlling terminal, or -1 */
-    Text variables; /* environment variables for the command: NUL-terminated names and values */
-    Pids spared;    /* descendants that the command did not start, and that must not be killed */
-    bool has_started, has_ended;
+    pid_t pid;         /* of the user's command; also the ID of its process group */
+    pid_t guard;       /* a helper process that ends the user's command if this process dies */
+    int start;         /* pipe that sends the environment to the forked child, which execs on EOF */
+    int lifeline;      /* a pipe to the guard process, which sees EOF on it if this process dies */
+    int terminal;      /* the controlling terminal, or -1 */
+    int input, output; /* the pipes to and from a piped command, or -1 */
+    Text variables;    /* environment variables for the command: NUL-terminated names and values */
+    Pids spared;       /* descendants that the command did not start, and that must not be killed */
+    bool forwards_signals, has_ended;
     bool has_terminal, waits_for_terminal;
     int status;
     struct sigaction previous[ARRAY_LENGTH(forwarded)];
@@ -121,7 +120,7 @@ static _Noreturn void become_command(int pipe, const char *const *words, uint32_
     signal(SIGXFSZ, SIG_DFL);
     /* A shell starts background jobs with SIGINT ignored. slotscope obeys it anyway, so the command should too. */
     signal(SIGINT, SIG_DFL);
-    if (!receive_variables(pipe)) _exit(STATUS_NOT_EXECUTABLE);
+    if (!receive_variables(pipe)) _exit(LAUNCH_NOT_EXECUTABLE);
     char **arguments = mem_alloc(NULL, (count + 1) * sizeof(*arguments));
     memcpy(arguments, words, count * sizeof(*arguments));
     execvp(words[0], arguments);
@@ -136,13 +135,21 @@ static _Noreturn void become_command(int pipe, const char *const *words, uint32_
     else
         report_print(stderr, "slotscope: command \"%s\" cannot be executed: %s\n",
                      text_chars(&shown), strerror(reason));
-    _exit(is_missing ? STATUS_NOT_FOUND : STATUS_NOT_EXECUTABLE);
+    _exit(is_missing ? LAUNCH_NOT_FOUND : LAUNCH_NOT_EXECUTABLE);
 }
 
-static _Noreturn void become_guard(int pipe, const Launch *launch)
+static void close_pipes(Launch *launch)
+{
+    launch_close_input(launch);
+    if (launch->output >= 0) close(launch->output);
+    launch->output = -1;
+}
+
+static _Noreturn void become_guard(int pipe, Launch *launch)
 {
     Text nothing = {0};
     close(launch->start);
+    close_pipes(launch);
     for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; stream++)
         if (stream != pipe) close(stream);
     read_all(pipe, &nothing);
@@ -165,13 +172,38 @@ static pid_t fork_with_pipe(int *end)
     return pid;
 }
 
-Launch *launch_prepare(const char *const *words, uint32_t count, Error *err)
+/* Like fork_with_pipe, and connects the child's standard input and output to this process. */
+static pid_t fork_piped(Launch *launch)
+{
+    int input[2], output[2];
+    if (pipe(input) != 0) return -1;
+    bool has_output = pipe(output) == 0;
+    pid_t pid = has_output ? fork_with_pipe(&launch->start) : -1;
+    int failure = errno;
+    if (pid == 0) {
+        dup2(input[0], STDIN_FILENO);
+        dup2(output[1], STDOUT_FILENO);
+    }
+    close(input[0]);
+    launch->input = input[1];
+    if (has_output) {
+        close(output[1]);
+        launch->output = output[0];
+        fcntl(launch->input, F_SETFL, O_NONBLOCK);
+        fcntl(launch->output, F_SETFL, O_NONBLOCK);
+    }
+    if (pid == 0) close_pipes(launch);
+    errno = failure;
+    return pid;
+}
+
+Launch *launch_prepare(const char *const *words, uint32_t count, LaunchStreams streams, Error *err)
 {
     Launch *launch = mem_alloc(NULL, sizeof(*launch));
-    launch->start = launch->lifeline = launch->terminal = -1;
+    launch->start = launch->lifeline = launch->terminal = launch->input = launch->output = -1;
     handle(SIGCHLD, on_child);
     process_tree_adopt(&launch->spared);
-    launch->pid = fork_with_pipe(&launch->start);
+    launch->pid = streams == LAUNCH_PIPED ? fork_piped(launch) : fork_with_pipe(&launch->start);
     if (launch->pid == 0) become_command(launch->start, words, count);
     launch->guard = launch->pid > 0 ? fork_with_pipe(&launch->lifeline) : -1;
     if (launch->guard == 0) become_guard(launch->lifeline, launch);
@@ -231,12 +263,14 @@ void launch_set(Launch *launch, const char *name, const char *value)
 void launch_start(Launch *launch)
 {
     Text *variables = &launch->variables;
-    launch->has_started = true;
-    launch->terminal = open("/dev/tty", O_RDWR | O_CLOEXEC);
-    /* This process must be able to print, and to take the terminal back, from the background. */
-    signal(SIGTTOU, SIG_IGN);
-    forward_signals(launch);
-    if (is_interactive_job()) give_terminal(launch);
+    launch->forwards_signals = launch->output < 0;
+    if (launch->forwards_signals) {
+        launch->terminal = open("/dev/tty", O_RDWR | O_CLOEXEC);
+        /* This process must be able to print, and to take the terminal back, from the background. */
+        signal(SIGTTOU, SIG_IGN);
+        forward_signals(launch);
+        if (is_interactive_job()) give_terminal(launch);
+    }
     text_append_bytes(variables, "", 1);
     for (uint32_t sent = 0; sent < variables->size;) {
         ssize_t size = write(launch->start, variables->chars + sent, variables->size - sent);
@@ -247,11 +281,32 @@ void launch_start(Launch *launch)
     launch->start = -1;
 }
 
+void launch_write(Launch *launch, Slice line)
+{
+    while (launch->input >= 0 && write(launch->input, line.chars, line.size) < 0 && errno == EINTR)
+        continue;
+}
+
+void launch_close_input(Launch *launch)
+{
+    if (launch->input >= 0) close(launch->input);
+    launch->input = -1;
+}
+
+void launch_read(Launch *launch, Text *output, uint32_t most)
+{
+    char bytes[4096];
+    for (ssize_t size = 1; size > 0 && output->size < most;) {
+        size = read(launch->output, bytes, sizeof(bytes));
+        if (size > 0) text_append_bytes(output, bytes, (uint32_t)size);
+    }
+}
+
 static void take_change(Launch *launch, int change)
 {
     if (!WIFSTOPPED(change)) {
         launch->has_ended = true;
-        launch->status = WIFEXITED(change) ? WEXITSTATUS(change) : STATUS_SIGNAL + WTERMSIG(change);
+        launch->status = WIFEXITED(change) ? WEXITSTATUS(change) : LAUNCH_SIGNAL + WTERMSIG(change);
     } else if (WSTOPSIG(change) == SIGTTIN || WSTOPSIG(change) == SIGTTOU) {
         launch->waits_for_terminal = true;
     } else if (launch->has_terminal || stop_requested) {
@@ -278,7 +333,7 @@ bool launch_poll(Launch *launch, int *status)
 bool launch_finish(Launch *launch)
 {
     if (!launch) return false;
-    for (size_t i = 0; launch->has_started && i < ARRAY_LENGTH(forwarded); i++)
+    for (size_t i = 0; launch->forwards_signals && i < ARRAY_LENGTH(forwarded); i++)
         sigaction(forwarded[i], &launch->previous[i], NULL);
     bool has_left_some = launch->pid > 0 &&
                          process_tree_end(launch->pid, getpid(), &launch->spared) &&
@@ -288,6 +343,7 @@ bool launch_finish(Launch *launch)
         kill(launch->guard, SIGKILL);
         waitpid(launch->guard, NULL, 0);
     }
+    close_pipes(launch);
     if (launch->start >= 0) close(launch->start);
     if (launch->lifeline >= 0) close(launch->lifeline);
     if (launch->terminal >= 0) close(launch->terminal);

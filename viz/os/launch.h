@@ -8,16 +8,31 @@
 #ifndef OS_LAUNCH_H
 #define OS_LAUNCH_H
 
+#include "sim/base/slice.h"
 #include "sim/base/text/text.h"
 
 typedef struct Launch Launch;
 
+typedef enum LaunchStreams {
+    LAUNCH_INHERITED,
+    /* This process holds the command's standard input and output, and keeps the terminal and its signals. */
+    LAUNCH_PIPED
+} LaunchStreams;
+
+enum { LAUNCH_NOT_EXECUTABLE = 126, LAUNCH_NOT_FOUND = 127, LAUNCH_SIGNAL = 128 };
+
 /* Forks the process for the command `words`, which waits until launch_start. Call it before opening files or changing
  * limits and signal handlers. words[0] is searched in PATH. Returns NULL and sets *err if the fork fails. */
-Launch *launch_prepare(const char *const *words, uint32_t count, Error *err);
+Launch *launch_prepare(const char *const *words, uint32_t count, LaunchStreams streams, Error *err);
 /* Adds a variable to the command's environment. */
 void launch_set(Launch *launch, const char *name, const char *value);
 void launch_start(Launch *launch);
+
+/* These three are for LAUNCH_PIPED, and never block. A line is dropped if the command's input is closed or full. */
+void launch_write(Launch *launch, Slice line);
+void launch_close_input(Launch *launch);
+void launch_read(Launch *launch, Text *output,
+                 uint32_t most); /* appends, until it has `most` bytes */
 
 /* Returns true if the command has ended; call it regularly. *status is then as in a shell: the exit status, 126 (cannot
  * be executed), 127 (not found), or 128 plus the number of the signal. */

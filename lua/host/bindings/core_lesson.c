@@ -9,6 +9,7 @@
 void host_begin_lesson(Script *script)
 {
     Slice source = {text_chars(&script->source), script->source.size};
+    script->asks = script->options.real_ip != 0 && beats_has_asks(source);
     script->beat_estimate = beats_count(source);
     script->is_lab = script->beat_estimate == 0 && beats_has_goals(source);
     if (script->beat_estimate == 0) return;

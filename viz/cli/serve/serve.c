@@ -148,6 +148,14 @@ static int run(Serving *serving)
     return outcome->status;
 }
 
+static int run_assignment(Serving *serving)
+{
+    Error err = {{0}};
+    int status = serve_assignment_run(serving);
+    return serving->record.stream && !write_record(serving, &err) ? cli_refuse("%s", err.text)
+                                                                  : status;
+}
+
 /* --- the beginning and the end --- */
 
 static void allow_clients(void)
@@ -181,7 +189,8 @@ static bool open_files(Serving *serving, Error *err)
     serving->logs.folder = serving->line->values[OPTION_LOG].text;
     return (!record->given || outfile_open(&serving->record, record->text, err)) &&
            (!serving->logs.folder || output_make_folder(serving->logs.folder, err)) &&
-           serve_report_open(serving, err) && serve_ready_open(serving, err);
+           (serving->assignment ||
+            (serve_report_open(serving, err) && serve_ready_open(serving, err)));
 }
 
 static bool open_gateway(Serving *serving, Error *err)
@@ -212,8 +221,10 @@ static bool start(Serving *serving, Error *err)
     serving->printer = (Printer){.width = cli_width(),
                                  .colour = cli_wants_colour() && isatty(fileno(serving->out))};
     serve_command_line(serving->line, plan->seed, &serving->reproduce);
-    if (serving->outcome.has_command) {
-        serving->launch = launch_prepare(plan->command, plan->command_count, err);
+    if (plan->is_assignment) {
+        if (!serve_assignment_open(serving, err)) return false;
+    } else if (serving->outcome.has_command) {
+        serving->launch = launch_prepare(plan->command, plan->command_count, LAUNCH_INHERITED, err);
         if (!serving->launch) return false;
     }
     allow_clients();
@@ -228,12 +239,14 @@ static bool start(Serving *serving, Error *err)
 static void serving_deinit(Serving *serving)
 {
     launch_finish(serving->launch);
+    assignment_destroy(serving->assignment);
     serve_control_close(serving);
     gateway_destroy(serving->gateway);
     serve_report_close(serving);
     narrator_destroy(serving->narrator);
     outfile_abandon(&serving->record);
     outfile_abandon(&serving->ready_file);
+    outfile_abandon(&serving->verdicts);
     log_files_deinit(&serving->logs);
     script_destroy(serving->script);
     free_ports_destroy(serving->free_ports);
@@ -251,11 +264,16 @@ int cmd_serve(const CommandLine *line)
     if (!serve_plan(line, &serving.plan, &err)) return cli_refuse("%s", err.text);
     if (!find_scenario(&serving)) {
         status = EXIT_BAD_INPUT;
+    } else if (!serve_plan_scenario(line, text_chars(&serving.scenario.path), &serving.plan,
+                                    &err)) {
+        status = cli_refuse("%s", err.text);
     } else if (line->values[OPTION_VIEW].given) {
         allow_clients();
         status = cli_start_view(line);
+    } else if (!start(&serving, &err)) {
+        status = cli_refuse("%s", err.text);
     } else {
-        status = start(&serving, &err) ? run(&serving) : cli_refuse("%s", err.text);
+        status = serving.assignment ? run_assignment(&serving) : run(&serving);
     }
     serving_deinit(&serving);
     return status;

@@ -6,6 +6,7 @@
 #include "sim/analysis/report/chaos_outcome.h"
 #include "sim/gateway/free_ports.h"
 #include "sim/gateway/gateway.h"
+#include "viz/assignment/assignment.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/serve/log_files.h"
 #include "viz/os/launch.h"
@@ -19,6 +20,7 @@ typedef struct ServePlan {
     uint64_t seed;     /* the value of --seed; with --chaos, the default is random */
     const char *const *command; /* the user's program and its arguments, given after `--` */
     uint32_t command_count;     /* the number of words in `command`; 0 if there is no program */
+    bool is_assignment;         /* the scenario grades the program */
     bool has_chaos;
     uint32_t chaos_kinds; /* a bit for each kind of fault (lua/host/script_chaos.h) */
     bool has_free_ports;
@@ -55,6 +57,7 @@ typedef struct Serving {
     ServePlan plan;
     Text reproduce; /* the command line, with its seed */
     Launch *launch;
+    Assignment *assignment; /* instead of `launch` */
     FreePorts *free_ports;
     ServeScenario scenario;
     Script *script;
@@ -63,7 +66,7 @@ typedef struct Serving {
     FILE *out;             /* stdout, or stderr if a program after `--` or a report uses stdout */
     Printer printer;       /* buffers text until serve_flush writes it to `out` */
     Narrator *narrator;
-    OutFile record, ready_file;
+    OutFile record, ready_file, verdicts;
     LogFiles logs;
     ServeControl *control;
     ServeReport *report;
@@ -76,6 +79,8 @@ void serve_flush(Serving *serving);
 
 /* Fills *plan from the options. Returns false and sets *err for an invalid value or combination. */
 bool serve_plan(const CommandLine *line, ServePlan *plan, Error *err);
+/* Completes *plan once the scenario is found, whose `path` may be "". Returns false and sets *err as above. */
+bool serve_plan_scenario(const CommandLine *line, const char *path, ServePlan *plan, Error *err);
 void serve_command_line(const CommandLine *line, uint64_t seed, Text *out);
 
 /* --- serve_scenario.c: the script and its verdict --- */
@@ -109,6 +114,11 @@ void serve_control_judge(Serving *serving); /* may fail the run if --chaos broke
 void serve_control_close(Serving *serving); /* safe even without serve_control_begin */
 /* Returns what --chaos has done to the cluster, or NULL without --chaos. It is complete after serve_control_end. */
 const ChaosOutcome *serve_control_outcome(const Serving *serving);
+
+/* --- serve_assignment.c: instead of readiness, --chaos and the report, if the scenario grades the program --- */
+
+bool serve_assignment_open(Serving *serving, Error *err);
+int serve_assignment_run(Serving *serving); /* returns the exit status */
 
 /* --- serve_report.c: the report on the clients --- */
 

@@ -18,8 +18,8 @@ static bool obey(void *state, const Slices *words, int64_t *ticket, Reply *reply
 
 void serve_control_configure(Serving *serving, GatewayConfig *config)
 {
-    config->obey = obey;
-    config->has_control_port = serving->plan.has_control;
+    config->obey = serving->assignment ? assignment_refuse_control : obey;
+    config->has_control_port = serving->plan.has_control && !serving->assignment;
     config->control_port = serving->plan.control_port;
 }
 

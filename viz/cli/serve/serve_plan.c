@@ -22,6 +22,9 @@ static const OptionId windowless_options[] = {
     OPTION_PRIMARIES, OPTION_REPLICAS, OPTION_NODE_TIMEOUT, OPTION_READY_FILE,
     OPTION_TIMEOUT,   OPTION_ANNOUNCE, OPTION_CONTROL_PORT, OPTION_CHAOS,
     OPTION_JSON,      OPTION_JUNIT,    OPTION_FAIL_ON_LOSS, OPTION_FAULTS};
+static const OptionId ungraded_options[] = {OPTION_READY_FILE, OPTION_TIMEOUT, OPTION_CONTROL_PORT,
+                                            OPTION_CHAOS,      OPTION_JSON,    OPTION_FAIL_ON_LOSS,
+                                            OPTION_FAULTS};
 
 /* Returns the name of the first option among `ids` that the command line has, or NULL. */
 static const char *first_given(const CommandLine *line, const OptionId *ids, size_t count)
@@ -121,10 +124,10 @@ static bool check_view(const CommandLine *line, const ServePlan *plan, Error *er
     if (line->values[OPTION_LOG].given)
         return error_set(err,
                          "--logs does not work with --view; the window shows the logs in a tab");
-    if (plan->command_count > 0)
+    if (plan->command_count > 0 && !plan->is_assignment)
         return error_set(err, "--view cannot be combined with a command; use --record FILE, and "
                               "then `slotscope view FILE`");
-    if (plan->has_free_ports) other = "--port 0";
+    if (plan->has_free_ports && line->values[OPTION_PORT].given) other = "--port 0";
     return !other || error_set(err, "--view cannot be combined with %s", other);
 }
 
@@ -140,8 +143,22 @@ bool serve_plan(const CommandLine *line, ServePlan *plan, Error *err)
     read_ports(line, plan);
     if (line->values[OPTION_TIMEOUT].given && plan->command_count == 0)
         return error_set(err, "--ready-timeout requires a command after --");
-    return check_view(line, plan, err) && read_shape(line, plan, err) &&
-           read_addresses(line, plan, err);
+    return read_shape(line, plan, err) && read_addresses(line, plan, err);
+}
+
+bool serve_plan_scenario(const CommandLine *line, const char *path, ServePlan *plan, Error *err)
+{
+    const char *other = first_given(line, ungraded_options, ARRAY_LENGTH(ungraded_options));
+    plan->is_assignment = plan->has_file && assignment_is_scenario(path);
+    if (plan->is_assignment && plan->command_count == 0)
+        return error_set(err,
+                         "%s grades a program; name it after --, as in `slotscope serve %s -- "
+                         "python3 my_client.py`",
+                         line->operands.items[0], line->operands.items[0]);
+    if (plan->is_assignment && other)
+        return error_set(err, "%s cannot be combined with %s, which grades the program itself",
+                         other, line->operands.items[0]);
+    return check_view(line, plan, err);
 }
 
 void serve_command_line(const CommandLine *line, uint64_t seed, Text *out)

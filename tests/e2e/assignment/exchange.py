@@ -1,0 +1,116 @@
+#!/usr/bin/env python3
+"""Programs that break the line protocol of an assignment, a teacher's own assignment, and refused command lines.
+
+exchange.py BUILD
+"""
+
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+
+from grading import ENVIRONMENT, SLOTSCOPE, grade, is_running, python, run_checks
+
+CAUSES = {
+    "Hangs": "has not answered within 15 s",
+    "Exits": "exited with status 3",
+    "Crashes": "signal 9",
+    "Buffers": "flush standard output",
+    "NoLineFeed": '"OK" without a line feed',
+    "DebugsBefore": "to standard error",
+    "DebugsAfter": "to standard error",
+    "QuotesAnswers": "without quotes",
+    "WithoutNetwork": "does not have the value",
+}
+OWN = """
+local c = cluster { primaries = 3, formed = true }
+step "Echo"
+expect(ask "hello" == "hello", "the line comes back")
+step "Control"
+local answer = ask "control"
+expect(answer == "control", "no echo\\nbut %s", answer)
+"""
+
+
+def names_cause(client: list[str], cause: str) -> None:
+    grading = grade(client, "--set", "stage=1")
+    assert (grading.status, grading.results) == (1, ["failure"]) and cause in grading.text, grading
+    assert len(grading.out) < 1500, grading
+    assert not (grading.child and is_running(grading.child)), "a process was left behind"
+
+
+def accepts_windows_text() -> None:
+    grading = grade(python("other.py", "Windows"), "--set", "stage=1")
+    assert (grading.status, grading.results) == (0, ["pass"]) and "debug" in grading.err, grading
+    assert grading.child and not is_running(grading.child), "a process was left behind"
+
+
+def grades_own_scenario() -> None:
+    program = """import os, socket
+print(input(), flush=True)
+host, port = os.environ["SLOTSCOPE_NODES"].split(",")[0].split(":")
+node = socket.create_connection((host, int(port)))
+node.sendall(b"SLOTSCOPE KILL n2\\r\\n")
+input()
+print(node.recv(99).decode(), flush=True)"""
+    grading = grade([sys.executable, "-c", program], scenario=OWN)
+    assert (grading.status, grading.results, grading.messages) == (1, ["pass", "failure"], ["no echo"]), grading
+    assert "but -ERR SLOTSCOPE is not available" in grading.text, grading
+
+
+def reports_error_of_scenario() -> None:
+    grading = grade(["cat"], scenario=OWN + "expect(true) ask 'a\\nb'")
+    assert (grading.status, grading.results) == (2, ["pass", "error"]) and "own.lua:8: ask expects one line" in grading.err, grading
+
+
+def keeps_own_function() -> None:
+    """Before there was `ask`, a scenario could use that name."""
+    grading = grade(["true"], scenario="cluster { primaries = 3, formed = true } function ask() return 1 end expect(ask() == 1)")
+    assert grading.status == 0 and "--- report" in grading.err, grading
+
+
+def ends_at_interrupt() -> None:
+    with tempfile.TemporaryDirectory() as folder:
+        command = [SLOTSCOPE, "serve", "client", "--", *python("wrong.py", "Hangs")]
+        serve = subprocess.Popen(command, cwd=folder, env=ENVIRONMENT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        child = Path(folder, "child")
+        while serve.poll() is None and not (child.exists() and child.read_text()):
+            time.sleep(0.02)
+        serve.send_signal(signal.SIGINT)
+        out = serve.communicate()[0]
+        assert serve.returncode == 130 and "ERROR 1 Slots" in out and "passed" not in out, out
+        assert not is_running(int(child.read_text())), "a process was left behind"
+
+
+def refuses(line: str, sentence: str) -> None:
+    run = subprocess.run([SLOTSCOPE, *line.split()], capture_output=True, text=True, check=False)
+    assert run.returncode == 2 and sentence in run.stderr, run
+
+
+def main() -> None:
+    checks: dict[str, Callable[[], None]] = {name: partial(names_cause, python("wrong.py", name), cause) for name, cause in CAUSES.items()}
+    for client, cause in [
+        (["yes"], "floods its output"),
+        (["cat", "/dev/zero"], "floods its output"),
+        (["no-such-program"], "could not be started"),
+        ([sys.executable, str(Path("scenarios/assignment/starter.py").resolve())], "Load the slot map"),
+    ]:
+        checks[" ".join(client)] = partial(names_cause, client, cause)
+    for check in (accepts_windows_text, grades_own_scenario, reports_error_of_scenario, keeps_own_function, ends_at_interrupt):
+        checks[check.__name__] = check
+    for line, sentence in [
+        ("serve client", "name it after --"),
+        ("run client", "slotscope serve SCENARIO -- PROGRAM"),
+        ("serve client --chaos -- cat", "--chaos cannot be combined with client"),
+        ("serve client --set stage=6 -- cat", "from 1 to 5"),
+        ("serve client --set stag=1 -- cat", "stag"),
+    ]:
+        checks[line] = partial(refuses, line, sentence)
+    run_checks("assignment exchange", checks)
+
+
+main()
