@@ -106,6 +106,11 @@ async function checkLesson(tab: Tab, name: string, faults: string[]): Promise<vo
       await action.click();
       await checkState(tab, `${what} answered`, faults);
     }
+    const [, card = 0, cards = 0] = /^(\d+) of (\d+):/m.exec(await page.locator(".content").innerText()) ?? [];
+    for (let i = Number(card); i < Number(cards); i++) {
+      await page.locator("nav .next").click();
+      await choices.last().click();
+    }
     await page.locator("nav .next").click();
     await page.waitForFunction((next) => window.slotscope._page_beat() === next, beat + 1);
   }
