@@ -21,9 +21,11 @@ const NUMBER_AND_UNIT = /(\d) (ms|s|min|[kMG]B)\b/g; // the space in "5 ms" beco
 
 function runElement({ face, text, node }: TextRun): Node {
   if (face === "plain") return document.createTextNode(text.replace(NUMBER_AND_UNIT, "$1\u00a0$2"));
-  if (node) return glyphElement(text, node);
-  const made = element(face === "code" ? "code" : face === "term" ? "strong" : "b", "", text);
-  made.translate = face !== "code";
+  const made = node
+    ? glyphElement(text, node)
+    : element(face === "code" ? "code" : face === "term" ? "strong" : "b", "", text);
+  made.translate = !node && face !== "code";
+  made.role = "none"; // or else Orca repeats each styled word after a new sentence
   return made;
 }
 
@@ -35,5 +37,14 @@ export function glyphElement(name: string, node: NodeColors): HTMLElement {
 }
 
 export function runElements(runs: TextRun[]): Node[] {
-  return runs.map(runElement);
+  const made = runs.map(runElement);
+  // Chromium hides a lone space between two elements from screen readers, so a term takes the space beside it.
+  for (const [i, { face, text }] of runs.entries()) {
+    if (face !== "plain" || text !== " ") continue;
+    if (runs[i - 1]?.face === "term") made[i - 1]!.textContent += " ";
+    else if (runs[i + 1]?.face === "term") made[i + 1]!.textContent = ` ${made[i + 1]!.textContent}`;
+    else continue;
+    made[i]!.textContent = "";
+  }
+  return made;
 }
