@@ -1,6 +1,7 @@
 // browser.ts -- runs the tests of pages in Chromium.
 //   node browser.mjs BUILD PAGES [PICTURES]      PAGES has the pages that browser.sh writes.
 // ONLY=touch runs one test.
+import { testAccessibility } from "./accessibility_test";
 import { launch } from "./chromium";
 import { testCourse } from "./course_test";
 import { testDiagnosis } from "./diagnosis_test";
@@ -19,6 +20,7 @@ import type { Setup } from "./tab";
 import { testTerminal } from "./terminal_test";
 import { testLocalStorage, testTheme } from "./theme_test";
 import { testWork } from "./work_test";
+import { testReflow, testZoom } from "./zoom_test";
 
 const tests: Record<string, (setup: Setup) => Promise<void>> = {
   run: testRun,
@@ -30,6 +32,9 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   turns: testTurns,
   touch: testTouch,
   frames: testFrames,
+  accessibility: testAccessibility,
+  zoom: testZoom,
+  reflow: testReflow,
   "old-pages": testOldPages,
   terminal: testTerminal,
   labs: testLabs,

@@ -151,7 +151,8 @@ static void append_footer(Text *out, const Site *site)
     static const char *const pages[][2] = {{"reference-glossary", "Glossary"},
                                            {"teaching", "For teachers"},
                                            {"howto-install", "Install the program"},
-                                           {"paper-exam", "Paper exam"}};
+                                           {"paper-exam", "Paper exam"},
+                                           {"accessibility", "Accessibility"}};
     text_append(out, "<footer>\n"
                      "<p>The simulator runs in your browser, and your progress stays there. No "
                      "data is sent.</p>\n"

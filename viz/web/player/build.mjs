@@ -90,5 +90,6 @@ joinStyles("player.css", [
   "work.css",
   "editor.css",
   "playground.css",
+  "zoom.css",
 ]);
 joinStyles("site.css", ["site.css", "exam.css"]);

@@ -22,6 +22,7 @@ export interface Size {
 }
 
 const SCREEN_WIDTH_MIN = 420; // LAYOUT_WIDTH_MIN in viz/app/app.h
+const FREE_FRAME = { width: 374, height: 520 }; // suits the shapes whose area follows the canvas
 
 type Box = [number, number, number, number];
 
@@ -45,7 +46,9 @@ export function scaleToFit(frame: Size, width: number, height: number): number {
 export class Figure {
   readonly root = element("div", "figure");
   private readonly canvas = element("canvas", "");
-  private readonly description = element("p", "unseen");
+  /** For screen readers, which skip the canvas. The owner of the figure places it in the order of reading. */
+  readonly alternative = element("div", "unseen");
+  private readonly description = element("p", "");
   private readonly folded = element("button", "folded");
   private readonly painter: Painter;
   private readonly hosts = new Map<number, HTMLButtonElement>();
@@ -59,14 +62,13 @@ export class Figure {
     private readonly select: (host: number) => void,
   ) {
     this.painter = new Painter(slotscope, this.canvas.getContext("2d", { alpha: false })!);
-    this.canvas.setAttribute("role", "img");
-    this.canvas.setAttribute("aria-label", "Figure");
+    this.canvas.setAttribute("aria-hidden", "true");
     this.description.id = "figure-description";
-    this.canvas.setAttribute("aria-describedby", this.description.id);
+    this.alternative.append(element("h2", "", "Figure"), this.description);
     this.pointer = new Pointer(slotscope, (event) => this.place(event));
     this.pointer.listen(this.root, () => this.shape === Shape.Screen);
     this.folded.addEventListener("click", () => slotscope._page_switch_branch());
-    this.root.append(this.canvas, this.description);
+    this.root.append(this.canvas);
   }
 
   /** Converts a position in the browser's window to the px of the C code. */
@@ -80,28 +82,37 @@ export class Figure {
     this.fitted = "";
   }
 
-  /** Sends the figure's shape and the canvas's size to the C code. Returns whether either has changed. */
-  fit(shape: Shape): boolean {
+  /** Sends the figure's shape and the canvas's size to the C code. Returns whether either has changed.
+   * Under the browser's zoom, the canvas gets the height that it needs at the scale `kept`. */
+  fit(shape: Shape, kept?: number): boolean {
     const { slotscope, canvas } = this,
       ratio = window.devicePixelRatio || 1;
+    if (kept) this.makeRoom(shape, kept);
     const [width, height] = [this.root.clientWidth, this.root.clientHeight];
-    const fitted = `${shape} ${width} ${height} ${ratio}`;
+    const fitted = `${shape} ${width} ${height} ${ratio} ${kept}`;
     if (fitted === this.fitted) return false;
     this.fitted = fitted;
     this.shape = shape;
     if (shape <= Shape.Portrait || shape === Shape.Start) slotscope._page_set_shape(shape);
     if (width === 0 || height === 0) return true;
-    const frame = frameOf(slotscope, shape);
+    const frame = frameOf(slotscope, shape),
+      unit = kept ?? 1;
     this.root.style.setProperty("--aspect", String(frame.height / frame.width));
     if (shape === Shape.Terminal) this.scale = slotscope._page_fit_beside_terminal(width, height);
-    else if (shape === Shape.Stage) this.scale = slotscope._page_fit_stage(width, height);
+    else if (shape === Shape.Stage) this.scale = unit * slotscope._page_fit_stage(width / unit, height / unit);
     else if (shape === Shape.Screen)
-      this.scale = Math.min(slotscope._page_natural_scale(width, height), width / SCREEN_WIDTH_MIN);
+      this.scale = Math.min(kept ?? slotscope._page_natural_scale(width, height), width / SCREEN_WIDTH_MIN);
     else this.scale = scaleToFit(frame, width, height);
     canvas.width = Math.round(width * ratio);
     canvas.height = Math.round(height * ratio);
     slotscope._page_resize(canvas.width, canvas.height, this.scale * ratio);
     return true;
+  }
+
+  private makeRoom(shape: Shape, scale: number): void {
+    const frame = shape <= Shape.Portrait ? frameOf(this.slotscope, shape) : FREE_FRAME,
+      height = frame.height * Math.min(scale, this.root.clientWidth / frame.width);
+    this.root.style.setProperty("--figure-height", `${Math.ceil(height)}px`);
   }
 
   /** Paints the figure. `list` is the address of a DrawList in WebAssembly memory. */
@@ -113,6 +124,7 @@ export class Figure {
   describe(facts: FigureFacts, canSelect: boolean, selected: number, hasMenus: boolean, verb = "Insert"): void {
     const hosts = canSelect ? facts.hosts : [];
     setText(this.description, facts.description);
+    this.alternative.hidden = facts.description === "";
     for (const [id, target] of this.hosts) {
       if (hosts.some((host) => host.id === id)) continue;
       target.remove();

@@ -2,15 +2,18 @@
 // Only the figure is a canvas. viz/web/lesson.c describes the rest, and lesson.css lays it out.
 import { type Item, ItemList } from "./content";
 import { element } from "./dom";
-import { Figure, type FigureFacts, Shape } from "./figure";
+import { Figure, type FigureFacts, Shape, type Size } from "./figure";
 import { type HeaderFacts, LessonHeader } from "./lesson_header";
 import { listenToKeys, listenToSwipes } from "./lesson_input";
 import {
   chooseLayout,
   chooseShapeAboveChoices,
   chooseTerminalLayout,
+  chooseZoomedShape,
   followKeyboard,
   type Layout,
+  unzoomedScale,
+  zoomedStageScale,
 } from "./lesson_layout";
 import { Menu, type MenuFacts } from "./menu";
 import { readJson, type Slotscope } from "./module";
@@ -19,6 +22,7 @@ import type { Session } from "./session";
 import { Terminal } from "./terminal";
 import { TimeBar } from "./time_bar";
 import { WorkCard, type WorkFacts } from "./work_card";
+import { currentZoom } from "./zoom";
 
 /** The texts and controls of a lesson, from the JSON of page_lesson. */
 export interface LessonFacts extends HeaderFacts {
@@ -42,6 +46,7 @@ export interface LessonFacts extends HeaderFacts {
 
 const isShort = matchMedia("(max-height: 780px)"); // must match the media query in lesson.css
 const FULL_HEADER = 960; // CSS px; in a narrower run screen, Script and Terminal are in the menu
+const SCROLL_STEP = 60; // CSS px
 const NARROW_HEADER = 760;
 const KEYBOARD_HEIGHT = 520; // CSS px; on a phone, a smaller height means that the on-screen keyboard is open
 
@@ -105,6 +110,7 @@ export class LessonView {
       this.header.root,
       this.goals.root,
       this.content.root,
+      this.figure.alternative,
       this.navigation.root,
       this.figure.root,
       this.anchored.root,
@@ -116,7 +122,7 @@ export class LessonView {
       slotscope,
       this.root,
       () => this.header.closeMenu(),
-      (event) => this.takeKey(event),
+      (event) => this.takeKey(event) || this.scrollByKey(event),
     );
     this.root.addEventListener("click", (event) => this.onClick(event));
     // A button must not take the focus: the keyboard would close, and the button would move away under the finger.
@@ -146,6 +152,16 @@ export class LessonView {
     return (
       this.terminal.root.isConnected && (this.isLab || event.ctrlKey || event.metaKey) && this.terminal.takeKey(event)
     );
+  }
+
+  /** Under the browser's zoom, Up and Down scroll the screen. Left and Right still change the beat. */
+  private scrollByKey(event: KeyboardEvent): boolean {
+    const direction = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+    if (!direction || currentZoom() === 1 || event.shiftKey || (event.target as Element).closest(".popup"))
+      return false;
+    this.root.scrollBy(0, direction * SCROLL_STEP);
+    event.preventDefault();
+    return true;
   }
 
   private onClick(event: MouseEvent): void {
@@ -226,8 +242,27 @@ export class LessonView {
     return readJson<LessonFacts>(this.slotscope, this.slotscope._page_lesson());
   }
 
+  /** The size of the screen without the browser's zoom. */
+  private get size(): Size {
+    return { width: this.root.offsetWidth * currentZoom(), height: this.root.offsetHeight * currentZoom() };
+  }
+
   private get layout(): [Layout, Shape] {
-    return chooseLayout(this.slotscope, this.root.clientWidth, this.root.clientHeight, this.facts?.isLong ?? false);
+    const { width, height } = this.size;
+    return chooseLayout(this.slotscope, width, height, this.facts?.isLong ?? false);
+  }
+
+  /** zoom.css puts the parts of a layout below each other. They keep their sizes in CSS px, and so they grow. */
+  private fitZoomed(): boolean {
+    const { root, slotscope, facts, hasRunLayout } = this,
+      layout = hasRunLayout ? "wide" : this.layout[0],
+      scale = unzoomedScale(slotscope, this.size);
+    if (root.dataset.layout !== layout) root.dataset.layout = layout;
+    root.classList.remove("narrow", "short");
+    if (facts?.hasTerminal || (hasRunLayout && this.isLab)) return this.figure.fit(Shape.Terminal, scale);
+    if (hasRunLayout) return this.figure.fit(Shape.Stage, zoomedStageScale(scale, currentZoom()));
+    if (facts?.isDrawn) return this.figure.fit(Shape.Screen, scale);
+    return this.figure.fit(...chooseZoomedShape(slotscope, root.clientWidth, scale));
   }
 
   private fitRun(): boolean {
@@ -240,6 +275,7 @@ export class LessonView {
   }
 
   private fit(): boolean {
+    if (currentZoom() > 1) return this.fitZoomed();
     if (this.hasRunLayout) return this.fitRun();
     const [layout, shape] = this.layout;
     if (this.root.dataset.layout !== layout) this.root.dataset.layout = layout;
@@ -344,10 +380,11 @@ export class LessonView {
       fresh = parts.filter((part) => !this.advice.includes(part.textContent ?? ""));
     this.advice = parts.map((part) => part.textContent).join("\n");
     // Scroll by hand, because scrollIntoView would also scroll an outer page that embeds this one.
-    const box = this.content.root.getBoundingClientRect();
+    const scroller = currentZoom() > 1 ? this.root : this.content.root,
+      box = scroller.getBoundingClientRect();
     for (const part of fresh.reverse()) {
       const { top, bottom, height } = part.getBoundingClientRect();
-      if (height > 0) this.content.root.scrollTop += Math.min(top - box.top, Math.max(0, bottom - box.bottom));
+      if (height > 0) scroller.scrollTop += Math.min(top - box.top, Math.max(0, bottom - box.bottom));
     }
   }
 }

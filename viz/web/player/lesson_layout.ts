@@ -6,8 +6,11 @@ import type { Slotscope } from "./module";
 const HEADER = 48;
 const TEXT_BELOW = 150;
 const COLUMN = 290;
+const FIGURE_SHARE = 0.64; // of the width, beside the text
 const WIDE_PREFERENCE = 1.15; // the narrow figure is preferred to the wide one only if larger by this factor
 const PORTRAIT_PREFERENCE = 1.08; // the narrow figure is preferred to the portrait one if larger by this factor
+const PORTRAIT_GAIN = 1.25; // the portrait figure has smaller nodes and labels than the wide one, by up to this factor
+const STAGE_GAIN = 0.6; // per 100% of zoom; the figure of a run sizes its nodes by its width
 const UPRIGHT_MIN = 1.1; // the ratio of height to width above which a window is upright
 const STACKED_BELOW = 640; // CSS px; in a narrower window, the terminal is below the figure
 const LOW_BELOW = 500; // CSS px; in a window of less height, the terminal is beside both figure and text
@@ -18,12 +21,26 @@ export type Layout = "below" | "beside" | "upright";
 export function chooseLayout(slotscope: Slotscope, width: number, height: number, isLong: boolean): [Layout, Shape] {
   if (height > width * UPRIGHT_MIN) return ["upright", Shape.Portrait];
   const [wide, narrow] = [frameOf(slotscope, Shape.Wide), frameOf(slotscope, Shape.Narrow)];
-  const beside = scaleToFit(narrow, Math.min(width - COLUMN, width * 0.64), height - HEADER);
+  const beside = scaleToFit(narrow, Math.min(width - COLUMN, width * FIGURE_SHARE), height - HEADER);
   const above = scaleToFit(narrow, width, height - HEADER - TEXT_BELOW);
   if (isLong) return height > width * 0.85 ? ["upright", Shape.Narrow] : ["beside", Shape.Narrow];
   if (Math.max(beside, above) <= scaleToFit(wide, width, height - HEADER - TEXT_BELOW) * WIDE_PREFERENCE)
     return ["below", Shape.Wide];
   return [above > beside ? "below" : "beside", Shape.Narrow];
+}
+
+/** Returns the scale that a figure keeps under the browser's zoom: the largest that it has in a window of this size. */
+export function unzoomedScale(slotscope: Slotscope, { width, height }: Size): number {
+  return Math.max(1, scaleToFit(frameOf(slotscope, Shape.Narrow), width * FIGURE_SHARE, height - HEADER));
+}
+
+/** Returns the scale of a run's figure under the browser's zoom. */
+export const zoomedStageScale = (scale: number, zoom: number): number => scale * (1 + STAGE_GAIN * (zoom - 1));
+
+/** Chooses the widest shape that fits into `width` at this scale, and the scale to draw it at. */
+export function chooseZoomedShape(slotscope: Slotscope, width: number, scale: number): [Shape, number] {
+  const shape = [Shape.Wide, Shape.Narrow].find((it) => frameOf(slotscope, it).width * scale <= width);
+  return shape === undefined ? [Shape.Portrait, scale * PORTRAIT_GAIN] : [shape, scale];
 }
 
 /** Chooses the figure's shape on a phone. A question's many answers can leave so little height that the narrow shape

@@ -8,6 +8,7 @@ import { Player } from "./player";
 import { type RunData, Session } from "./session";
 import { StartCluster } from "./start_cluster";
 import { startTheme } from "./theme";
+import { followZoom } from "./zoom";
 
 declare global {
   interface Window {
@@ -69,4 +70,5 @@ async function begin(): Promise<void> {
 }
 
 if (!cluster) startTheme(); // the start page has site.js for that
+followZoom();
 void begin();

@@ -4,6 +4,7 @@ import { element, setChildren, setText } from "./dom";
 import type { Figure } from "./figure";
 import type { Slotscope } from "./module";
 import { Painter } from "./painter";
+import { currentZoom } from "./zoom";
 
 /** From the JSON of web_add_run in viz/web/run.c. */
 export interface PanelFacts {
@@ -60,7 +61,7 @@ export class Panel {
       { left, top, width, height } = canvas.getBoundingClientRect(),
       ratio = window.devicePixelRatio || 1;
     if (width === 0 || height === 0) return;
-    const scale = Math.min(width / CANVAS_WIDTH.least, Math.max(1, width / CANVAS_WIDTH.usual)),
+    const scale = Math.min(width / CANVAS_WIDTH.least, Math.max(1, (width * currentZoom()) / CANVAS_WIDTH.usual)),
       { x, y } = figure.place({ clientX: left, clientY: top });
     canvas.width = Math.round(width * ratio);
     canvas.height = Math.round(height * ratio);

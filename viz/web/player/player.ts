@@ -107,6 +107,7 @@ export class Player {
       ...(isFramed ? [button("Open in a new tab", () => window.open(location.href, "_blank", "noopener"))] : []),
       ...(data.guide ? [link("Guide", data.guide)] : []),
       ...(index ? [link("All lessons", index.href)] : []),
+      ...(index ? [link("Accessibility", new URL("accessibility.html", index.href).href)] : []),
       button("Licenses", showNotices),
     ];
   }

@@ -11,6 +11,7 @@ import { savePage } from "./save";
 import { fileNameOf, titleOf } from "./script_name";
 import type { Session } from "./session";
 import { askForOutput, hasNodeLine, isClusterOutput } from "./twin";
+import { currentZoom } from "./zoom";
 
 export interface PlaygroundOwner {
   /** A new run is open, and should play from this beat, or from its beginning. */
@@ -19,7 +20,8 @@ export interface PlaygroundOwner {
   copyLink(): void;
 }
 
-const hasRoom = matchMedia("(width > 900px) and (height > 480px)"); // must match the media query in playground.css
+/** Returns whether the editor and the run fit side by side. */
+const hasRoom = (): boolean => innerWidth > 900 && innerHeight > 480 && currentZoom() === 1;
 
 const SAVED_NAME = "my-run.lua"; // of a scenario that free play has written
 
@@ -89,6 +91,9 @@ export class Playground {
     this.status.setAttribute("role", "status");
     footer.append(this.status, this.storage);
     this.root.append(this.bar.root, tabs, this.editor.root, this.diagnosis.root, footer, this.dock, this.pane);
+    const arrange = (): boolean => this.root.classList.toggle("tabbed", !hasRoom());
+    arrange();
+    window.addEventListener("resize", arrange);
     window.addEventListener("pagehide", () => this.keepActions());
     document.addEventListener("keydown", (event) => {
       if (!this.root.isConnected || event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
@@ -112,7 +117,7 @@ export class Playground {
 
   /** The place of the terminal, below the editor. A small screen has none. */
   get terminalDock(): HTMLElement | null {
-    return this.root.isConnected && hasRoom.matches ? this.dock : null;
+    return this.root.isConnected && hasRoom() ? this.dock : null;
   }
 
   get isRunning(): boolean {

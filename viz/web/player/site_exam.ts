@@ -4,6 +4,7 @@ import { htmlPage } from "./site_html";
 const body = `<nav aria-label="Course">
 <a href="index.html">All lessons</a>
 <a href="howto-exam.html">Rules of the exam</a>
+<a href="accessibility.html">Accessibility</a>
 </nav>
 <noscript>This page requires JavaScript.</noscript>
 <p id="busy" class="message" role="status">Preparing the exam.</p>

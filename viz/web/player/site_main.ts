@@ -5,6 +5,7 @@ import { numberedName, Progress } from "./progress";
 import { readWork, removeAllWork } from "./student";
 import { startTheme } from "./theme";
 import { awaitsScore } from "./work_record";
+import { followZoom } from "./zoom";
 
 interface Lesson extends Entry {
   link: HTMLAnchorElement;
@@ -122,4 +123,5 @@ function startCourse(): void {
 }
 
 startTheme();
+followZoom();
 if (links.length > 0) startCourse();

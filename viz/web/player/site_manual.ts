@@ -7,6 +7,7 @@ import { escaped, htmlPage, inWholeCourse, type Page, type Scenario } from "./si
 
 export const COURSE_GUIDE = "docs/guide/README.md";
 const GLOSSARY = "docs/reference/glossary.md";
+const ACCESSIBILITY = "docs/accessibility.md";
 const OPENING_COMMAND = /^(# .*\n\n) {4}\S*slotscope view \S+\n/;
 
 /** All pages lie in one folder: docs/howto/exam.md is howto-exam.html. */
@@ -55,7 +56,8 @@ const withOptionalNumbers = (html: string): string =>
 export function renderManual(output: string, scenarios: Scenario[]): Record<string, Page> {
   const pages: Record<string, Page> = {},
     files: string[] = []; // the files that the current page needs
-  const paths = new Set([COURSE_GUIDE, GLOSSARY, ...scenarios.map(({ guide }) => guide)]); // the loop adds linked pages
+  // The loop adds linked pages.
+  const paths = new Set([COURSE_GUIDE, GLOSSARY, ACCESSIBILITY, ...scenarios.map(({ guide }) => guide)]);
   const copy = (path: string): string => {
     copyFileSync(path, join(output, basename(path)));
     files.push(basename(path));
@@ -86,6 +88,7 @@ export function renderManual(output: string, scenarios: Scenario[]): Record<stri
 <a href="index.html">All lessons</a>
 ${inWholeCourse(`<a href="${pageOf(COURSE_GUIDE, scenarios)}">Guide</a>`)}
 <a href="${pageOf(GLOSSARY, scenarios)}">Glossary</a>
+<a href="${pageOf(ACCESSIBILITY, scenarios)}">Accessibility</a>
 </nav>
 <main>\n${withExperiments(html, scenarios, scenario)}</main>`;
     const title = /^# (.*)/m.exec(source)?.[1] ?? basename(path);

@@ -32,6 +32,7 @@ export class StartCluster {
   start(): void {
     this.open();
     this.root.querySelector(".still")!.replaceWith(this.figure.root);
+    this.figure.root.append(this.figure.alternative);
     this.caption.after(this.pause);
     this.setPaused(matchMedia("(prefers-reduced-motion: reduce)").matches);
     new IntersectionObserver((entries) => {

@@ -4,6 +4,7 @@ import { type Item, ItemList } from "./content";
 import { button, element, setText } from "./dom";
 import type { Slotscope } from "./module";
 import { Painter } from "./painter";
+import { currentZoom } from "./zoom";
 
 // The wide time bar's least and greatest width, and its height, in the px in which time_bar.c draws it.
 const WIDE = { least: 572, most: 860, height: 64 };
@@ -60,7 +61,7 @@ export class TimeBar {
   private paint(width: number): void {
     const { slotscope, canvas } = this,
       ratio = window.devicePixelRatio || 1;
-    this.scale = Math.max(1, width / WIDE.most);
+    this.scale = Math.max(1, (width * currentZoom()) / WIDE.most);
     const list = slotscope._page_time_bar(width / this.scale);
     if (list === 0) return;
     canvas.width = Math.round(width * ratio);
