@@ -31,7 +31,7 @@ async function checkThemes(tab: Tab, what: string): Promise<void> {
 async function testDescription(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, { reducedMotion: "no-preference" }),
     { page } = tab;
-  await tab.load(`file://${join(setup.build, "site", "09-anatomy-of-a-failover.html#beat=2")}`);
+  await tab.open("beats", "#beat=2");
   const description = page.locator("#figure-description");
   await page.getByRole("button", { name: "Replay" }).waitFor();
   const final = (await description.textContent())!;
