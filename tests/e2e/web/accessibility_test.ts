@@ -16,6 +16,7 @@ const KINDS: [string, string][] = [
   ["exam.html", "#exam"],
   ["accessibility.html", "main table"],
 ];
+const MOVING = "The picture is still moving.";
 
 async function checkThemes(tab: Tab, what: string): Promise<void> {
   for (const theme of ["dark", "light", "contrast"]) {
@@ -27,7 +28,7 @@ async function checkThemes(tab: Tab, what: string): Promise<void> {
   }
 }
 
-/** The description follows the sentence, occurs once, and is that of the final picture throughout the animation. */
+/** The description follows the sentence, occurs once, and does not change during the animation. */
 async function testDescription(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, { reducedMotion: "no-preference" }),
     { page } = tab;
@@ -42,11 +43,12 @@ async function testDescription(setup: Setup): Promise<void> {
     motion.click();
     do {
       await new Promise(requestAnimationFrame);
-      texts.add(document.getElementById("figure-description")!.textContent);
-    } while (motion.title !== "Replay");
+      if (texts.size > 0 || motion.title === "Pause")
+        texts.add(document.getElementById("figure-description")!.textContent);
+    } while (texts.size === 0 || motion.title !== "Replay");
     return [...texts];
   });
-  assert.deepEqual(during, [final]);
+  assert.deepEqual(during, [MOVING, final]);
   assert.match(await page.locator("main").ariaSnapshot(), /n1 crashes.*\n *- heading "Figure".*\n *- paragraph: /);
   assert.equal(await page.locator("[aria-live] #figure-description, [aria-describedby=figure-description]").count(), 0);
   await tab.close();

@@ -46,6 +46,7 @@ export interface LessonFacts extends HeaderFacts {
 
 const isShort = matchMedia("(max-height: 780px)"); // must match the media query in lesson.css
 const FULL_HEADER = 960; // CSS px; in a narrower run screen, Script and Terminal are in the menu
+const MOVING = "The picture is still moving."; // replaces the description, which would change with each frame
 const SCROLL_STEP = 60; // CSS px
 const NARROW_HEADER = 760;
 const KEYBOARD_HEIGHT = 520; // CSS px; on a phone, a smaller height means that the on-screen keyboard is open
@@ -186,8 +187,9 @@ export class LessonView {
       facts = this.readFacts();
     }
     if (facts.figure || facts.isDrawn) this.figure.paint(list);
+    const figure = facts.figure ?? { description: "", hosts: [] };
     this.figure.describe(
-      facts.figure ?? { description: "", hosts: [] },
+      facts.motion === "Pause" ? { ...figure, description: MOVING } : figure,
       facts.canSelect,
       facts.menu?.host ?? -1,
       !facts.isLab,
