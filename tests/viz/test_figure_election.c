@@ -215,7 +215,8 @@ static void a_portrait_area_has_room_for_both_votes(void)
               diagram_find(still, OBJECT_PILL, N3, "V"));
     Text words = {0};
     description_write(&still->description, " ", &words);
-    CU_ASSERT(strstr(words.chars, "n2 and n3 have voted for n4. n4 has votes from 2 of 3"));
+    CU_ASSERT_PTR_NOT_NULL(
+        strstr(words.chars, "n2 and n3 have voted for n4. n4 has votes from 2 of 3"));
     text_clear(&words);
     expect_meter(still, "suspects", "ccs");
     expect_meter(still, "votes", "ccs");
