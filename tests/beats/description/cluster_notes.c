@@ -30,6 +30,11 @@ static void apply_record(SimTruth *truth, const TraceRecord *record)
             truth->past[record->u.RESTARTED_EMPTY.replica].most_keys +=
                 record->u.RESTARTED_EMPTY.replica_keys;
         break;
+    case TRACE_PEER_REMOVED:
+        peer = state_host_of(&truth->state, record->u.PEER_REMOVED.peer);
+        if (peer != HOST_NONE)
+            truth->past[peer].known_as = (NodeId)(record->u.PEER_REMOVED.peer + 1);
+        return;
     case TRACE_KEYS_AT_RISK: keys = record->u.KEYS_AT_RISK.count; break;
     default: break;
     }
@@ -43,7 +48,8 @@ static void apply_record(SimTruth *truth, const TraceRecord *record)
 static bool label_holds(const Sentence *sentence, const Label *label, const char *text)
 {
     static const int types[] = {TRACE_PROCESS_STARTED, TRACE_PROCESS_EXITED,  TRACE_SELF_REPL,
-                                TRACE_ROLE_CHANGED,    TRACE_RESTARTED_EMPTY, TRACE_KEYS_AT_RISK};
+                                TRACE_ROLE_CHANGED,    TRACE_RESTARTED_EMPTY, TRACE_KEYS_AT_RISK,
+                                TRACE_PEER_REMOVED};
     SimTruth *truth = mem_alloc(NULL, sizeof(*truth));
     truth->state = *sentence->state; /* borrowed, and only read */
     for (size_t i = 0; i < ARRAY_LENGTH(types); i++) {
