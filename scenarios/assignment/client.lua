@@ -1,4 +1,4 @@
--- Write a cluster client: a programming assignment in five stages. docs/guide/client.md is its task page.
+-- Write a cluster client: a programming assignment in five stages. docs/guide/client-assignment.md is its task page.
 --   slotscope serve client -- python3 my_client.py
 -- Each stage arranges a situation while the program is idle, and then asks. So no fault can miss the program.
 title "Write a cluster client"
@@ -412,21 +412,23 @@ local function grade(stage)
   if passed then return expect(true, "%s", stage[1]) end
   if type(failure) ~= "table" then error(failure, 0) end
   local rows = {
-    "given    " .. situation, "asked    " .. last.line, "cluster  " .. last.activity.text,
-    "answer   " .. (last.answer or "(none)"), "wrong    " .. failure.wrong,
+    failure.wrong, "given    " .. situation, "asked    " .. last.line,
+    "cluster  " .. last.activity.text, "answer   " .. (last.answer or "(none)"),
   }
   if failure.fix then
     rows[#rows + 1] = "fix      " .. failure.fix
     rows[#rows + 1] = "lesson   " .. stage.lesson
+    say("%s", failure.fix)
   end
-  say("%s", failure.wrong)
   return expect(false, "%s", table.concat(rows, "\n"))
 end
 
-local has_failed = false
+local failed -- the stages after it are only named, and so count as skipped
 for number, stage in ipairs(STAGES) do
   if only == 0 or only == number then
-    step("%d %s", number, stage[1])
-    has_failed = has_failed or not grade(stage)
+    local name = number .. " " .. stage[1]
+    step("%s", name)
+    if not failed and not grade(stage) then failed = name end
   end
 end
+if failed then step("%s", failed) end -- a window shows the last step

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #define LABEL_MAX 12U
-#define MAIN_ROW  "wrong  " /* the row of a failure that becomes its message in JUnit */
 
 /* Prints a line of a failure. If two spaces follow its first word, that word is a label in the margin. */
 static void print_row(Printer *printer, const char *line)
@@ -19,22 +18,22 @@ static void print_row(Printer *printer, const char *line)
     printer_wrap(printer, first, STYLE_FAINT, line + label, STYLE_PLAIN);
 }
 
-/* Prints the lines of `failures`, and sets *message to the one that says most. */
-static void print_failures(Printer *printer, const char *failures, Text *message)
+static void print_failures(Printer *printer, const char *failures)
 {
     Text line = {0};
     for (const char *at = failures; *at; at += line.size + 1) {
         text_clear(&line);
         text_append_bytes(&line, at, (uint32_t)strcspn(at, "\n"));
-        const char *row = text_chars(&line);
-        bool is_main = strncmp(row, MAIN_ROW, strlen(MAIN_ROW)) == 0;
-        print_row(printer, row);
-        if (!is_main && message->size > 0) continue;
-        if (is_main) row += strlen(MAIN_ROW);
-        text_clear(message);
-        text_append(message, "%s", row + strspn(row, " "));
+        print_row(printer, text_chars(&line));
     }
     text_deinit(&line);
+}
+
+/* A step without expectations is no stage if it has no name, or only returns to the stage that has failed. */
+static bool is_stage(const Stages *self)
+{
+    return self->has_expectation ||
+           (self->name.size > 0 && strcmp(self->name.chars, text_chars(&self->last_failed)) != 0);
 }
 
 static void end_stage(Stages *self, SimTime now, const char *problem, Printer *printer)
@@ -46,8 +45,13 @@ static void end_stage(Stages *self, SimTime now, const char *problem, Printer *p
                                    [JUNIT_FAILED] = {"FAIL  ", STYLE_BAD},
                                    [JUNIT_ERROR] = {"ERROR ", STYLE_BAD},
                                    [JUNIT_SKIPPED] = {"skip  ", STYLE_FAINT}};
-    if (self->name.size == 0 && !self->has_expectation && !problem[0]) return;
+    if (!is_stage(self) && !problem[0]) {
+        text_clear(&self->name);
+        return;
+    }
+    const char *failures = text_chars(&self->failures);
     Text message = {0};
+    text_append_bytes(&message, failures, (uint32_t)strcspn(failures, "\n"));
     JunitCase test = {"assignment", self->name.size > 0 ? self->name.chars : "scenario",
                       .details = self->failures.chars, .time = now - self->begin};
     test.result = self->failures.size > 0 ? JUNIT_FAILED
@@ -56,12 +60,16 @@ static void end_stage(Stages *self, SimTime now, const char *problem, Printer *p
                                           : JUNIT_SKIPPED;
     printer_wrap(printer, looks[test.result].word, looks[test.result].style, test.name,
                  STYLE_PLAIN);
-    print_failures(printer, text_chars(&self->failures), &message);
+    print_failures(printer, failures);
     test.message = test.result == JUNIT_FAILED  ? text_chars(&message)
                    : test.result == JUNIT_ERROR ? problem
                                                 : "the stage was not run";
     junit_add(&self->results, &test);
     text_deinit(&message);
+    if (test.result == JUNIT_FAILED) {
+        text_clear(&self->last_failed);
+        text_append(&self->last_failed, "%s", test.name);
+    }
     text_clear(&self->name);
     text_deinit(&self->failures);
     self->has_expectation = false;
@@ -95,6 +103,7 @@ void stages_finish(Stages *self, const Trace *trace, const char *problem, Printe
 void stages_deinit(Stages *self)
 {
     junit_deinit(&self->results);
+    text_deinit(&self->last_failed);
     text_deinit(&self->name);
     text_deinit(&self->failures);
 }

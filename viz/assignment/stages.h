@@ -13,6 +13,7 @@ typedef struct Stages {
     uint64_t seq;    /* the last record that was read */
     SimTime said_at; /* when the scenario last described a situation with `say` */
     JunitSuite results;
+    Text last_failed; /* the name of a stage */
 
     /* The stage that is running. */
     Text name, failures;

@@ -7,6 +7,7 @@ THOROUGH=1 gives the two reference clients 20 seeds, and requires that a wrong c
 """
 
 import os
+import re
 import shutil
 from collections.abc import Callable
 from functools import partial
@@ -39,7 +40,7 @@ WRONG = [
 ]
 # The task page states these results.
 LIBRARIES = {
-    "redis-py": (python("with_redis_py.py"), find_spec("redis"), {4: "CLUSTERDOWN", 5: "sent INCR again"}),
+    "redis-py": (python("with_redis_py.py"), find_spec("redis"), {4: "gave up", 5: "sent INCR again"}),
     "ioredis": (["node", str(CLIENTS / "with_ioredis.js")], Path("build/npm/node_modules/ioredis").exists(), {4: "", 5: "sent INCR again"}),
 }
 
@@ -53,9 +54,9 @@ def passes_all(client: list[str], seed: int) -> None:
 def fails_stage(stage: int, name: str, reason: str) -> None:
     grading = grade(python("wrong.py", name), "--seed", str(len(name)))
     assert (grading.status, grading.results) == (1, ["pass"] * (stage - 1) + ["failure"] + ["skipped"] * (5 - stage)), grading
-    assert reason in grading.text and f"wrong {grading.messages[0]}" in grading.text, grading
-    rows = [line.split()[0] for line in grading.out.splitlines() if line.startswith(" " * 6) and line[6] != " "]
-    assert rows == ["given", "asked", "cluster", "answer", "wrong", "fix", "lesson"], grading
+    assert reason in grading.text and f"{grading.messages[0]} given" in grading.text, grading
+    rows = re.findall(r"^ {6}(\w+)  ", grading.out, re.MULTILINE)
+    assert rows == ["given", "asked", "cluster", "answer", "fix", "lesson"], grading
 
 
 def stage_alone(client: list[str], stage: int, reason: str | None) -> None:

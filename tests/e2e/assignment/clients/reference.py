@@ -78,7 +78,8 @@ class Reference:
         return words[0] != "INCR"
 
     def execute(self, words: list[str]) -> str:
-        slot, asked = self.slot(words[1]), None
+        slot = self.slot(words[1])
+        asked: Address | None = None
         deadline = time.monotonic() + self.patience
         while time.monotonic() < deadline:
             address, is_sent = asked or self.owners.get(slot, self.seeds[0]), False

@@ -12,4 +12,4 @@ for line in sys.stdin.buffer:
         reply = client.execute_command(*line.decode().split())
         print("OK" if reply is True else " ".join(reply) if isinstance(reply, list) else reply, flush=True)
     except Exception as error:
-        print("ERROR", type(error).__name__, flush=True)
+        print("ERROR", *str(error).split(), flush=True)

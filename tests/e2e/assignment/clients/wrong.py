@@ -77,7 +77,10 @@ class AskingOnce(NoAsking):
     has_asked = False
 
     def send_asking(self, connection: Any) -> None:
-        (super().send_asking if self.has_asked else lambda to: to.call("ASKING"))(connection)
+        if self.has_asked:
+            super().send_asking(connection)
+        else:
+            connection.call("ASKING")
         self.has_asked = True
 
 
