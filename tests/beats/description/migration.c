@@ -65,9 +65,12 @@ static bool are_source_and_target(const Sentence *sentence)
 {
     FigureInput options = reading_options(sentence);
     HostId source = reading_host(sentence, 0), target = reading_host(sentence, 1);
+    if (mark_of(sentence, source, false) || mark_of(sentence, target, true))
+        return has_migrated(sentence, source, target) ||
+               reading_claims(sentence->state, source, slot_of(sentence));
+    if (mark_of(sentence, source, true) || mark_of(sentence, target, false)) return false;
     return has_migrated(sentence, source, target) ||
-           (figure_has_node(&options, source) && figure_has_node(&options, target) &&
-            !mark_of(sentence, source, true) && !mark_of(sentence, target, false));
+           (figure_has_node(&options, source) && figure_has_node(&options, target));
 }
 
 static bool nothing_migrates(const Sentence *sentence)

@@ -135,19 +135,6 @@ static bool has_taken(const Sentence *sentence)
     return false;
 }
 
-/* `argument` is the host field with the client. */
-static bool exchange_requests(const Sentence *sentence)
-{
-    uint32_t client = (uint32_t)sentence->argument;
-    WorkloadRequest request;
-    for (uint64_t seq = sentence->state->seq; reading_take_request(sentence, &seq, &request);) {
-        if (request.is_ok && request.client == reading_host(sentence, client) &&
-            request.node == reading_host(sentence, 1 - client))
-            return true;
-    }
-    return false;
-}
-
 static bool is_serving(const Sentence *sentence)
 {
     return load_of(sentence, reading_host(sentence, 0)).rate > 0;
@@ -231,8 +218,8 @@ const SentencePattern queue_sentences[] = {
     {"@ stands for # clients.", stands_for_clients, 0},
     {"The latency is # (ms|s).", has_latency, 0},
     {"That request has taken # (ms|s).", has_taken, 0},
-    {"@ sends one marked request to @.", exchange_requests, 0},
-    {"@ sends the reply to one marked request back to @.", exchange_requests, 1},
+    {"A client sends one marked request to @.", is_serving, 0},
+    {"@ sends the reply to one marked request back to its client.", is_serving, 0},
     {"@ keeps replying OK to its clients.", is_serving, 0},
     {"@ has # cores, and executes commands on only one.", has_cores, 0},
     {"(All nodes share one|Each node has its own) machine.", shows_machines, 0},

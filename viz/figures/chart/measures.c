@@ -15,7 +15,7 @@
 
 #define COLUMNS_MAX    48u
 #define GROUPS_MAX     (SHARD_HUES + 1) /* a colour per shard, and one for all other shards */
-#define CHANGES_MAX    4U               /* most rises and falls of one measure that are described */
+#define CHANGES_MAX    8U               /* most rises and falls of one measure that are described */
 #define EVENTS_MAX     12u
 #define WINDOW_MAX     (120 * SIM_SEC) /* longest period shown without the option `since` */
 #define PANEL_HEIGHT   112.0f

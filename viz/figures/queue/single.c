@@ -120,14 +120,13 @@ static void draw_followed(const Queue *self, const ClientEvent *event, const Pla
     PillLook look = {
         .kind = PILL_REPLY, .text = part < 0.9f ? "request" : "reply", .align = ALIGN_CENTER};
     diagram_pill(self->diagram, look, at);
-    const char *hosts[] = {describe_host(self->input->model, event->client),
-                           describe_host(self->input->model, event->operation.to)};
-    bool is_reply = part >= 0.9F;
-    description_add(&self->diagram->description,
-                    (Statement){TOPIC_RESULT, hosts[is_reply],
-                                is_reply ? "sends the reply to one marked request back to"
-                                         : "sends one marked request to",
-                                .object = hosts[!is_reply]});
+    const char *node = describe_host(self->input->model, event->operation.to);
+    description_add(
+        &self->diagram->description,
+        part < 0.9F
+            ? (Statement){TOPIC_RESULT, "A client", "sends one marked request to", .object = node}
+            : (Statement){TOPIC_RESULT, node, "sends the reply to one marked request back to",
+                          .object = "its client"});
     if (passed >= took)
         description_add_text(&self->diagram->description, TOPIC_RESULT,
                              "That request has taken %s.", rounded_span_text(took).chars);
