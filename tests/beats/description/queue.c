@@ -108,7 +108,7 @@ static bool stands_for_clients(const Sentence *sentence)
 
 static bool is_stated_span(const Sentence *sentence, double span)
 {
-    double value = span / (sentence->choices[0] == 0 ? SIM_MS : SIM_SEC);
+    double value = span / (double)(sentence->choices[0] == 0 ? SIM_MS : SIM_SEC);
     return reading_is_near(sentence->numbers[0], value, value < 3 ? 0.051 : 0.5);
 }
 

@@ -21,7 +21,7 @@ static void describe_owner(Diagram *diagram, const Model *model, HostId host, ui
 {
     const HostId *holders = model->holder_host;
     const char *name = describe_host(model, host);
-    FigureText ranges[RANGES_MAX], tail = {""};
+    FigureText ranges[RANGES_MAX] = {{""}}, tail = {""};
     uint32_t count = 0;
     for (uint32_t first = 0, end = 0; first < SLOT_COUNT; first = end) {
         while (end < SLOT_COUNT && holders[end] == holders[first]) end++;
