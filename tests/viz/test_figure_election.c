@@ -222,7 +222,7 @@ static void a_portrait_area_has_room_for_both_votes(void)
     expect_meter(still, "votes", "ccs");
     CU_ASSERT(still_has_text(still_of_beat(&bench, 10), "Vote: "));
     description_write(&still_of_beat(&bench, 6)->description, " ", &words);
-    CU_ASSERT(strstr(words.chars, ". n2 suspects n1. ") && !strstr(words.chars, "n3 suspect"));
+    CU_ASSERT(strstr(words.chars, ". n3 suspects n1. ") && !strstr(words.chars, "n2 suspect"));
     text_deinit(&words);
     bench_close(&bench);
 }
