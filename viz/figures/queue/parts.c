@@ -59,8 +59,8 @@ static FigureText busy_text(const Queue *self, const NodeLoad *node)
 void queue_describe_node(const Queue *self, const NodeLoad *node, bool has_rate)
 {
     if (node->host == HOST_NONE) return;
-    FigureText busy = node->throughput > 0 && node->busy < 0.01 ? (FigureText){"under 1% busy"}
-                                                                : busy_text(self, node);
+    FigureText busy = busy_text(self, node);
+    if (busy.chars[0] == '<') busy = figure_text(trace_text("under 1% busy"));
     Text tail = {0};
     if (has_rate && node->throughput > 0 && queue_shows(self, "throughput"))
         text_append(&tail, " at %s requests a second", rounded_text(node->throughput).chars);
