@@ -228,9 +228,10 @@ static void draw_correction(Diagram *diagram, const FigureInput *input, const Li
     char text[OBJECT_TEXT_SIZE];
     snprintf(text, sizeof(text), "%s, epoch %" PRIu64, figure_node_look(input->model, owner).name,
              record.u.SLOTS_MOVED.epoch);
-    relation_state_with(diagram, input,
-                        (Relation){TOPIC_EVENTS, sender, "informs", NULL, record.host, record.seq},
-                        "of the claim of %s", text);
+    relation_state_with(
+        diagram, input,
+        (Relation){TOPIC_EVENTS, sender, "informs", "inform", record.host, record.seq},
+        "of the claim of %s", text);
     diagram_arrow(diagram, record.seq, path, ARRAY_LENGTH(path), (ArrowStyle){0});
     diagram_pill(
         diagram,
