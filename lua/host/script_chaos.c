@@ -26,11 +26,13 @@ bool script_chaos_read_kinds(const char *list, uint32_t *kinds, Error *err)
 
 /* --- the part of `core` --- */
 
-/* core.used_slot(from, since, only_writes) -> the first slot at or after `from`, wrapping around, that had a successful
- * request after the time `since`; nil if there is none */
+/* core.used_slot(from, since, access) -> the first slot at or after `from`, wrapping around, that had an access of this
+ * kind (audit_usage.h; "any" by default) after the time `since`; nil if there is none */
 static int l_used_slot(lua_State *L)
 {
-    SlotAccess access = lua_toboolean(L, 3) ? SLOT_ACCESS_WRITE : SLOT_ACCESS_ANY;
+    static const char *const names[SLOT_ACCESS_COUNT + 1] = {
+        [SLOT_ACCESS_ANY] = "any", [SLOT_ACCESS_WRITE] = "write", [SLOT_ACCESS_REVISIT] = "revisit", [SLOT_ACCESS_ASK] = "ask"};
+    SlotAccess access = (SlotAccess)luaL_checkoption(L, 3, "any", names);
     uint32_t slot = sim_audit_used_slot(host_of(L)->sim, (uint32_t)luaL_checkinteger(L, 1), access,
                                         (SimTime)luaL_checkinteger(L, 2));
     if (slot == SLOT_COUNT) return 0;

@@ -62,24 +62,23 @@ end
 -- Makes sure that the application notices the fault: if it would hit a shard or slots without requests, fault.slot becomes a slot that has had some.
 local function aim(fault, kind)
   local since = math.max(core.now() - RECENT - 2 * fault.timeout, 0)
-  local written = kind.needs_writes and core.used_slot(fault.slot, since, true)
-  local used = written or core.used_slot(fault.slot, since, false) or core.used_slot(fault.slot, 0, false)
+  local preferred = kind.prefers and core.used_slot(fault.slot, since, kind.prefers)
+  local used = preferred or core.used_slot(fault.slot, since) or core.used_slot(fault.slot, 0)
   if not used then return end
-  local is_in_range = not kind.slots or used >= fault.slot and used < fault.slot + kind.slots
-  if not is_in_range or selection.owner(used) ~= selection.owner(fault.slot) then fault.slot = used end
-  fault.has_writes = used == written
+  if kind.needs_used_slot or selection.owner(used) ~= selection.owner(fault.slot) then fault.slot = used end
+  fault.access = preferred and kind.prefers or "any"
 end
 
 local function new_fault(number, name, timeout)
   local draws, primaries = 1, selection.primaries()
-  local fault = { shards = #primaries, timeout = timeout, entry = entry, has_writes = false }
+  local fault = { shards = #primaries, timeout = timeout, entry = entry }
   function fault.draw(most)
     draws = draws + 1
     return core.draw(STREAM_FAULT, number * DRAWS_EACH + draws, most)
   end
   local shard = shard_of(number, name, fault.shards)
   fault.slot = (shard - 1) * 16384 // fault.shards + fault.draw(16384 // fault.shards) - 1
-  if selected then aim(fault, kinds[name]) end
+  if selected or kinds[name].needs_used_slot then aim(fault, kinds[name]) end
   fault.node = selection.owner(fault.slot) or primaries[shard]
   return fault
 end
@@ -90,7 +89,7 @@ end
 local function is_in_use(slot)
   local owner, distance = selection.owner(slot), 0
   for _ = 1, SLOTS_EXAMINED do
-    local used = core.used_slot(slot + distance, state.healed_at, false)
+    local used = core.used_slot(slot + distance, state.healed_at)
     if not used or (used - slot) % 16384 < distance then return false end
     if selection.owner(used) == owner then return true end
     distance = (used - slot) % 16384 + 1
@@ -125,7 +124,7 @@ end
 
 local function is_healed() return #selection.primaries() > 0 and not health.problem() end
 local function may_go_on() return task.is_stopped or is_healed() and not repair.is_pending() end
-local function has_target() return task.is_stopped or core.used_slot(0, 0, false) end
+local function has_target() return task.is_stopped or core.used_slot(0, 0) end
 
 local function await_turn(number, timeout)
   if selected and number == 0 then await(has_target, FIRST_KEY_TIMEOUT) end

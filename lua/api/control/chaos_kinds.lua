@@ -13,7 +13,7 @@ local announce, await, hold = task.announce, task.await, task.hold
 ---@field shards integer
 ---@field timeout integer the node timeout in ns
 ---@field draw fun(most: integer): integer
----@field has_writes boolean real clients are known to write to the shard
+---@field access? "any"|"write"|"revisit" how real clients are known to use the shard, if the fault was aimed
 ---@field entry Node the node of REDIS_URL
 
 ---@class ChaosKind
@@ -21,13 +21,16 @@ local announce, await, hold = task.announce, task.await, task.hold
 ---@field obstacle? fun(fault: ChaosFault): string? why it is not possible
 ---@field substitute? string what a bare --chaos injects in that case
 ---@field interrupts? boolean clients have to find another primary
----@field needs_writes? boolean it does most harm to a shard that is written to
----@field slots? integer it affects only so many slots
+---@field prefers? "write"|"revisit" it is aimed at a slot with this kind of access, if there is one
+---@field needs_used_slot? boolean clients notice it only if they use its very slot, so even a bare --chaos aims it
 ---@field rank? integer with --faults, the first round begins with the lowest
 
 ---@type table<string, ChaosKind>
 local kinds = {}
 local RESHARD_SLOTS, RESHARD_PAUSE = 200, 100 * MS
+-- The longest that a reshard keeps a slot open for a client, by how clients have used that slot.
+local OPEN_TIMEOUTS = { revisit = 5 * SECOND, any = 2 * SECOND }
+local OPEN_AFTER_ASK = 500 * MS -- a client must not succeed merely because the slot closes while it is being redirected
 local REPLACEMENTS_MAX = 1000 -- each replacement of a node uses up a host and a port
 local replacements = 0
 
@@ -77,7 +80,7 @@ end
 kinds.kill = { inject = crash("kill", "kill"), obstacle = no_election, interrupts = true, substitute = "freeze", rank = 1 }
 kinds.power = { inject = crash("power_off", "power off"), obstacle = no_election, interrupts = true, substitute = "freeze" }
 
-kinds.partition = { obstacle = no_election, interrupts = true, needs_writes = true, rank = 2, inject = function(fault)
+kinds.partition = { obstacle = no_election, interrupts = true, prefers = "write", rank = 2, inject = function(fault)
   announce("cut %s off from the other nodes; clients still reach it", target(fault))
   local partition = faults.cut(fault.node, selection.nodes(function(node) return node ~= fault.node end))
   await_takeover(fault)
@@ -87,7 +90,7 @@ kinds.partition = { obstacle = no_election, interrupts = true, needs_writes = tr
 end }
 
 -- The fault "lag" loses acknowledged writes: it cuts a primary off from its replicas, and then kills it. With a mere delay, the writes would arrive before the failover.
-kinds.lag = { obstacle = no_election, interrupts = true, needs_writes = true, rank = 2, inject = function(fault)
+kinds.lag = { obstacle = no_election, interrupts = true, prefers = "write", rank = 2, inject = function(fault)
   announce("stall the replication of %s for 1 s, and then kill it", target(fault))
   local stall = faults.cut(fault.node, selection.replicas_of(fault.node))
   hold(SECOND)
@@ -154,12 +157,24 @@ local function no_reshard(fault)
   return last_to_move(fault) - fault.slot + 1 >= fault.node:slots() and fault.node.name .. " has too few slots" or nil
 end
 
-kinds.reshard = { obstacle = no_reshard, substitute = "latency", slots = RESHARD_SLOTS, inject = function(fault)
+-- Waits until a client has got ASK for the open slot. Otherwise it would close within milliseconds.
+local function await_ask(fault, since)
+  local function is_asked() return task.is_stopped or core.used_slot(fault.slot, since, "ask") == fault.slot end
+  if await(is_asked, OPEN_TIMEOUTS[fault.access]) then return hold(OPEN_AFTER_ASK) end
+  announce("no client has used slot %d while it was open", fault.slot)
+end
+
+kinds.reshard = { obstacle = no_reshard, substitute = "latency", prefers = "revisit", needs_used_slot = true, inject = function(fault)
   local to = selection.owner((fault.slot + fault.draw(fault.shards - 1) * 16384 // fault.shards) % 16384)
-  local last = last_to_move(fault)
+  local first, last, start = fault.slot, last_to_move(fault), core.now()
   if to == fault.node then to = other_primary(fault) end
   announce("move slots %d-%d from %s to %s", fault.slot, last, fault.node.name, to.name)
-  if last > fault.slot then operations.reshard(fault.slot, last - 1, to, MS // 2) end
+  if fault.access then
+    operations.move_open_slot(first, fault.node, to, function() await_ask(fault, start) end)
+    first = first + 1
+  end
+  if first > last then return end
+  if first < last then operations.reshard(first, last - 1, to, MS // 2) end
   -- Pause before moving the last slot, to avoid a defect of the servers: after a quick series of migrations, a stale bit in
   -- owner_not_claiming_slot can make a failover delete a slot's keys (docs/reference/known-defects.md). A later change of the target's slots clears it.
   core.sleep(RESHARD_PAUSE)
@@ -184,10 +199,11 @@ kinds.latency = { inject = function(fault)
   client_faults.set_latency(fault.node, 0)
 end }
 
-kinds["lost-reply"] = { needs_writes = true, rank = 2, inject = function(fault)
-  announce("lose the next reply of %s%s", target(fault), fault.has_writes and " to a write" or "")
-  client_faults.lose_replies(fault.node, 1, fault.has_writes)
-  hold(fault.has_writes and math.max(fault.timeout, SECOND) or fault.timeout // 2)
+kinds["lost-reply"] = { prefers = "write", rank = 2, inject = function(fault)
+  local has_writes = fault.access == "write"
+  announce("lose the next reply of %s%s", target(fault), has_writes and " to a write" or "")
+  client_faults.lose_replies(fault.node, 1, has_writes)
+  hold(has_writes and math.max(fault.timeout, SECOND) or fault.timeout // 2)
   client_faults.lose_replies(fault.node, 0)
 end }
 

@@ -58,6 +58,26 @@ function operations.reshard(first, last, to, pace)
   end)
 end
 
+---Moves one slot, and calls `while_open` when its keys have moved but its owner has not changed, so that requests get ASK.
+---@param slot integer
+---@param from Node
+---@param to Node
+---@param while_open fun()
+function operations.move_open_slot(slot, from, to, while_open)
+  in_progress("reshard", function()
+    local admin, resharding = require "admin.cli", require "admin.reshard"
+    local result, err = require("admin.operation").run("move_slot", {}, function(state)
+      admin.load_healthy(state, { to }, "resharding")
+      local source, target = resharding.primary_with(state, from:id()), resharding.primary_with(state, to:id())
+      admin.try(state, state.members[target], ("CLUSTER SETSLOT %d IMPORTING %s"):format(slot, from:id()))
+      admin.try(state, state.members[source], ("CLUSTER SETSLOT %d MIGRATING %s"):format(slot, to:id()))
+      if from:migrate_keys(to, slot) then while_open() end -- after an error, the next line moves the keys or says why it cannot
+      return resharding.execute(state, { slot, source, target }, {})
+    end)
+    if not result then fail("the reshard has failed: %s", err) end
+  end)
+end
+
 -- Starts a node that is configured like `old`. It tries several ports, because a process exits at once if another program has taken its
 -- port.
 local function start_like(old)

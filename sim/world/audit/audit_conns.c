@@ -149,6 +149,7 @@ static void take_redirection(Sim *sim, AuditConn *conn, const Asked *asked, Slic
     audit_count_error(sim, conn->stats, is_word(kind, "ASK") ? REAL_ASKED : REAL_MOVED, kind, asked,
                       error);
     if (asked->slot == SLOT_COUNT) return;
+    if (is_word(kind, "ASK")) audit_note_usage(sim, asked->slot, SLOT_ACCESS_ASK);
     NodeId owner = sim_owner_seen(sim, conn->stats->host, (uint16_t)asked->slot);
     HostId target = owner == NODE_NONE ? HOST_NONE : sim_node_host(sim, owner);
     if (target == HOST_NONE) return;
