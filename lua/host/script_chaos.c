@@ -30,8 +30,10 @@ bool script_chaos_read_kinds(const char *list, uint32_t *kinds, Error *err)
  * kind (audit_usage.h; "any" by default) after the time `since`; nil if there is none */
 static int l_used_slot(lua_State *L)
 {
-    static const char *const names[SLOT_ACCESS_COUNT + 1] = {
-        [SLOT_ACCESS_ANY] = "any", [SLOT_ACCESS_WRITE] = "write", [SLOT_ACCESS_REVISIT] = "revisit", [SLOT_ACCESS_ASK] = "ask"};
+    static const char *const names[SLOT_ACCESS_COUNT + 1] = {[SLOT_ACCESS_ANY] = "any",
+                                                             [SLOT_ACCESS_WRITE] = "write",
+                                                             [SLOT_ACCESS_REVISIT] = "revisit",
+                                                             [SLOT_ACCESS_ASK] = "ask"};
     SlotAccess access = (SlotAccess)luaL_checkoption(L, 3, "any", names);
     uint32_t slot = sim_audit_used_slot(host_of(L)->sim, (uint32_t)luaL_checkinteger(L, 1), access,
                                         (SimTime)luaL_checkinteger(L, 2));

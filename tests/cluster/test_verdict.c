@@ -36,7 +36,7 @@ static void finish(Fixture *fixture, ClientReport *report, int status, const Cha
 {
     sim_audit_end(fixture->sim);
     fixture_run(fixture, SIM_SEC);
-    RunOutcome outcome = {"slotscope serve", "", true, status, status, chaos};
+    RunOutcome outcome = {"slotscope serve", "", true, status, status, chaos, {0}};
     client_report_init(report, fixture->sim, &outcome);
 }
 
@@ -158,6 +158,12 @@ static void hangs(Fixture *fixture)
     fixture_run(fixture, 12 * SIM_SEC);
 }
 
+static void hangs_for_a_while(Fixture *fixture)
+{
+    hangs(fixture);
+    talk_to_owner(fixture, "GET b\n");
+}
+
 static void resends_to_a_silent_node(Fixture *fixture)
 {
     fixture_command(fixture, CMD_FREEZE, 0);
@@ -275,6 +281,90 @@ static void retries_while_waiting(Fixture *fixture)
     fixture_run(fixture, SIM_SEC);
 }
 
+static void retries_push(Fixture *fixture)
+{
+    lose_reply(fixture, "RPUSH {b}q 9\n");
+    talk_to_owner(fixture, "RPUSH {b}q 9\n");
+}
+
+static void retries_a_distinct_job(Fixture *fixture)
+{
+    talk_to_owner(fixture, DISTINCT_JOBS);
+    retries_push(fixture);
+}
+
+static void retries_a_job_and_incr(Fixture *fixture)
+{
+    retries_incr(fixture);
+    fixture_run(fixture, SIM_SEC);
+    retries_a_distinct_job(fixture);
+}
+
+static void pushes_one_value_to_many_keys(Fixture *fixture)
+{
+    talk_to_owner(fixture, "RPUSH {b}1 9\nRPUSH {b}2 9\nRPUSH {b}3 9\n");
+    retries_push(fixture);
+}
+
+static void counts_in_many_keys(Fixture *fixture)
+{
+    talk_to_owner(fixture, "INCR {b}1\nINCR {b}2\nINCR {b}3\n");
+    retries_incr(fixture);
+}
+
+static void adds_distinct_amounts(Fixture *fixture)
+{
+    talk_to_owner(fixture, "INCRBY b 1\nINCRBY b 2\nINCRBY b 3\n");
+    lose_reply(fixture, "INCRBY b 4\n");
+    talk_to_owner(fixture, "INCRBY b 4\n");
+}
+
+static void skips_a_read(Fixture *fixture)
+{
+    lose_reply(fixture, "GET f\n"); /* another slot of n1 */
+    repeat_for(fixture, 0, "GET b\n", 3 * SIM_SEC);
+}
+
+static void skips_a_refused_write(Fixture *fixture)
+{
+    fixture_call(fixture, 0, "CONFIG SET min-replicas-to-write 2");
+    talk_to_owner(fixture, "SET b token1\n");
+    fixture_call(fixture, 0, "CONFIG SET min-replicas-to-write 0");
+    repeat_for(fixture, 0, "GET b\n", 3 * SIM_SEC);
+}
+
+static void retries_with_a_new_token(Fixture *fixture)
+{
+    skips_a_refused_write(fixture);
+    talk_to_owner(fixture, "SET b token2\n");
+}
+
+/* Opens the slot of "b" for a migration from n1 to n2, and gets ASK for that key. */
+static void gets_ask(Fixture *fixture)
+{
+    for (HostId host = 0; host < 2; host++) {
+        char line[96];
+        const char *id = fixture_call(fixture, 1 - host, "CLUSTER MYID");
+        snprintf(line, sizeof(line), "CLUSTER SETSLOT %d %s %.40s", SLOT_OF_B,
+                 host == 0 ? "MIGRATING" : "IMPORTING", id + strcspn(id, "0123456789abcdef"));
+        CU_ASSERT_STRING_EQUAL(fixture_call(fixture, host, "%s", line), "+OK");
+    }
+    real_talk(fixture, 0, "GET b\n", NULL);
+}
+
+static void omits_asking(Fixture *fixture)
+{
+    gets_ask(fixture);
+    real_talk(fixture, 1, "GET b\n", NULL);
+}
+
+/* One thread of the client tries a random node while another follows ASK. */
+static void sends_asking(Fixture *fixture)
+{
+    omits_asking(fixture);
+    real_talk(fixture, 1, "ASKING\nGET b\n", NULL);
+}
+
 static void repeats_routinely(Fixture *fixture)
 {
     queues_retries(fixture);
@@ -357,52 +447,69 @@ static void writes_during_lag(Fixture *fixture)
     recovers(fixture);
 }
 
+typedef enum Certainty { POSSIBLE, CERTAIN } Certainty;
+
 static const struct {
     void (*play)(Fixture *fixture);
     int status;
+    Certainty certainty;
     const char *kind, *text, *cause; /* NULL: no finding */
 } CLIENTS[] = {
-    {recovers, 1, NULL, NULL, NULL},
-    {notices_crash, 0, NULL, NULL, NULL},
-    {was_idle, 0, NULL, NULL, NULL},
-    {retries_elsewhere, 0, NULL, NULL, NULL},
-    {used_it_once, 0, NULL, NULL, NULL},
-    {injects_and_sleeps, 0, NULL, NULL, NULL},
-    {follows_moved, 0, NULL, NULL, NULL},
-    {retries_set, 0, NULL, NULL, NULL},
-    {waits_for_another_shard, 0, NULL, NULL, NULL},
-    {leaves_a_topology_request, 0, NULL, NULL, NULL},
-    {notices_crash, 1, "no_retry", "ms into an outage", "n1 killed"},
-    {waits_briefly, 1, "gave_up", "1.02 s into an outage", "n1 killed"},
-    {skips_a_request, 0, "no_retry", "1 of 1", "n1 loses a reply"},
-    {retries_once, 0, "gave_up", "1 of 1", "n1 loses a reply"},
-    {keeps_its_map, 1, "stale_slot_map", "after n4 took over", "n1 killed"},
-    {stalls_at_two_nodes, 0, "stale_slot_map", "never recovered", "n1 killed"},
-    {resends_to_a_silent_node, 0, "stale_slot_map", "never recovered", "n1 frozen"},
-    {reloads_late, 0, "stale_slot_map", "recovered only after", "n1 killed"},
-    {injects_and_goes_on, 0, "stale_slot_map", "never recovered", "n1 killed"},
-    {injects_and_works_elsewhere, 0, "stale_slot_map", "never recovered", "n1 killed"},
-    {ignores_moved, 0, "stale_slot_map", "MOVED to n4", "manual failover"},
-    {reloads_in_vain, 0, "not_recovered", "never recovered", "n1 killed"},
-    {backs_off, 0, "slow_recovery", "recovered only after", "n1 killed"},
-    {hangs, 0, "no_timeout", "reply from n1", "n1 lost power"},
-    {retries_incr, 0, "duplicate_writes", "(INCR b)", "n1 loses a reply"},
-    {trusts_a_primary, 0, "discarded_writes", "1 acknowledged write", "cut: n1"},
-    {writes_during_lag, 0, "discarded_writes", "lagged (cut: n1 | n4 at ", "n1 killed"},
-    {uses_wait, 0, "unconfirmed_writes", "WAIT", "cut: n1"},
-    {loses_one_key, 0, "discarded_writes", "(\"b\")", "cut: n1"},
-    {loses_two_keys, 0, "discarded_writes", ", …)", "cut: n1"},
-    {skips_after_a_crash, 0, "no_retry", "at least 1 request (of 1 observed", "n1 loses"},
-    {retries_incr_before_a_crash, 0, "duplicate_writes", "at least 1 write", "n1 loses"},
-    {queues_retries, 0, "duplicate_writes", "2 extra executions because", "n1 killed"},
-    {queues_and_loses_a_reply, 0, "duplicate_writes", "2 extra executions, 1 ", "n1 killed"},
-    {retries_while_waiting, 0, "duplicate_writes", "2 extra executions", "n1 frozen"},
-    {repeats_rarely, 0, "duplicate_writes", "2 extra executions", "n1 killed"},
-    {resends_late, 0, "duplicate_writes", "2 extra executions", "n1 frozen"},
-    {repeats_routinely, 0, NULL, NULL, NULL},
-    {queues_a_known_request, 0, NULL, NULL, NULL},
-    {queues_a_new_command, 0, NULL, NULL, NULL},
-    {queues_sets, 0, NULL, NULL, NULL}};
+    {.play = recovers, .status = 1},
+    {.play = notices_crash},
+    {.play = was_idle},
+    {.play = retries_elsewhere},
+    {.play = used_it_once},
+    {.play = injects_and_sleeps},
+    {.play = follows_moved},
+    {.play = retries_set},
+    {.play = waits_for_another_shard},
+    {.play = leaves_a_topology_request},
+    {notices_crash, 1, POSSIBLE, "no_retry", "ms into an outage", "n1 killed"},
+    {waits_briefly, 1, POSSIBLE, "gave_up", "1.02 s into an outage", "n1 killed"},
+    {skips_a_request, 0, POSSIBLE, "no_retry", "possibly did not retry 1 of 1", "n1 loses a reply"},
+    {skips_a_read, 0, CERTAIN, "no_retry", ": did not retry 1 of 1", "n1 loses a reply"},
+    {skips_a_refused_write, 0, CERTAIN, "no_retry", "1 of 1", NULL},
+    {retries_with_a_new_token, 0, POSSIBLE, "no_retry", "1 of 1", NULL},
+    {retries_once, 0, POSSIBLE, "gave_up", "1 of 1", "n1 loses a reply"},
+    {keeps_its_map, 1, POSSIBLE, "stale_slot_map", "after n4 took over", "n1 killed"},
+    {stalls_at_two_nodes, 0, POSSIBLE, "stale_slot_map", "is stuck or idle", "n1 killed"},
+    {resends_to_a_silent_node, 0, CERTAIN, "stale_slot_map", "never recovered", "n1 frozen"},
+    {reloads_late, 0, POSSIBLE, "stale_slot_map", "was stuck or idle", "n1 killed"},
+    {injects_and_goes_on, 0, POSSIBLE, "stale_slot_map", "is stuck or idle", "n1 killed"},
+    {injects_and_works_elsewhere, 0, POSSIBLE, "stale_slot_map", "is stuck or idle", "n1 killed"},
+    {ignores_moved, 0, CERTAIN, "stale_slot_map", "MOVED to n4", "manual failover"},
+    {reloads_in_vain, 0, POSSIBLE, "not_recovered", "is stuck or idle", "n1 killed"},
+    {backs_off, 0, POSSIBLE, "slow_recovery", "was stuck or idle", "n1 killed"},
+    {hangs, 0, CERTAIN, "no_timeout", "reply from n1", "n1 lost power"},
+    {hangs_for_a_while, 0, CERTAIN, "no_timeout", "recovered only after", "n1 lost power"},
+    {omits_asking, 0, CERTAIN, "no_asking", "back to n1 1 time", NULL},
+    {.play = gets_ask},
+    {.play = sends_asking},
+    {retries_incr, 0, POSSIBLE, "duplicate_writes", "(INCR b)", "n1 loses a reply"},
+    {counts_in_many_keys, 0, POSSIBLE, "duplicate_writes", "or an equal new", "n1 loses"},
+    {adds_distinct_amounts, 0, POSSIBLE, "duplicate_writes", "(INCRBY b)", "n1 loses"},
+    {retries_push, 0, POSSIBLE, "duplicate_writes", "(RPUSH {b}q)", "n1 loses"},
+    {pushes_one_value_to_many_keys, 0, POSSIBLE, "duplicate_writes", "(RPUSH {b}q)", "n1 loses"},
+    {retries_a_distinct_job, 0, CERTAIN, "duplicate_writes", "again when retried.", "n1 loses"},
+    {retries_a_job_and_incr, 0, CERTAIN, "duplicate_writes", "possibly 1 more", "n1 loses"},
+    {trusts_a_primary, 0, CERTAIN, "discarded_writes", "1 acknowledged write", "cut: n1"},
+    {writes_during_lag, 0, CERTAIN, "discarded_writes", "lagged (cut: n1 | n4 at ", "n1 killed"},
+    {uses_wait, 0, POSSIBLE, "unconfirmed_writes", "WAIT", "cut: n1"},
+    {loses_one_key, 0, CERTAIN, "discarded_writes", "(\"b\")", "cut: n1"},
+    {loses_two_keys, 0, CERTAIN, "discarded_writes", ", …)", "cut: n1"},
+    {skips_after_a_crash, 0, POSSIBLE, "no_retry", "at least 1 request (of 1 observed", "n1 loses"},
+    {retries_incr_before_a_crash, 0, POSSIBLE, "duplicate_writes", "at least 1 write", "n1 loses"},
+    {queues_retries, 0, POSSIBLE, "duplicate_writes", "2 extra executions because", "n1 killed"},
+    {queues_and_loses_a_reply, 0, POSSIBLE, "duplicate_writes", "2 extra executions, 1 ",
+     "n1 killed"},
+    {retries_while_waiting, 0, POSSIBLE, "duplicate_writes", "2 extra executions", "n1 frozen"},
+    {repeats_rarely, 0, POSSIBLE, "duplicate_writes", "2 extra executions", "n1 killed"},
+    {resends_late, 0, POSSIBLE, "duplicate_writes", "2 extra executions", "n1 frozen"},
+    {.play = repeats_routinely},
+    {.play = queues_a_known_request},
+    {.play = queues_a_new_command},
+    {.play = queues_sets}};
 
 static void each_client_gets_its_own_finding(void)
 {
@@ -418,11 +525,13 @@ static void each_client_gets_its_own_finding(void)
         const ClientFinding *found = report.findings.items;
         bool is_right = report.findings.count == (CLIENTS[i].kind ? 1 : 0);
         if (is_right && CLIENTS[i].kind)
-            is_right = strcmp(found->type->id, CLIENTS[i].kind) == 0 &&
-                       strstr(found->text.chars, CLIENTS[i].text) &&
-                       is_caused_by(found->cause, CLIENTS[i].cause);
+            is_right =
+                strcmp(found->type->id, CLIENTS[i].kind) == 0 &&
+                strstr(found->text.chars, CLIENTS[i].text) &&
+                found->is_certain == (CLIENTS[i].certainty == CERTAIN) &&
+                (CLIENTS[i].cause ? is_caused_by(found->cause, CLIENTS[i].cause) : !found->cause);
         report_describe_findings(&report, &report.clients.items[0], &lines);
-        if (!is_right) printf("row %zu: %s\n", i, text_chars(&lines));
+        if (!is_right || lines.size > FINDING_WIDTH) printf("row %zu: %s\n", i, text_chars(&lines));
         CU_ASSERT_TRUE(is_right);
         CU_ASSERT_TRUE(lines.size <= FINDING_WIDTH);
         text_deinit(&lines);

@@ -76,21 +76,25 @@ typedef enum FindingTopic {
     TOPIC_DUPLICATES,
     TOPIC_RETRIES,
     TOPIC_RECOVERY,
-    TOPIC_COUNT
+    TOPIC_COUNT,
+    TOPIC_RUN = TOPIC_COUNT /* concerns no client, and appears in the first line */
 } FindingTopic;
 
 typedef struct FindingType {
     const char *id;
     FindingTopic topic;
-    const char *advice; /* what the application should change; NULL if nothing */
+    const char *problem; /* its name in the first line of the summary; NULL: not named there */
+    const char *advice;  /* what the application should change; NULL if nothing */
 } FindingType;
 
 typedef struct ClientFinding {
     const FindingType *type;
-    const ReportedClient *client;
+    const ReportedClient *client; /* NULL for TOPIC_RUN */
     uint64_t count;
     const Annotation *cause;
-    Text text; /* a sentence that begins with the client's name */
+    /* The run proves at least one of the `count` cases. Otherwise a correct client can cause the same traffic. */
+    bool is_certain;
+    Text text; /* a sentence that begins with the client's name, if there is a client */
 } ClientFinding;
 
 typedef struct Expectation {
@@ -100,6 +104,13 @@ typedef struct Expectation {
     uint64_t count; /* equal expectations are listed once, and counted here */
 } Expectation;
 
+/* The findings that fail a run, as --fail-on selects them. */
+typedef struct FailOn {
+    uint32_t
+        named; /* a bit for each kind of report_list_kinds whose findings count, even if they are only possible */
+    bool has_all; /* all certain findings count */
+} FailOn;
+
 /* How a run of `slotscope serve` has ended, which the report cannot read from the simulator. */
 typedef struct RunOutcome {
     const char *reproduce; /* the command line that repeats the run */
@@ -107,6 +118,7 @@ typedef struct RunOutcome {
     bool has_command;
     int command_status, status;
     const ChaosOutcome *chaos; /* NULL without --chaos */
+    FailOn fail_on;
 } RunOutcome;
 
 typedef struct ClientReport {
@@ -125,7 +137,7 @@ typedef struct ClientReport {
     ARRAY_OF(Unserved) unserved; /* periods when clients possibly could not connect; sorted */
     ARRAY_OF(ReportedClient) clients;
     ARRAY_OF(Expectation) expectations;
-    ARRAY_OF(ClientFinding) findings; /* sorted by topic, then by importance */
+    ARRAY_OF(ClientFinding) findings; /* sorted by topic, certainty and importance */
 } ClientReport;
 
 /* Builds the report, which stays valid until the simulator advances. */
@@ -169,7 +181,13 @@ void report_list_unserved(ClientReport *report);
 
 /* --- report_findings.c, report_verdict.c --- */
 
+#define FINDING_KINDS_MAX 16
+
 void report_list_findings(ClientReport *report);
+/* Fills `kinds` with each FindingType.id once, and returns their number. */
+uint32_t report_list_kinds(const char *kinds[FINDING_KINDS_MAX]);
+/* Returns the finding that no client has used a key, or NULL. */
+const ClientFinding *report_no_requests(const ClientReport *report);
 /* Returns whether the report has advice for this client's application; for any client's if `client` is NULL. */
 bool report_has_advice(const ClientReport *report, const ReportedClient *client);
 
@@ -191,11 +209,20 @@ typedef struct ReportVerdict {
 void report_verdict_init(ReportVerdict *verdict, const ClientReport *report);
 void report_verdict_deinit(ReportVerdict *verdict);
 
+/* --- report_fail_on.c --- */
+
+/* Returns the first finding that fails the run, among those of the kind with this index in report_list_kinds, or NULL. */
+const ClientFinding *report_failing_finding(const ClientReport *report, uint32_t kind);
+/* Returns whether any finding fails the run. If so, sets *problem to a sentence that names their kinds. */
+bool report_fails_run(const ClientReport *report, Error *problem);
+
 /* --- report_lines.c: parts of sentences --- */
 
 void report_append_count(Text *out, uint64_t count, const char *noun); /* appends e.g. "2 writes" */
 /* Appends a sentence such as " Cause: n1 killed at 1.000 s." */
 void report_append_cause(Text *out, const Annotation *cause);
+/* Appends the sentence of a finding, its cause, and whether it is certain or possible. */
+void report_append_finding(Text *out, const ClientFinding *finding);
 void report_append_key(Text *out, Slice key);
 
 /* --- report_lines.c: each appends sentences that end with a line feed; at most `most` details --- */

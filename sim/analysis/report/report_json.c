@@ -3,6 +3,8 @@
 
 #include "sim/analysis/export/json.h"
 
+#include <string.h>
+
 #define FORMAT      1
 #define KEYS_LISTED 100000u /* the most keys that are listed for one group of lost writes */
 
@@ -198,7 +200,9 @@ static void add_findings(const ClientReport *report, cJSON *root)
         const ClientFinding *finding = &report->findings.items[i];
         cJSON *object = append_object(list);
         cJSON_AddStringToObject(object, "kind", finding->type->id);
-        cJSON_AddStringToObject(object, "client", finding->client->name);
+        cJSON_AddBoolToObject(object, "certain", finding->is_certain);
+        if (finding->client) cJSON_AddStringToObject(object, "client", finding->client->name);
+        else cJSON_AddNullToObject(object, "client");
         add_count(object, "count", finding->count);
         add_text(object, "text", &finding->text);
         if (finding->type->advice) cJSON_AddStringToObject(object, "advice", finding->type->advice);
@@ -272,6 +276,8 @@ void client_report_json(const ClientReport *report, Text *out)
     for (uint32_t i = 0; i < report->clients.count; i++)
         fill_client(report, append_object(clients), &report->clients.items[i]);
     json_print(root, JSON_INDENTED, out);
+    /* cJSON puts a tab after a field's name, but a script that greps the report expects the usual space. */
+    for (char *at = out->chars; (at = strstr(at, "\":\t"));) at[2] = ' ';
     text_append(out, "\n");
     cJSON_Delete(root);
 }

@@ -113,11 +113,37 @@ static void add_writes(const ClientReport *report, const ReportedClient *client,
     text_deinit(&details);
 }
 
+/* Adds a test case for each kind of --fail-on. A run without requests is never all green: it gets a skipped case. */
+static void add_findings(const ClientReport *report, JunitSuite *suite)
+{
+    const FailOn *fail_on = &report->outcome.fail_on;
+    const ClientFinding *no_requests = report_no_requests(report);
+    const char *kinds[FINDING_KINDS_MAX];
+    uint32_t count = report_list_kinds(kinds);
+    Text message = {0}, details = {0};
+    describe_run(report, &details);
+    for (uint32_t kind = 0; kind < count; kind++) {
+        const ClientFinding *failing = report_failing_finding(report, kind);
+        bool is_selected = fail_on->has_all || (fail_on->named >> kind & 1);
+        if (!is_selected && !(no_requests && strcmp(no_requests->type->id, kinds[kind]) == 0))
+            continue;
+        JunitResult result = failing ? JUNIT_FAILED : no_requests ? JUNIT_SKIPPED : JUNIT_PASSED;
+        text_clear(&message);
+        if (result != JUNIT_PASSED)
+            report_append_finding(&message, failing ? failing : no_requests);
+        junit_add(suite, &(JunitCase){"findings", kinds[kind], result, text_chars(&message),
+                                      failing ? text_chars(&details) : NULL, 0});
+    }
+    text_deinit(&message);
+    text_deinit(&details);
+}
+
 void client_report_junit(const ClientReport *report, Text *out)
 {
     JunitSuite suite = {0};
     add_outcome(report, &suite);
     if (report->outcome.chaos) add_cluster(report->outcome.chaos, &suite);
+    add_findings(report, &suite);
     for (uint32_t i = 0; i < report->expectations.count; i++)
         add_expectation(report, &report->expectations.items[i], &suite);
     for (uint32_t i = 0; i < report->clients.count; i++)

@@ -35,6 +35,13 @@ void report_append_cause(Text *out, const Annotation *cause)
     text_append(out, ".");
 }
 
+void report_append_finding(Text *out, const ClientFinding *finding)
+{
+    text_append(out, "%s", text_chars(&finding->text));
+    report_append_cause(out, finding->cause);
+    text_append(out, finding->is_certain ? " (certain)" : " (possible)");
+}
+
 void report_append_key(Text *out, Slice key)
 {
     resp_append_quoted(out, (Slice){key.chars, key.size < KEY_SHOWN ? key.size : KEY_SHOWN});
@@ -90,8 +97,7 @@ void report_describe_findings(const ClientReport *report, const ReportedClient *
     for (uint32_t i = 0; i < report->findings.count; i++) {
         const ClientFinding *finding = &report->findings.items[i];
         if (finding->client != client) continue;
-        text_append(out, "%s", text_chars(&finding->text));
-        report_append_cause(out, finding->cause);
+        report_append_finding(out, finding);
         text_append(out, "\n");
     }
 }

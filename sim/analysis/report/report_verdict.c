@@ -5,14 +5,14 @@
 #include "sim/base/text/duration.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 static const struct {
-    const char *label, *problem, *none;
-} TOPICS[TOPIC_COUNT] = {
-    [TOPIC_DISCARDED] = {"discarded", "lost writes", "none"},
-    [TOPIC_DUPLICATES] = {"duplicates", "duplicate writes", "none observed"},
-    [TOPIC_RETRIES] = {"retries", "abandoned requests", "no abandoned request observed"},
-    [TOPIC_RECOVERY] = {"recovery", "stalled clients", "no stalled client observed"}};
+    const char *label, *none;
+} TOPICS[TOPIC_COUNT] = {[TOPIC_DISCARDED] = {"discarded", "none"},
+                         [TOPIC_DUPLICATES] = {"duplicates", "none observed"},
+                         [TOPIC_RETRIES] = {"retries", "no abandoned request observed"},
+                         [TOPIC_RECOVERY] = {"recovery", "no stalled client observed"}};
 
 static Text *add_line(ReportVerdict *verdict, const char *label, SummaryTone tone)
 {
@@ -44,15 +44,31 @@ static bool has_cluster_failed(const ClientReport *report)
 /* Returns a sentence on why a run proves little although no client showed a problem, or NULL. */
 static const char *find_caveat(const ClientReport *report)
 {
-    bool uses_keys = false;
-    for (uint32_t i = 0; i < report->clients.count; i++) {
-        const ReportedClient *client = &report->clients.items[i];
-        if (client_undecided(client) > 0) return "Some writes are undecided.";
-        uses_keys = uses_keys || client->recovery.uses_keys;
-    }
+    const ClientFinding *no_requests = report_no_requests(report);
+    if (no_requests) return text_chars(&no_requests->text);
+    for (uint32_t i = 0; i < report->clients.count; i++)
+        if (client_undecided(&report->clients.items[i]) > 0) return "Some writes are undecided.";
     if (report->impact.is_open) return "The run ended during an outage.";
-    if (!uses_keys) return "No client has used a key.";
     return report->event_count == 0 ? "No fault was injected." : NULL;
+}
+
+/* Appends sentences such as "Found: lost writes. Possible: duplicate writes." Each problem is named once. */
+static void append_problems(const ClientReport *report, Text *out)
+{
+    Text certain = {0}, possible = {0};
+    for (uint32_t i = 0; i < report->findings.count; i++) {
+        const ClientFinding *finding = &report->findings.items[i];
+        const char *problem = finding->type->problem;
+        Text *list = finding->is_certain ? &certain : &possible;
+        if (problem && !strstr(text_chars(&certain), problem) &&
+            !strstr(text_chars(&possible), problem))
+            text_append(list, "%s%s", list->size > 0 ? ", " : "", problem);
+    }
+    if (certain.size > 0) text_append(out, "Found: %s.", certain.chars);
+    if (possible.size > 0)
+        text_append(out, "%sPossible: %s.", certain.size > 0 ? " " : "", possible.chars);
+    text_deinit(&certain);
+    text_deinit(&possible);
 }
 
 static void add_headline(ReportVerdict *verdict, const ClientReport *report)
@@ -65,7 +81,7 @@ static void add_headline(ReportVerdict *verdict, const ClientReport *report)
         return;
     }
     bool has_advice = report_has_advice(report, NULL);
-    const char *caveat = find_caveat(report), *separator = "Found: ";
+    const char *caveat = find_caveat(report);
     Text *out = add_line(verdict, "verdict",
                          outcome->status != 0   ? SUMMARY_BAD
                          : has_advice || caveat ? SUMMARY_WARNING
@@ -74,16 +90,10 @@ static void add_headline(ReportVerdict *verdict, const ClientReport *report)
         text_append(out, "The command failed with status %d. ", outcome->command_status);
     else if (outcome->status != 0)
         text_append(out, "The run failed with status %d. ", outcome->status);
-    else if (outcome->has_command) text_append(out, "The command passed. ");
-    for (FindingTopic topic = 0; topic < TOPIC_COUNT; topic++) {
-        if (!advice_of(report, topic)) continue;
-        text_append(out, "%s%s", separator, TOPICS[topic].problem);
-        separator = ", ";
-    }
-    text_append(out, "%s",
-                has_advice ? "."
-                : caveat   ? caveat
-                           : "No problem of a client was found.");
+    else if (outcome->has_command && !report_no_requests(report))
+        text_append(out, "The command passed. ");
+    if (has_advice) append_problems(report, out);
+    else text_append(out, "%s", caveat ? caveat : "No problem of a client was found.");
 }
 
 /* --- the other lines --- */
@@ -95,12 +105,11 @@ static void add_topic(ReportVerdict *verdict, const ClientReport *report, Findin
     for (uint32_t i = 0; i < report->findings.count; i++)
         count += report->findings.items[i].type->topic == topic;
     Text *out = add_line(verdict, TOPICS[topic].label,
-                         !first                ? SUMMARY_PLAIN
-                         : first->type->advice ? SUMMARY_BAD
-                                               : SUMMARY_WARNING);
+                         !first              ? SUMMARY_PLAIN
+                         : first->is_certain ? SUMMARY_BAD
+                                             : SUMMARY_WARNING);
     if (first) {
-        text_append(out, "%s", text_chars(&first->text));
-        report_append_cause(out, first->cause);
+        report_append_finding(out, first);
     } else {
         text_append(out, "%s",
                     topic >= TOPIC_RETRIES && has_cluster_failed(report) ? "not judged"

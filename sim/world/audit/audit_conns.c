@@ -143,19 +143,20 @@ static bool is_handled_by_library(const AuditConn *conn, const Asked *asked, Sli
            (slice_is(asked->name, "client") || slice_is(asked->name, "hello"));
 }
 
-static void take_redirection(Sim *sim, AuditConn *conn, const Asked *asked, Slice kind, Slice error)
+static void take_redirection(Sim *sim, AuditConn *conn, const Asked *asked, Slice kind, Slice error,
+                             SimTime since)
 {
     conn->was_redirected = true;
     audit_count_error(sim, conn->stats, is_word(kind, "ASK") ? REAL_ASKED : REAL_MOVED, kind, asked,
                       error);
     if (asked->slot == SLOT_COUNT) return;
-    if (is_word(kind, "ASK")) audit_note_usage(sim, asked->slot, SLOT_ACCESS_ASK);
+    if (is_word(kind, "ASK")) recovery_note_ask(sim, conn->stats, asked->slot);
     NodeId owner = sim_owner_seen(sim, conn->stats->host, (uint16_t)asked->slot);
     HostId target = owner == NODE_NONE ? HOST_NONE : sim_node_host(sim, owner);
-    if (target == HOST_NONE) return;
+    if (target == HOST_NONE || target == conn->stats->host) return;
     const char *program = sim->audit->programs.items[conn->stats->program].name;
-    if (target != conn->stats->host)
-        outage_note_redirection(sim, audit_client_node_stats(sim, program, target), asked->slot);
+    recovery_note_moved(sim, conn->stats, asked->slot, target, since);
+    outage_note_redirection(sim, audit_client_node_stats(sim, program, target), asked->slot);
 }
 
 static void take_error(Sim *sim, AuditConn *conn, const Asked *asked, Slice error, SimTime since)
@@ -163,14 +164,14 @@ static void take_error(Sim *sim, AuditConn *conn, const Asked *asked, Slice erro
     Slice kind = kind_of(error);
     OutageScope scope;
     if (is_word(kind, "MOVED") || is_word(kind, "ASK")) {
-        take_redirection(sim, conn, asked, kind, error);
+        take_redirection(sim, conn, asked, kind, error, since);
         return;
     }
     if (is_handled_by_library(conn, asked, kind)) return;
     bool is_outage = find_scope(kind, &scope);
     audit_count_error(sim, conn->stats, is_outage ? REAL_DENIED : REAL_REJECTED, kind, asked,
                       error);
-    audit_note_attempt(sim, conn->stats, asked, is_outage ? ATTEMPT_FAILED : ATTEMPT_REJECTED);
+    audit_note_attempt(sim, conn->stats, asked, is_outage ? ATTEMPT_DENIED : ATTEMPT_REJECTED);
     if (is_outage) outage_note_failure(sim, conn->stats, asked->slot, scope, since);
 }
 
@@ -226,6 +227,8 @@ static void take_success(Sim *sim, AuditConn *conn, const Receipt *receipt, SimT
         conn->waited_writes = conn->done_writes;
     } else if (command_is(receipt->row, COMMAND_MULTI)) {
         conn->was_redirected = false;
+    } else if (command_is(receipt->row, COMMAND_ASKING)) {
+        recovery_note_asking(sim, conn->stats);
     } else if (asks_for_topology(receipt->row)) {
         outage_note_topology_request(sim, conn->stats);
     }

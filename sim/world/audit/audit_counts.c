@@ -180,39 +180,50 @@ void audit_end_failures(Sim *sim)
     }
 }
 
-static void renew_failure(const Sim *sim, Program *program, DictEntry *entry)
+static void store_failure(const Sim *sim, Program *program, DictEntry *entry, FailedRequest request)
 {
-    FailedRequest request = {sim->now, program->last_host, entry->value.size > 0};
+    request.is_repeated = entry->value.size > 0;
     dict_set_value(program->failures, entry, (Slice){(const char *)&request, sizeof(request)},
                    sim->mem);
     dict_set_expiry(program->failures, entry, (sim->now + RETRY_WITHIN) / SIM_MS);
 }
 
-static void remember_failure(Sim *sim, Program *program, Slice digest)
+static void remember_failure(Sim *sim, Program *program, Slice digest, FailedRequest request)
 {
     bool is_new;
     if (!program->failures) program->failures = dict_create(sim->mem);
     if (dict_count(program->failures) >= FAILURES_MAX) return;
-    renew_failure(sim, program, dict_need(program->failures, digest, &is_new, sim->mem));
+    store_failure(sim, program, dict_need(program->failures, digest, &is_new, sim->mem), request);
     program->failed++;
 }
 
 bool audit_note_attempt(Sim *sim, const ClientNodeStats *stats, const Asked *asked, Attempt attempt)
 {
     Program *program = &sim->audit->programs.items[stats->program];
+    bool has_failed = attempt == ATTEMPT_UNANSWERED || attempt == ATTEMPT_DENIED;
     expire_failures(sim, program);
-    if (!asked->key.chars || (!program->failures && attempt != ATTEMPT_FAILED)) return false;
+    if (!asked->key.chars || (!program->failures && !has_failed)) return false;
+    bool writes = asked_writes(asked);
+    /* Sampling could miss the request that replaces a failed one. */
+    if (attempt == ATTEMPT_SUCCEEDED)
+        audit_note_usage(sim, asked->slot, writes ? SLOT_ACCESS_WRITE : SLOT_ACCESS_ANY);
+    FailedRequest request = {.time = sim->now,
+                             .node = stats->host,
+                             .slot = (uint16_t)asked->slot,
+                             .writes = writes,
+                             .is_safe = attempt == ATTEMPT_DENIED ||
+                                        (!writes && audit_node_answers(sim, stats->host))};
     uint64_t hash = xxh3_of(asked->bytes);
     Slice digest = {(const char *)&hash, sizeof(hash)};
     DictEntry *entry = program->failures ? dict_find(program->failures, digest) : NULL;
-    if (entry || attempt == ATTEMPT_FAILED) program->last_host = stats->host;
+    if (entry || has_failed) program->last_host = stats->host;
     if (!entry) {
-        if (attempt == ATTEMPT_FAILED) remember_failure(sim, program, digest);
+        if (has_failed) remember_failure(sim, program, digest, request);
         return false;
     }
     program->repeated += !failure_of(entry).is_repeated;
     program->succeeded += attempt == ATTEMPT_SUCCEEDED;
-    if (attempt == ATTEMPT_FAILED) renew_failure(sim, program, entry);
+    if (has_failed) store_failure(sim, program, entry, request);
     else dict_remove(program->failures, digest, sim->mem);
     if (dict_count(program->failures) == 0) forget_failures(sim, program);
     note_unrecorded(sim);

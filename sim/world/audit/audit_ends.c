@@ -61,7 +61,7 @@ static void fail_requests(Sim *sim, AuditConn *conn, const char *kind, SimTime s
     count_failures(sim, conn, kind, since);
     /* Requests from before the program switched to the node that took over the slots start no new outage. */
     while (since >= conn->stats->left_at && audit_parse(sim, &bytes, &asked)) {
-        audit_note_attempt(sim, conn->stats, &asked, ATTEMPT_FAILED);
+        audit_note_attempt(sim, conn->stats, &asked, ATTEMPT_UNANSWERED);
         outage_note_failure(sim, conn->stats, asked.slot, OUTAGE_OF_SHARD, since);
     }
     note_unanswered(sim, conn, kind);

@@ -48,6 +48,8 @@ typedef struct Outage {
     SimTime moved_at;
     /* How long the client's outage outlasted the cluster's, and for how much of that its slot map was stale. */
     SimSpan served_for, stale_for;
+    SimSpan
+        failed_for; /* served_for at the last sign that the client was trying to use the slots */
     SimSpan longest_wait; /* the longest that the program waited for a reply without sending more */
     uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
 } Outage;
@@ -62,7 +64,9 @@ typedef struct Series {
 typedef struct FailedRequest {
     SimTime time;
     HostId node;
-    bool is_repeated;
+    uint16_t slot;
+    bool is_repeated, writes;
+    bool is_safe; /* it was refused, or it only reads; and a retry could have reached its node */
 } FailedRequest;
 
 /* The statistics of one client program at one node. */
@@ -91,11 +95,20 @@ typedef struct Polling {
     uint32_t routine_count; /* rounds of topology requests while no primary's port was closed */
 } Polling;
 
+/* The last reply ASK that a program has got. */
+typedef struct LastAsk {
+    SimTime time; /* 0: none */
+    uint32_t slot;
+    HostId node;
+} LastAsk;
+
 typedef struct Program {
     char name[REAL_PROGRAM_SIZE];
     uint32_t outage_count;
     Recovery recovery;
     Polling polling;
+    LastAsk last_ask;
+    bool has_sent_asking;
     Dict *failures; /* the failed requests that have not succeeded since, by hash; NULL: none */
     SimTime next_expiry; /* when old entries are next removed from `failures` */
     HostId last_host;    /* the node of the program's latest failed or retried request */
@@ -174,7 +187,12 @@ void audit_count_reply(Sim *sim, ClientNodeStats *stats, SimSpan took);
 void audit_count_error(Sim *sim, ClientNodeStats *stats, RealEnd end, Slice kind,
                        const Asked *asked, Slice reply);
 /* How a request ended. Redirections are not counted as attempts. */
-typedef enum Attempt { ATTEMPT_SUCCEEDED, ATTEMPT_FAILED, ATTEMPT_REJECTED } Attempt;
+typedef enum Attempt {
+    ATTEMPT_SUCCEEDED,
+    ATTEMPT_UNANSWERED,
+    ATTEMPT_DENIED,  /* by an error about the node's state, such as CLUSTERDOWN */
+    ATTEMPT_REJECTED /* by an error about the request, such as WRONGTYPE */
+} Attempt;
 /* Records how a request ended, in order to count retries. Returns whether the same request has failed before. */
 bool audit_note_attempt(Sim *sim, const ClientNodeStats *stats, const Asked *asked,
                         Attempt attempt);
@@ -224,11 +242,18 @@ bool execution_is_duplicated(Judging *judging, const Execution *own, const Execu
 
 /* --- audit_repeats.c --- */
 
+typedef struct WriteTally WriteTally;
+
 /* Notes the end of a program's outage, so that duplicates among the writes that it sends next can be detected. */
 void repeats_note_recovery(Sim *sim, const ClientNodeStats *stats, SimTime began);
 /* Records an answered request that changed data, to detect writes that a client repeats after an outage. */
 void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
                         const Execution *execution);
+
+/* Returns the tally of the program's answered writes with this command if it adds its values to a key, or else NULL. */
+const WriteTally *repeats_value_tally(Sim *sim, uint8_t program, const CommandRow *row);
+/* Returns whether the tally (may be NULL) shows that no two of the program's requests carry the same values. */
+bool repeats_are_values_unique(const WriteTally *tally);
 
 /* --- audit_writes.c --- */
 
@@ -266,6 +291,11 @@ bool outage_lasts(const Sim *sim, const ClientNodeStats *stats);
 typedef enum OutageEnd { OUTAGE_RECOVERED, OUTAGE_LEFT_OPEN } OutageEnd;
 void recovery_on_served_tick(Sim *sim, const ClientNodeStats *stats);
 void recovery_on_outage_end(Sim *sim, const ClientNodeStats *stats, OutageEnd end);
+/* These note a redirection of the program at the node of `stats`. The request that got MOVED was sent at `sent`. */
+void recovery_note_ask(Sim *sim, const ClientNodeStats *stats, uint32_t slot);
+void recovery_note_moved(Sim *sim, const ClientNodeStats *stats, uint32_t slot, HostId target,
+                         SimTime sent);
+void recovery_note_asking(Sim *sim, const ClientNodeStats *stats);
 /* Counts a failed request as abandoned by the client, unless a retry could still come. */
 void recovery_note_unsuccessful(Sim *sim, Program *program, const FailedRequest *request);
 

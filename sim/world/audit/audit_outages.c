@@ -149,6 +149,7 @@ void outage_note_failure(Sim *sim, ClientNodeStats *stats, uint32_t slot, Outage
     if (slot < SLOT_COUNT) {
         bitset_add(outage->slots, slot);
         outage->may_have_paused = false;
+        outage->failed_for = outage->served_for;
     }
     if (since < outage->began) outage->began = since;
     outage->last_evidence = sim->now;
@@ -187,6 +188,7 @@ void outage_note_redirection(Sim *sim, ClientNodeStats *target, uint32_t slot)
     if (!target->outage) return;
     target->outage->ignores_moved = true;
     if (target->outage->served_for == 0) target->outage->served_for = sim->now - series->first;
+    target->outage->failed_for = target->outage->served_for;
 }
 
 bool outage_note_reply(Sim *sim, ClientNodeStats *stats)

@@ -56,11 +56,12 @@ static StallReason reason_of(const Outage *outage)
     return outage->stale_for > outage->served_for / 2 ? STALL_STALE_MAP : STALL_UNKNOWN;
 }
 
-/* Whether `stall` is the worse of two late recoveries of a client: by never recovering, a known reason, then length. */
+/* Whether `stall` is the worse of two late recoveries of a client: by certainty, never recovering, a known reason, then length. */
 static bool is_worse(const Stall *stall, const Stall *other)
 {
     bool has_reason = stall->reason != STALL_UNKNOWN;
     if (other->excess == 0) return true;
+    if (stall->is_certain != other->is_certain) return stall->is_certain;
     if (stall->has_recovered != other->has_recovered) return !stall->has_recovered;
     if (has_reason != (other->reason != STALL_UNKNOWN)) return has_reason;
     return stall->excess > other->excess;
@@ -70,15 +71,42 @@ void recovery_on_outage_end(Sim *sim, const ClientNodeStats *stats, OutageEnd en
 {
     const Outage *outage = stats->outage;
     Stall *worst = &sim->audit->programs.items[stats->program].recovery.stall;
+    SimSpan tolerated = end == OUTAGE_RECOVERED ? SLOW_RECOVERY : AUDIT_GRACE;
     Stall stall = {.excess = outage->served_for,
                    .began = outage->began,
                    .node = stats->host,
                    .owner = outage->moved_at > 0 ? outage->successor : stats->host,
                    .reason = reason_of(outage),
-                   .has_recovered = end == OUTAGE_RECOVERED};
-    if (stall.excess > (stall.has_recovered ? SLOW_RECOVERY : AUDIT_GRACE) &&
-        is_worse(&stall, worst))
-        *worst = stall;
+                   .has_recovered = end == OUTAGE_RECOVERED,
+                   .is_certain = outage->failed_for > tolerated};
+    if (stall.excess > tolerated && is_worse(&stall, worst)) *worst = stall;
+}
+
+/* --- ASK --- */
+
+void recovery_note_ask(Sim *sim, const ClientNodeStats *stats, uint32_t slot)
+{
+    sim->audit->programs.items[stats->program].last_ask = (LastAsk){sim->now, slot, stats->host};
+    audit_note_usage(sim, slot, SLOT_ACCESS_ASK);
+}
+
+void recovery_note_moved(Sim *sim, const ClientNodeStats *stats, uint32_t slot, HostId target,
+                         SimTime sent)
+{
+    Program *program = &sim->audit->programs.items[stats->program];
+    const LastAsk *ask = &program->last_ask;
+    Bounces *bounces = &program->recovery.bounces;
+    if (program->has_sent_asking || ask->time == 0 || ask->slot != slot || ask->node != target)
+        return;
+    if (sent < ask->time || sent - ask->time > AUDIT_GRACE) return;
+    if (bounces->count++ == 0) *bounces = (Bounces){1, sim->now, target};
+}
+
+void recovery_note_asking(Sim *sim, const ClientNodeStats *stats)
+{
+    Program *program = &sim->audit->programs.items[stats->program];
+    program->has_sent_asking = true;
+    program->recovery.bounces = (Bounces){0};
 }
 
 /* --- abandoned requests --- */
@@ -96,7 +124,15 @@ void recovery_note_unsuccessful(Sim *sim, Program *program, const FailedRequest 
     Abandoned *abandoned =
         request->is_repeated ? &program->recovery.given_up : &program->recovery.not_retried;
     if (may_be_retried(sim, program, request)) return;
-    if (abandoned->count++ > 0 && abandoned->time <= request->time) return;
+    /* A later request for the slot may have been a retry with other arguments, such as a new token. */
+    SlotAccess access = request->writes ? SLOT_ACCESS_WRITE : SLOT_ACCESS_ANY;
+    bool is_certain =
+        request->is_safe && audit_last_usage(sim, request->slot, access) < request->time;
+    bool is_earliest = abandoned->count == 0 || request->time < abandoned->time;
+    bool is_example = is_certain == (abandoned->certain > 0) ? is_earliest : is_certain;
+    abandoned->count++;
+    abandoned->certain += is_certain;
+    if (!is_example) return;
     abandoned->time = request->time;
     abandoned->node = request->node;
 }

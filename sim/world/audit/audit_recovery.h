@@ -20,18 +20,31 @@ typedef struct Stall {
     HostId node, owner; /* the failed node; the node that served the slots meanwhile */
     StallReason reason;
     bool has_recovered;
+    /* Its requests still failed or waited long after the cluster had recovered. Otherwise it may have been idle. */
+    bool is_certain;
 } Stall;
 
 /* Failed requests that never succeeded, although the client continued to work. */
 typedef struct Abandoned {
     uint64_t count;
-    SimTime time; /* when the earliest of the abandoned requests last failed */
+    uint64_t
+        certain; /* those that were safe to repeat, and whose slot got no similar request afterwards */
+    SimTime
+        time; /* when the earliest of the certain ones last failed; without any, the earliest of all */
     HostId node;
 } Abandoned;
+
+/* Requests that followed an ASK to another node, which sent them back with MOVED because no ASKING preceded them. */
+typedef struct Bounces {
+    uint64_t count; /* 0 if the client has ever sent ASKING */
+    SimTime time;   /* when the first one was sent back */
+    HostId node;    /* the node that had replied ASK */
+} Bounces;
 
 typedef struct Recovery {
     Stall stall; /* the worst outage of the client that continued after the cluster had recovered */
     Abandoned not_retried, given_up;
+    Bounces bounces;
     bool uses_keys;
 } Recovery;
 

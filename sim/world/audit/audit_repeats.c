@@ -1,6 +1,8 @@
 /* audit_repeats.c -- see audit_repeats.h. */
 #include "sim/world/audit/audit_repeats.h"
 
+#include "sim/base/hash/hash.h"
+#include "sim/base/hash/xxh3.h"
 #include "sim/world/audit/audit_conns.h"
 
 #include <string.h>
@@ -19,13 +21,14 @@ typedef struct EndedOutage {
     HostId node;
 } EndedOutage;
 
-typedef struct Tally {
+struct WriteTally {
     uint64_t writes, repeats;
-} Tally;
+};
 
 /* How often a program writes with one command, and repeats such a write: right after an outage, and at other times. */
 typedef struct CommandUse {
-    Tally delayed, ordinary;
+    WriteTally delayed, ordinary;
+    WriteTally values; /* at all times; a repeat has the same values, whatever its key */
 } CommandUse;
 
 /* A write that was first executed at the end of an outage. */
@@ -77,21 +80,67 @@ static void add_repeat(Sim *sim, Repeat repeat, Slice bytes)
     array_push(sim->mem, &state->list, repeat);
 }
 
+/* Returns the counts for this program and command, or NULL if the command has none. */
+static CommandUse *use_of(Sim *sim, uint8_t program, const CommandRow *row)
+{
+    Repeats *state = state_of(sim);
+    size_t command = command_is(row, COMMAND_EVAL) ? COMMAND_EVALSHA : (size_t)(row - command_rows);
+    if (command >= COMMAND_COUNT) return NULL;
+    if (!state->uses[program])
+        state->uses[program] = mem_alloc(sim->mem, COMMAND_COUNT * sizeof(CommandUse));
+    return &state->uses[program][command];
+}
+
+/* Remembers a hash, and returns whether it is new. */
+static bool note_seen(Repeats *state, uint64_t digest)
+{
+    bool is_new = state->seen[digest % SEEN_PLACES] != (uint32_t)(digest >> 32);
+    state->seen[digest % SEEN_PLACES] = (uint32_t)(digest >> 32);
+    return is_new;
+}
+
+/* Returns whether the command adds its arguments to its key, so that they can identify a request. The amount of an
+ * INCRBY cannot, and neither can the arguments of a script, which may be amounts. */
+static bool adds_values(const CommandRow *row)
+{
+    return command_is(row, COMMAND_LPUSH) || command_is(row, COMMAND_RPUSH) ||
+           command_is(row, COMMAND_LPUSHX) || command_is(row, COMMAND_RPUSHX) ||
+           command_is(row, COMMAND_XADD) || command_is(row, COMMAND_APPEND);
+}
+
+static void note_values(Sim *sim, const EndedRequest *request, WriteTally *tally)
+{
+    const Slices *words = &sim->audit->words;
+    Slice bytes = request->asked->bytes;
+    Asked asked;
+    if (!audit_parse(sim, &bytes, &asked)) return;
+    uint64_t digest = hash_u64((uint64_t)(asked.row - command_rows), request->stats->program);
+    for (uint32_t i = 2; i < words->count; i++) digest = hash_u64(digest, xxh3_of(words->items[i]));
+    tally->writes++;
+    tally->repeats += !note_seen(state_of(sim), digest);
+}
+
+const WriteTally *repeats_value_tally(Sim *sim, uint8_t program, const CommandRow *row)
+{
+    return adds_values(row) ? &use_of(sim, program, row)->values : NULL;
+}
+
+bool repeats_are_values_unique(const WriteTally *tally)
+{
+    return tally && tally->writes >= ORDINARY_MIN && tally->repeats == 0;
+}
+
 void repeats_note_write(Sim *sim, const EndedRequest *request, uint64_t digest,
                         const Execution *execution)
 {
     Repeats *state = state_of(sim);
-    const CommandRow *row = request->asked->row;
-    size_t command = command_is(row, COMMAND_EVAL) ? COMMAND_EVALSHA : (size_t)(row - command_rows);
-    if (command >= COMMAND_COUNT) return;
     uint8_t program = request->stats->program;
-    if (!state->uses[program])
-        state->uses[program] = mem_alloc(sim->mem, COMMAND_COUNT * sizeof(CommandUse));
-    CommandUse *use = &state->uses[program][command];
+    CommandUse *use = use_of(sim, program, request->asked->row);
+    if (!use) return;
+    if (adds_values(request->asked->row)) note_values(sim, request, &use->values);
     DelayedWrite *delayed = &state->delayed[digest % DELAYED_PLACES];
     bool is_occupied = has_ended_within(sim, &delayed->outage, REPEAT_WITHIN);
-    bool is_new = state->seen[digest % SEEN_PLACES] != (uint32_t)(digest >> 32);
-    state->seen[digest % SEEN_PLACES] = (uint32_t)(digest >> 32);
+    bool is_new = note_seen(state, digest);
     if (is_occupied && delayed->digest == digest) {
         add_repeat(sim, (Repeat){*delayed, *execution, use, {.mem = sim->mem}, program},
                    request->asked->bytes);

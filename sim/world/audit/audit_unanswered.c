@@ -19,6 +19,7 @@ typedef struct Entry {
     uint64_t digest, request_end;
     SimTime sent, failed, retried;
     const ClientNodeStats *stats;
+    const WriteTally *values; /* how the program uses the command; NULL if it adds no values */
     const char *kind;
     Text request;
     Execution own, retry;
@@ -204,6 +205,7 @@ void unanswered_note_failure(Sim *sim, const EndedRequest *request, Conn *conn, 
                    .failed = sim->now,
                    .retried = SIM_TIME_NEVER,
                    .stats = request->stats,
+                   .values = repeats_value_tally(sim, request->stats->program, request->asked->row),
                    .kind = kind,
                    .request.mem = sim->mem,
                    .conn = conn->number,
@@ -298,6 +300,7 @@ uint64_t sim_audit_unanswered(const Sim *sim, UnansweredWrites *writes)
                                  .result = judge_entry(judging, state, entry),
                                  .is_ambiguous =
                                      entry->is_ambiguous || is_recent(state, entry->digest)};
+        write.is_unique = !write.is_ambiguous && repeats_are_values_unique(entry->values);
         array_push(NULL, writes, write);
     }
     judging_destroy(judging);

@@ -31,6 +31,8 @@ typedef struct UnansweredWrite {
     UnansweredResult result;
     /* The program also sends this request when none has failed, so the retry may have been a new request. */
     bool is_ambiguous;
+    /* The program gives each request with this command its own values, so an equal request is certainly a retry. */
+    bool is_unique;
 } UnansweredWrite;
 typedef ARRAY_OF(UnansweredWrite) UnansweredWrites;
 

@@ -5,12 +5,13 @@
 
 #define SAMPLE_PERIOD (10 * SIM_MS)
 #define SAMPLES_MAX   64 /* the most requests that are sampled in one SAMPLE_PERIOD */
-#define VISIT_SPAN (100 * SIM_MS) /* requests within this time, such as GET and SET, are one visit */
+#define VISIT_SPAN                                                                                 \
+    (100 * SIM_MS) /* requests within this time, such as GET and SET, are one visit */
 #define REVISIT_WITHIN (5 * SIM_SEC)
 
 struct AuditUsage {
     SimTime last[SLOT_ACCESS_COUNT][SLOT_COUNT]; /* when each slot was last used; 0: never */
-    SimTime visited[SLOT_COUNT]; /* when the last visit of each slot began */
+    SimTime visited[SLOT_COUNT];                 /* when the last visit of each slot began */
     SimTime period_end;
     uint32_t samples;
 };

@@ -3,6 +3,8 @@
 #include "lua/host/script_chaos.h"
 #include "lua/host/script_control.h"
 #include "sim/trace/record.h"
+#include "sim/world/external/gate.h"
+#include "tests/support/real_client.h"
 
 #include <CUnit/CUnit.h>
 
@@ -415,6 +417,36 @@ static void reshards_of_chaos_lose_no_slot(void)
     script_destroy(script);
 }
 
+/* A real client reads "b" twice and never again. Even a bare --chaos opens its slot, and then goes on without it. */
+static void a_reshard_waits_for_a_client_within_a_bound(void)
+{
+    Script *script = start(CLUSTER, 1);
+    Fixture fixture = {.sim = script_sim(script)};
+    SimTime opened = 0, closed = 0;
+    sim_audit_begin(fixture.sim);
+    uint32_t conn = real_connect(&fixture, 0);
+    for (int i = 0; i < 2; i++) {
+        real_send(&fixture, conn, "GET b\n");
+        run_for(script, 200 * SIM_MS);
+    }
+    begin_chaos(script, NULL);
+
+    while (closed == 0 && sim_now(fixture.sim) < 60 * SIM_SEC) {
+        run_for(script, 100 * SIM_MS);
+        HostId owner = sim_owner(fixture.sim, 3300);
+        bool is_open = owner != HOST_NONE && sim_gate_port(fixture.sim, owner) == GATE_PORT_OPEN &&
+                       strstr(fixture_call(&fixture, owner, "CLUSTER NODES"), "[3300->-");
+        if (is_open && opened == 0) opened = sim_now(fixture.sim);
+        if (!is_open && opened > 0) closed = sim_now(fixture.sim);
+    }
+
+    ChaosOutcome outcome = end_chaos_after(script, 0);
+    CU_ASSERT(closed - opened > 1800 * SIM_MS && closed - opened < 5200 * SIM_MS);
+    CU_ASSERT(outcome.repairs.count == 0 && outcome.failure.size == 0);
+    script_chaos_outcome_deinit(&outcome);
+    script_destroy(script);
+}
+
 static void chaos_reports_the_faults_of_a_test_without_undoing_them(void)
 {
     static const Step crash = {"KILL REPLICA OF b n1", "+OK"}, dead = {"NODES DEAD", "*2\r\n"};
@@ -448,5 +480,6 @@ void test_control_suite(void)
     CU_ADD_TEST(suite, impossible_kinds_are_not_tried);
     CU_ADD_TEST(suite, chaos_repairs_a_lost_slot);
     CU_ADD_TEST(suite, reshards_of_chaos_lose_no_slot);
+    CU_ADD_TEST(suite, a_reshard_waits_for_a_client_within_a_bound);
     CU_ADD_TEST(suite, chaos_reports_the_faults_of_a_test_without_undoing_them);
 }

@@ -21,10 +21,11 @@ static const OptionId shape_options[] = {OPTION_PRIMARIES, OPTION_REPLICAS, OPTI
 static const OptionId windowless_options[] = {
     OPTION_PRIMARIES, OPTION_REPLICAS, OPTION_NODE_TIMEOUT, OPTION_READY_FILE,
     OPTION_TIMEOUT,   OPTION_ANNOUNCE, OPTION_CONTROL_PORT, OPTION_CHAOS,
-    OPTION_JSON,      OPTION_JUNIT,    OPTION_FAIL_ON_LOSS, OPTION_FAULTS};
+    OPTION_JSON,      OPTION_JUNIT,    OPTION_FAIL_ON_LOSS, OPTION_FAULTS,
+    OPTION_FAIL_ON};
 static const OptionId ungraded_options[] = {OPTION_READY_FILE, OPTION_TIMEOUT, OPTION_CONTROL_PORT,
                                             OPTION_CHAOS,      OPTION_JSON,    OPTION_FAIL_ON_LOSS,
-                                            OPTION_FAULTS};
+                                            OPTION_FAULTS,     OPTION_FAIL_ON};
 
 /* Returns the name of the first option among `ids` that the command line has, or NULL. */
 static const char *first_given(const CommandLine *line, const OptionId *ids, size_t count)

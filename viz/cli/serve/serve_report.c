@@ -1,6 +1,7 @@
 /* serve_report.c -- the report on the clients at the end of `slotscope serve` (docs/reference/serve-report.md). */
 #include "viz/cli/serve/serve.h"
 
+#include "sim/analysis/drill/drill.h"
 #include "sim/analysis/report/client_report.h"
 #include "sim/base/text/redact.h"
 
@@ -15,7 +16,22 @@
 
 struct ServeReport {
     OutFile json, junit;
+    FailOn fail_on;
 };
+
+/* Parses the value of --fail-on, which may be NULL. Returns false and sets *err for an unknown kind. */
+static bool read_fail_on(const char *list, FailOn *fail_on, Error *err)
+{
+    const char *names[FINDING_KINDS_MAX + 1];
+    uint32_t count = report_list_kinds(names), bits = 0;
+    Error refusal;
+    names[count] = "all";
+    /* The refusal begins with the name of another option, "--faults:". */
+    if (!drill_read_names(list, names, count + 1, &bits, &refusal))
+        return error_set(err, "--fail-on%s", refusal.text + strcspn(refusal.text, ":"));
+    *fail_on = (FailOn){.named = bits & ~(1u << count), .has_all = bits >> count};
+    return true;
+}
 
 bool serve_report_open(Serving *serving, Error *err)
 {
@@ -23,6 +39,8 @@ bool serve_report_open(Serving *serving, Error *err)
     const char *junit = serving->line->values[OPTION_JUNIT].text;
     ServeReport *report = mem_alloc(NULL, sizeof(*report));
     serving->report = report;
+    if (!read_fail_on(serving->line->values[OPTION_FAIL_ON].text, &report->fail_on, err))
+        return false;
     if ((json && !outfile_open(&report->json, json, err)) ||
         (junit && !outfile_open(&report->junit, junit, err)))
         return false;
@@ -250,9 +268,12 @@ bool serve_report_write(Serving *serving, Error *err)
                           .has_command = served->has_command && served->has_started,
                           .command_status = served->command_status,
                           .status = served->status,
-                          .chaos = serve_control_outcome(serving)};
+                          .chaos = serve_control_outcome(serving),
+                          .fail_on = serving->report->fail_on};
     ClientReport report;
     client_report_init(&report, script_sim(serving->script), &outcome);
+    if (served->status == EXIT_FINE && report_fails_run(&report, &served->problem))
+        report.outcome.status = served->status = EXIT_NOT_HELD;
     bool ignores_loss = judge_losses(serving, &report);
     if (served->has_started) print_report(&report, &serving->printer);
     serve_flush(serving);
