@@ -120,7 +120,7 @@ class Report(unittest.TestCase):
         (self.folder / "s.lua").write_text('cluster { formed = true }\nexpect(true, "twice")\nexpect(false, "twice")\n')
         _, report, junit = self.serve("s.lua", "--chaos", "--", "sleep", "0.1", status=1)
         times = {case.get("name"): float(case.attrib["time"]) for case in junit.iter("testcase")}
-        self.assertEqual([case.get("name") for case in junit.iter("testcase")], ["command", "scenario", "cluster", "twice"])
+        self.assertEqual([case.get("name") for case in junit.iter("testcase")], ["command", "scenario", "cluster", "no_requests", "twice"])
         self.assertEqual([case.get("name") for case in junit.findall(".//failure/..")], ["scenario", "twice"])
         self.assertTrue(0 < times["command"] <= report["duration"] + 0.001)
         self.assertEqual(float(junit[0].attrib["time"]), sum(times.values()))
