@@ -27,6 +27,7 @@ WRONG = [
     (2, "LoadsEachTime", "loaded the slot map 20 times"),
     (3, "NoAsking", "without ASKING"),
     (3, "AskingOnce", "without a new ASKING"),
+    (3, "AskingElsewhere", "on the same connection"),
     (3, "StoresAsk", "Do not store it in your slot map"),
     (3, "FailsOnTryagain", "After TRYAGAIN, pause"),
     (3, "SplitsMget", "split the MGET"),
@@ -35,6 +36,7 @@ WRONG = [
     (4, "NoPause", "Pause at least 20 ms"),
     (4, "NoTimeout", "Abandon a silent node"),
     (5, "RepeatsIncr", "the counter is now 44"),
+    (5, "RepeatsIncrAfterTimeout", "After a timeout, INCR may have been executed"),
     (5, "DeniesIncr", "The INCR took effect"),
     (5, "FailsOnRedirectedIncr", "A redirected INCR was not executed"),
 ]

@@ -84,6 +84,12 @@ class AskingOnce(NoAsking):
         self.has_asked = True
 
 
+class AskingElsewhere(NoAsking):
+    def send_asking(self, connection: Any) -> None:
+        super().send_asking(connection)
+        type(connection)(connection.socket.getpeername()).call("ASKING")
+
+
 class StoresAsk(Reference):
     def on_ask(self, slot: int, address: Address) -> None:
         self.owners[slot] = address
@@ -130,6 +136,11 @@ class NoTimeout(Reference):
 class RepeatsIncr(Reference):
     def may_repeat(self, words: list[str]) -> bool:
         return True
+
+
+class RepeatsIncrAfterTimeout(Reference):
+    def may_repeat(self, words: list[str]) -> bool:
+        return words[0] != "INCR" or isinstance(sys.exc_info()[1], TimeoutError)
 
 
 class DeniesIncr(Reference):
