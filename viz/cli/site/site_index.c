@@ -123,6 +123,7 @@ static void append_links(Text *out, const Site *site)
         {"free-play.html", "Free play", false, true},
         {"playground.html", "Write a scenario", false, true},
         {"#incidents", "Incidents", true, false},
+        {"client-assignment.html", "Programming assignment", true, false},
         {"exam.html", "Exam", true, false},
         {"guide.html", "Guide", true, false},
     };

@@ -63,9 +63,9 @@ export function renderManual(output: string, scenarios: Scenario[]): Record<stri
     files.push(basename(path));
     return basename(path);
   };
-  /** Returns the HTML of a link. A target outside the manual, such as source code, becomes plain text. */
+  /** Returns the HTML of a link. A target outside the manual and the assignment, such as source code, becomes plain text. */
   const linkTo = (path: string, anchor: string, text: string): string => {
-    if (!/^docs\/.*\.\w+$/.test(path) || !existsSync(path)) return text;
+    if (!/^(docs|scenarios\/assignment)\/.*\.\w+$/.test(path) || !existsSync(path)) return text;
     if (!path.endsWith(".md")) return `<a href="${copy(path)}">${text}</a>`;
     paths.add(path);
     return `<a href="${pageOf(path, scenarios)}${anchor}">${text}</a>`;
