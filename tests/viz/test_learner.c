@@ -415,6 +415,31 @@ static void going_back_from_a_linked_answer_earns_nothing(void)
     end();
 }
 
+static void playing_past_a_task_in_the_details_skips_it(void)
+{
+    static const char script[] =
+        CLUSTER "beat 'Start.' wait '1s' exercise { 'sum', question = 'How many?', answer = 42 }\n"
+                "beat 'Later.' wait '2s' beat 'It is 42.' wait '2s'\n";
+    for (int plays = 0; plays < 2; plays++) {
+        restart(script, 1);
+
+        lesson_open_run(app);
+        frame(&bench);
+        CU_ASSERT(run_is_shown(app) && draws(WARNING));
+        if (plays) run_complete(app);
+        if (plays) run_seek(app, 4 * SIM_SEC);
+        frame(&bench);
+        restart(script, 1);
+        type(&bench, "42");
+        press(&bench, KEY_RETURN);
+        turn_complete(app);
+        frame(&bench);
+
+        CU_ASSERT(card_says(plays ? "0 of 1 " : "1 of 1 "));
+        end();
+    }
+}
+
 static void asking_again_keeps_the_first_answer(void)
 {
     restart(LESSON, 0);
@@ -686,6 +711,7 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, the_end_card_is_free_but_the_way_back_warns);
     CU_ADD_TEST(suite, opening_a_link_costs_nothing);
     CU_ADD_TEST(suite, going_back_from_a_linked_answer_earns_nothing);
+    CU_ADD_TEST(suite, playing_past_a_task_in_the_details_skips_it);
     CU_ADD_TEST(suite, asking_again_keeps_the_first_answer);
     CU_ADD_TEST(suite, other_editions_and_seeds_keep_their_own_work);
     CU_ADD_TEST(suite, work_outlives_an_edit_that_keeps_the_questions);

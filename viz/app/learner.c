@@ -2,6 +2,7 @@
 #include "viz/app/learner_state.h"
 
 #include "sim/trace/record.h"
+#include "viz/screens/lesson/control/look_ahead.h"
 #include "viz/screens/run/control/lab.h"
 
 /* The answer to a skipped question counts as revealed once the animation after the question has run this long. */
@@ -211,6 +212,9 @@ void learner_update(App *app)
     Learner *self = app->learner;
     if (app->branches) return;
     record_outcome(app);
+    if (self->store.save && run_is_shown(app) && app->lesson.has_shown_beat &&
+        is_unchanged_lesson(app))
+        look_ahead_follow_run(app);
     learner_record_actions(app);
     if (is_at_end_card(app) || app->lesson.has_reached_end ||
         (self->store.save && self->record.entries.count > 0))

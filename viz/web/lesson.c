@@ -25,10 +25,6 @@ EXPORT uint32_t page_beat(void)
     return app_shows(app, &lesson_screen_kind) || is_live ? lesson_position(app) + 1 : 0;
 }
 
-/* Whether the page is handling a click, as on the progress bar, rather than an address. */
-EM_JS(bool, js_is_click, (void),
-      { return Boolean(globalThis.event && globalThis.event.type == "pointerup"); });
-
 /* Shows a lesson's beat (from 1) or its closing page; its last beat if the number is too large, except for
  * BEAT_LAST. A run without beats opens on the run screen instead, at that step. Returns the number of the lesson's
  * beats that are known so far, or 0 if a warning about looking ahead is shown instead. */
@@ -37,9 +33,7 @@ EXPORT uint32_t page_show_beat(uint32_t beat)
     App *app = web_app();
     const LessonScreen *screen = &app->lesson.screen;
     if (beat == BEAT_LAST && (!lesson_is_available(app) || lab_is_available(app))) beat = 1;
-    if (app_shows(app, &lesson_screen_kind) && !app->lab && js_is_click()) {
-        look_ahead_move(app, beat - 1);
-    } else if (!lesson_show(app, beat - 1)) {
+    if (!lesson_show(app, beat - 1)) {
         if (!run_is_shown(app)) app_present(app, 0);
         if (page_beat() == 0 && beat > 1) run_go_to(app, beat - 1, true);
         else if (page_beat() == 0) run_play_step(app, 0);
@@ -49,6 +43,14 @@ EXPORT uint32_t page_show_beat(uint32_t beat)
     }
     web_restart_clock();
     return screen->warning.chars[0] ? 0 : screen->beats.count;
+}
+
+/* Like page_show_beat, but for a click on the progress bar, which is a move of the learner and no link. */
+EXPORT void page_choose_beat(uint32_t beat)
+{
+    App *app = web_app();
+    if (!app_shows(app, &lesson_screen_kind) || app->lab) page_show_beat(beat);
+    else if (look_ahead_move(app, beat - 1)) web_restart_clock();
 }
 
 EXPORT bool page_hides_messages(void)

@@ -95,7 +95,7 @@ export class LessonView {
       [this.setup.root, this.headerButtons.root, this.skip.root],
       [this.workTools.root, this.terminal.menuRow, ...tools],
       session.index,
-      (beat) => session.showBeat(beat),
+      (beat) => slotscope._page_choose_beat(beat),
       () => slotscope._page_control_motion(),
     );
     this.figure = new Figure(slotscope, (host) => this.terminal.takeNode(host) || slotscope._page_select_host(host));

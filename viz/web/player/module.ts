@@ -28,6 +28,7 @@ export interface Slotscope {
   _page_explain(): number;
   _page_beat(): number;
   _page_show_beat(beat: number): number;
+  _page_choose_beat(beat: number): void;
   _page_set_still(isStill: number): void;
   _page_hide_numbers(): void;
   _page_set_course(nextTitle: number, hasPrevious: number): void;

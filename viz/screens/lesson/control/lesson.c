@@ -237,7 +237,7 @@ void lesson_open_run(App *app)
     const LessonScreen *screen = &app->lesson.screen;
     learner_act(app, CARD_CLOSE);
     if (lab_is_shown(app)) return;
-    app->lesson.screen.warning.chars[0] = '\0';
+    look_ahead_leave_for_run(app);
     array_clear(&app->answers);
     for (uint32_t i = 0; i < screen->predictions.count; i++) {
         const Prediction *prediction = &screen->predictions.items[i];

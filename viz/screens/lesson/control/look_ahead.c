@@ -169,3 +169,25 @@ void look_ahead_update(App *app)
         !is_open(app, player->warned_question))
         player->screen.warning.chars[0] = '\0';
 }
+
+/* --- the run screen, which can play on from the lesson's beat --- */
+
+void look_ahead_leave_for_run(App *app)
+{
+    LessonScreen *screen = &app->lesson.screen;
+    screen->warning.chars[0] = '\0';
+    if (app->learner->store.save && lesson_screen_has_turn(screen) && is_open(app, screen->beat))
+        learner_notify(app->learner, "If you play on from here, the open task counts as skipped.");
+}
+
+void look_ahead_follow_run(App *app)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    for (uint32_t i = screen->beat; lesson_find_beat(app, i) == i && i < screen->beats.count &&
+                                    screen->beats.items[i].begin.time < app->model.time;
+         i++) {
+        if (screen->beats.items[i].kind != BEAT_TURN || !is_open(app, i)) continue;
+        learner_add(app, reveal_entry(app, i));
+        learner_notify(app->learner, "You have played past a task, so it counts as skipped.");
+    }
+}

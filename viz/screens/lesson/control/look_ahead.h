@@ -19,4 +19,9 @@ void look_ahead_follow_link(App *app, uint32_t beat);
 /* Call before a frame: removes the warning once its question has been answered. */
 void look_ahead_update(App *app);
 
+/* Call the first when the run screen replaces the lesson, and the second while it shows that lesson's run. A task
+ * counts as skipped once the run has played past it. */
+void look_ahead_leave_for_run(App *app);
+void look_ahead_follow_run(App *app);
+
 #endif
