@@ -307,6 +307,14 @@ static void tries_stay_on_a_fixed_scale(void)
     for (uint32_t i = 0; i < screen->turn.curve.objects.count; i++)
         segments += strcmp(screen->turn.curve.objects.items[i].name, "segment") == 0;
     CU_ASSERT_EQUAL(segments, 4); /* of six: both curves cross their goals between 2 and 8 */
+    Text description = {0};
+    description_write(&lesson_screen_still(screen)->description, " ", &description);
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&description),
+                                  "\"Up\" for each try (goal: at least 60). With 0 it is 0,"));
+    CU_ASSERT_PTR_NOT_NULL(
+        strstr(text_chars(&description),
+               "With 2 it is 20, which misses the goal. With 8 it is 80, which meets the goal."));
+    text_deinit(&description);
     bench_close(&bench);
 }
 

@@ -14,7 +14,7 @@ struct LessonFigures {
     Beats beats;
     Diagram still;
     uint64_t narrated; /* the last record that the narrator has got */
-    uint64_t figure;   /* the FIGURE record of the last description */
+    FigureKind kind;   /* of the figure that was described last */
     Text described;    /* the sentences of that description, each between two line feeds */
 };
 
@@ -65,19 +65,18 @@ static void append_new_sentences(const Text *description, const Text *earlier, T
     text_deinit(&line);
 }
 
-/* The narrator prints the rows of an evidence figure itself. */
-static bool is_evidence(const LessonFigures *self, const Beat *beat)
+static FigureKind kind_of(const LessonFigures *self, const Beat *beat)
 {
-    TraceRecord record;
-    if (beat->figure == 0) return false;
-    trace_get(self->trace, beat->figure, &record);
-    return record.u.FIGURE.kind == FIGURE_EVIDENCE;
+    TraceRecord record = {.u.FIGURE.kind = FIGURE_CLUSTER};
+    if (beat->figure > 0) trace_get(self->trace, beat->figure, &record);
+    return record.u.FIGURE.kind;
 }
 
 static void print_description(LessonFigures *self, Shot shot)
 {
     const Beat *beat = &self->beats.items[shot.beat];
-    if (is_evidence(self, beat)) return;
+    FigureKind kind = kind_of(self, beat);
+    if (kind == FIGURE_EVIDENCE) return; /* the narrator prints its rows */
     TextMetrics metrics = draw_metrics_plain();
     MotionSource source = {&self->model, &self->index,        &self->beats,
                            &metrics,     .area = FIGURE_AREA, .beat_area = FIGURE_AREA};
@@ -85,12 +84,16 @@ static void print_description(LessonFigures *self, Shot shot)
     motion_still(&self->still, &source, shot, shot.is_open ? beat->begin : beat->end);
     description_write(&self->still.description, "\n", &sentences);
     text_append(&description, "\n%s\n", text_chars(&sentences));
-    if (beat->figure != self->figure) text_clear(&self->described);
+    /* Two outcomes side by side share sentences, and each needs all of its own. */
+    bool is_same =
+        kind == self->kind &&
+        (kind != FIGURE_BRANCHES || strcmp(description.chars, text_chars(&self->described)) == 0);
+    if (!is_same) text_clear(&self->described);
     append_new_sentences(&description, &self->described, &added);
     if (added.size > 0) narrator_print_figure(self->narrator, added.chars);
     text_deinit(&self->described);
     self->described = description;
-    self->figure = beat->figure;
+    self->kind = kind;
     text_deinit(&sentences);
     text_deinit(&added);
 }

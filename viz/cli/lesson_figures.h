@@ -1,7 +1,7 @@
 /* lesson_figures.h -- A LessonFigures adds the descriptions of a lesson's figures to its text in the terminal.
  *
- * It says only what is new since the previous beat. The texts of the trace must stay valid while it is read, so a
- * running script needs a pager (cli_open_narrated). */
+ * It says only what is new since the previous beat, if that had the same kind of figure. The texts of the
+ * trace must stay valid while it is read, so a running script needs a pager (cli_open_narrated). */
 #ifndef CLI_LESSON_FIGURES_H
 #define CLI_LESSON_FIGURES_H
 

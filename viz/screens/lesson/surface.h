@@ -20,8 +20,7 @@ typedef struct Surface {
     const Diagram *stage;       /* on the run screen, the figure whose symbols those repeat */
     bool is_export; /* the frame is a slide or part of a film, without buttons or input */
     Rect bare_area; /* in a browser, which draws the texts itself, the figure's area; else empty */
-    float
-        enlargement; /* of the main text, at the figure's expense: 0.5 makes it half as large again */
+    float enlargement; /* of the main text: 0.5 makes it half as large again */
     Banner banner;
 
     Diagram page; /* everything except the figure */

@@ -223,6 +223,32 @@ static void join_tries(const Plot *plot)
     }
 }
 
+static void describe_measure(const Plot *plot)
+{
+    const Turn *knob = &plot->turn->turn;
+    const TurnMeasure *measure = &knob->measures[plot->measure];
+    Description *description = &plot->diagram->description;
+    bool has_goal = measure->relation.size > 0;
+    Text title = {0};
+    markup_plain(measure->title, &title);
+    description_add_text(description, TOPIC_EVENTS, "A chart plots \"%s\" for each try%s%s%s.",
+                         text_chars(&title), has_goal ? " (" : "",
+                         has_goal ? goal_text(measure).chars : "", has_goal ? ")" : "");
+    text_deinit(&title);
+    if (plot->turn->tried.count == 0)
+        description_add_text(description, TOPIC_VERDICT, "There is no try yet.");
+    for (uint32_t i = 0; i < plot->turn->tried.count; i++) {
+        const TriedStop *tried = &plot->turn->tried.items[i];
+        MeasuredValue value = tried->values[plot->measure];
+        description_add_text(description, TOPIC_EVENTS, "With %s it is %s%s.",
+                             figure_text(knob->choices.items[tried->stop].label).chars,
+                             value_text(measure, units(value.number)).chars,
+                             !has_goal          ? ""
+                             : value.meets_goal ? ", which meets the goal"
+                                                : ", which misses the goal");
+    }
+}
+
 static void draw_measure(Plot *plot, Rect area)
 {
     Diagram *diagram = plot->diagram;
@@ -330,6 +356,7 @@ void curve_draw(LessonScreen *screen)
         rect_take_left(&room, SCALE_WIDTH);
         rect_take_top(&room, HEADROOM + 12);
         draw_measure(&plot, room);
+        describe_measure(&plot);
     }
     track.y -= 24;
     if (is_bare) label_stops(diagram, turn, track); /* the browser draws the slider itself */
