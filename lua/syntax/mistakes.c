@@ -12,10 +12,10 @@
  * number. tests/e2e/cli/lua_warnings.py compares both tables with lua/api/slotscope.d.lua. */
 static const char *const functions[PARAMETERS_MAX + 1] = {
     [0] = " bus_bytes now ",
-    [1] = " about backstage branch challenge client cluster delay_message drop_message "
+    [1] = " backstage branch challenge client cluster delay_message drop_message "
           "drop_reply duration exercise fault figure find goal hash_of heal knob nemesis node "
           "pace predict profile real_clients replay reseed slot_of takeaway wait ",
-    [2] = " ask at every invariant on publish report setting terminal wait_until ",
+    [2] = " about ask at every invariant on publish report setting terminal wait_until ",
     [3] = " link zone_link ",
 };
 static const char *const methods[PARAMETERS_MAX + 1] = {

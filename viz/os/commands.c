@@ -52,7 +52,7 @@
                       "slots, requests, timeline")
 #define APPEARANCE \
     OPTION(SIZE, TEXT, "--size", "WxH", "the size in pixels", .fallback = "1920x1080"), \
-    OPTION(SCALE, TEXT, "--scale", "F", "text scale, from 0.5 to 4; the sentences of a lesson or run: 1 to 1.5"), \
+    OPTION(SCALE, TEXT, "--scale", "F", "text scale, 0.5 to 4; of a lesson or run, 1 to 1.5"), \
     OPTION(THEME, CHOICE, "--theme", "NAME", "colours", .choices = "dark, light, contrast")
 #define SUBJECT \
     OPTION(CLIENT, TEXT, "--client", "NAME", "plot only this client"), \
