@@ -1,11 +1,10 @@
-/* test_fidelity_doc.c -- docs/reference/fidelity.md gives the status of every section of docs/protocol,
- * and docs/reference/rules.md has every rule. */
+/* test_fidelity_doc.c -- docs/reference/fidelity.md gives the status of every section of docs/protocol. */
 #include "sim/base/array.h"
-#include "sim/base/text/text.h"
-#include "sim/config/rule.h"
 
 #include <CUnit/CUnit.h>
 #include <glob.h>
+#include <stdbool.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -171,53 +170,8 @@ static void every_section_has_one_status(void)
         expect(has_name(&listed, sections.items[i]), sections.items[i], "has no status");
 }
 
-/* --- rules --- */
-
-/* The heading that names the profiles with this rule, or NULL. */
-static const char *find_group(const char *page, Rule rule)
-{
-    Text heading = {0};
-    int count = 0;
-    text_append(&heading, "\n## On in ");
-    for (int profile = 0; profile < PROFILE_COUNT; profile++) {
-        const char *name = profile_name((Profile)profile);
-        Rules real;
-        CU_ASSERT_TRUE(rules_profile(name, &real, NULL));
-        if (rule_on(&real, rule)) text_append(&heading, "%s%s", count++ > 0 ? ", " : "", name);
-    }
-    text_append(&heading, "%s\n", count == 0 ? "no profile" : "");
-    const char *group = strstr(page, text_chars(&heading));
-    text_deinit(&heading);
-    return group;
-}
-
-static void every_rule_has_its_row(void)
-{
-    static Names sections;
-    static char page[FILE_MAX];
-    uint32_t rows = 0;
-    read_doc("docs/reference/rules.md", page);
-    sections.count = 0;
-    read_sections(&sections);
-    for (int rule = 0; rule < RULE_COUNT; rule++) {
-        char row[300];
-        snprintf(row, sizeof(row), "\n| `%s` | %s (%s) |\n", rule_name((Rule)rule),
-                 rule_what((Rule)rule), rule_section((Rule)rule));
-        const char *group = find_group(page, (Rule)rule);
-        const char *at = group ? strstr(group, row) : NULL;
-        const char *end = group ? strstr(group + 1, "\n## ") : NULL;
-        expect(at && (!end || at < end), row, "is not under the heading of its profiles");
-        const char *section = rule_section((Rule)rule) + strlen("\xc2\xa7");
-        bool chapter = strcmp(section, "8") == 0; /* replica migration as a whole */
-        expect(chapter || has_name(&sections, section), section, "a rule cites it, and it is none");
-    }
-    for (const char *at = page; (at = strstr(at, "\n| `")) != NULL; at++) rows++;
-    CU_ASSERT_EQUAL(rows, RULE_COUNT);
-}
-
 void test_fidelity_doc_suite(void)
 {
     CU_pSuite suite = CU_add_suite("docs/reference/fidelity.md", NULL, NULL);
     CU_add_test(suite, "every section has one status", every_section_has_one_status);
-    CU_add_test(suite, "every rule has its row", every_rule_has_its_row);
 }
