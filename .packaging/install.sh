@@ -61,10 +61,10 @@ put() {
     echo "$3" >>"$work/list"
 }
 
-# A page speaks of the program as it is called here.
+# A page speaks of the program as it is called here, and links to the installed scenarios.
 # shellcheck disable=SC2016
 put_page() {
-    sed 's|build/slotscope|slotscope|g' "docs/$1" >"$work/page"
+    sed 's|build/slotscope|slotscope|g; s|](../../scenarios/|](../../../slotscope/scenarios/|g' "docs/$1" >"$work/page"
     put 644 "$work/page" "share/doc/slotscope/$1"
 }
 
