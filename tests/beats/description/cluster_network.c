@@ -66,14 +66,12 @@ static bool is_known(const TraceState *state, const uint64_t *knowers, uint32_t 
     return false;
 }
 
-/* Counts the nodes of a side that belong to the cluster of `member`. A lesson may run other clusters beside it. */
-static uint32_t count_members(const TraceState *state, const uint64_t *side, uint32_t member)
+/* A lesson may run other clusters beside the one that it shows. */
+static uint32_t count_drawn(const Sentence *sentence, const uint64_t *side)
 {
-    uint64_t knower[BITSET_WORDS_HOSTS] = {0};
     uint32_t count = 0;
-    bitset_add(knower, member);
-    for (uint32_t i = 0; i < state->hosts.count; i++)
-        count += bitset_has(side, i) && is_known(state, knower, i);
+    for (uint32_t i = 0; i < sentence->state->hosts.count; i++)
+        count += bitset_has(side, i) && is_drawn(sentence, i);
     return count;
 }
 
@@ -88,12 +86,7 @@ bool is_side(const Sentence *sentence)
     for (uint32_t i = 0; i < state->hosts.count && !has_node; i++) {
         if (!is_server(state, i) || !bitset_has(hosts, i) || bitset_has(seen, i)) continue;
         uint32_t size = find_side(state, (HostId)i, side);
-        if (is_count && size == count) return true;
-        for (uint32_t k = 0; is_count && k < state->hosts.count; k++) {
-            if (bitset_has(side, k) && is_drawn(sentence, k) &&
-                count_members(state, side, k) == count)
-                return true;
-        }
+        if (is_count && (size == count || count_drawn(sentence, side) == count)) return true;
         for (uint32_t k = 0; k < BITSET_WORDS_HOSTS; k++) seen[k] |= side[k];
         has_node = !is_count;
     }
