@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the programs of the Debian package with profile-guided and link-time optimisation (docs/internals/performance.md).
+# Builds the programs of the Debian package with profile-guided and link-time optimisation (docs/internals/hacking.md).
 #   .packaging/profiled_build.sh FOLDER      MAKE and CC name the tools
 # gcc finds a file's profile by the name of its object, so the instrumented build and the final one use the same folder.
 set -eu

@@ -2,7 +2,7 @@
 #
 # Starting the compiler and reading the headers take as long as compiling a file without optimisation. So units.awk groups
 # the sources into units, which are compiled as one file each. It runs after every change, so a new file needs no entry.
-# hot.txt lists the files in which runs spend their time (docs/internals/performance.md); only these get -O2.
+# hot.txt lists the files in which runs spend their time (docs/internals/hacking.md); only these get -O2.
 # OPTIMIZE=full uses neither the units nor the list.
 HOT_LIST := .packaging/hot.txt
 HOT_SRC := $(shell cat $(HOT_LIST))

@@ -1,5 +1,5 @@
 /* arithmetic.h -- This module replaces Lua's inexact mathematical functions by ones that give the same bits on every
- * machine, so that a scenario is deterministic (docs/internals/determinism.md). */
+ * machine, so that a scenario is deterministic (docs/internals/architecture.md). */
 #ifndef HOST_ARITHMETIC_H
 #define HOST_ARITHMETIC_H
 

@@ -2,7 +2,7 @@
  * inputs take this form, so that a run can be replayed.
  *
  * A Command is stamped with virtual time and the number of events run before it, and kept in the
- * trace: config + seed + commands = the run (docs/internals/determinism.md). */
+ * trace: config + seed + commands = the run (docs/internals/architecture.md). */
 #ifndef WORLD_COMMAND_H
 #define WORLD_COMMAND_H
 

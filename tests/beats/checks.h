@@ -1,4 +1,4 @@
-/* checks.h -- These functions check that the frames of a lesson are legible and true (docs/internals/figures.md#tests).
+/* checks.h -- These functions check that the frames of a lesson are legible and true (docs/internals/testing.md).
  * They use the real fonts, so they are a program of their own: build/beats. */
 #ifndef BEATS_CHECKS_H
 #define BEATS_CHECKS_H

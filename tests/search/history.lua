@@ -1,4 +1,4 @@
--- One history of the protocol search (docs/internals/search.md). Every write reaches the disk before its reply, so that a restart
+-- One history of the protocol search (docs/internals/testing.md). Every write reaches the disk before its reply, so that a restart
 -- is no reason to lose it.
 local c = cluster { primaries = 3, replicas = setting("replicas", 1), node_timeout = "1s", formed = true,
   appendonly = true, appendfsync = "always", repl_diskless_sync_delay = 0 }

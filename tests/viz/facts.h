@@ -1,7 +1,7 @@
 /* facts.h -- This module works out what is true at a moment of a run, from the trace's state and records alone.
  * test_claims.c checks the sentences of the view against it, so nothing here uses viz/model.
  *
- * The terms are those of docs/internals/model.md. A process "lives" if it runs or is frozen. */
+ * The terms are those of viz/model/model.h. A process "lives" if it runs or is frozen. */
 #ifndef TESTS_FACTS_H
 #define TESTS_FACTS_H
 

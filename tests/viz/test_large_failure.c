@@ -1,4 +1,4 @@
-/* test_large_failure.c -- the work of a frame stays bounded in a mass failure (docs/internals/view.md §8, §10). */
+/* test_large_failure.c -- the work of a frame stays bounded in a mass failure. */
 #include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 

@@ -1,5 +1,5 @@
 /* test_real_clients.c -- programs outside the simulator in the side panel, and what a person can do to a run that has
- * such clients (docs/internals/view.md). */
+ * such clients. */
 #include "sim/trace/record.h"
 #include "tests/viz/app_bench.h"
 #include "tests/viz/draw_expect.h"

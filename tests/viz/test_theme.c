@@ -132,7 +132,7 @@ static void theme_letters_can_be_read_on_every_shard(void)
     }
 }
 
-/* Hue is never the only carrier, but a class looks at it first (docs/internals/view.md §2): up to four shards
+/* Hue is never the only carrier, but a class looks at it first: up to four shards
  * are as far apart as blue and green in grey, all six can still be told apart. */
 static void theme_shards_can_be_told_apart_by_every_eye(void)
 {

@@ -16,7 +16,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define FULL_WIDTH   1600 /* logical px from which the full form is shown (view tokens §5) */
+#define FULL_WIDTH   1600 /* logical px from which the full form is shown */
 #define FULL_HEIGHT  900
 #define USUAL_WIDTH  1920 /* the size that the full form is drawn for */
 #define USUAL_HEIGHT 1080

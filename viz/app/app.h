@@ -103,7 +103,7 @@ int app_work(void *app, Shell *shell); /* the ScreenKind.work of the App's scree
 /* The smallest layout of two branches, a sweep or a drill, in logical pixels. A smaller window shows only a part. */
 #define LAYOUT_WIDTH_MIN  420
 #define LAYOUT_HEIGHT_MIN 260
-/* Returns a window's default UI scale: 1 for 1920 x 1080, 2 for 3840 x 2160, 1.5 for 1280 x 720 (view tokens §5). */
+/* Returns a window's default UI scale: 1 for 1920 x 1080, 2 for 3840 x 2160, 1.5 for 1280 x 720. */
 float app_natural_scale(int width, int height);
 /* These three drive the App's shell without a window: for exports, pages and tests. The size is in device pixels. */
 void app_resize(App *app, int width, int height, float scale);

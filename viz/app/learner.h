@@ -1,5 +1,5 @@
 /* learner.h -- This module records the learner's answers and actions in a run, so that they can be scored, handed in
- * and restored in a later session (docs/internals/view.md §27).
+ * and restored in a later session.
  *
  * Work is always recorded, for the end card. It is loaded and saved only after learner_attach, which exports never
  * call. */

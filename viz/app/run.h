@@ -1,5 +1,4 @@
-/* run.h -- This module plays a run on the run screen, and carries out what the user does to it
- * (docs/internals/view.md).
+/* run.h -- This module plays a run on the run screen, and carries out what the user does to it.
  *
  * A scripted run is simulated and read a little ahead of the moment that is shown, between frames, and is played as a
  * sequence of episodes. An endless run, such as free play, is simulated only while its present is shown. In both, a

@@ -3,7 +3,7 @@
  *
  * Coordinates are logical px, with the origin at the top left and y downwards. They are floats, which the view may use
  * but the simulation may not. The painter multiplies them by the UI scale and snaps hairlines to pixels. Items are
- * painted in list order. There are only flat fills and alpha: no blur, shadow or gradient (view tokens §4). */
+ * painted in list order. There are only flat fills and alpha: no blur, shadow or gradient. */
 #ifndef DRAW_DRAW_H
 #define DRAW_DRAW_H
 
@@ -52,7 +52,7 @@ typedef struct Stroke {
     bool round_caps;
 } Stroke;
 
-/* Fill patterns in screen space (view.md §7). DrawItem.period is their spacing, .weight their thickness, in px. */
+/* Fill patterns in screen space. DrawItem.period is their spacing, .weight their thickness, in px. */
 typedef enum Pattern {
     PATTERN_NONE,
     PATTERN_HATCH,        /* lines at 45 degrees */

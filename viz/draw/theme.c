@@ -1,4 +1,4 @@
-/* theme.c -- the three palettes (view tokens §2), as tables. */
+/* theme.c -- the three palettes, as tables. */
 #include "viz/draw/theme.h"
 
 #include "sim/base/assert.h"

@@ -1,4 +1,4 @@
-/* theme.h -- A Theme names the colours of the view (view tokens §2). Drawing code uses these names, so that it works
+/* theme.h -- A Theme names the colours of the view. Drawing code uses these names, so that it works
  * with the dark, the light and the high-contrast theme. */
 #ifndef DRAW_THEME_H
 #define DRAW_THEME_H
@@ -20,7 +20,7 @@ typedef struct Theme {
     Color hull1;
     Color shard[SHARD_HUES], shard_ink[SHARD_HUES];
     Color neutral[NEUTRAL_TINTS];
-    /* The colours to mix with for emphasis (`white`) and for dimming (`black`); see view tokens §2 and §7. They are
+    /* The colours to mix with for emphasis (`white`) and for dimming (`black`). They are
      * swapped in the light theme, where `white` is #15181C and `black` is #FFFFFF. */
     Color white, black;
 } Theme;

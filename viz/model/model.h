@@ -1,5 +1,5 @@
 /* model.h -- A Model is the state of the cluster at one moment of a trace, with what the view derives from it: islands,
- * factions, contested slots, elections and deadlines (docs/internals/model.md defines these terms).
+ * factions, contested slots, elections and deadlines.
  *
  * A Model is a pure function of (trace, time). It keeps the last state, so playing forward applies only the new
  * records; seeking backwards gives the same result (tests/viz/test_scrub.c). The trace may grow meanwhile, but after
@@ -227,7 +227,7 @@ typedef struct Model {
     ARRAY_OF(HostModel) hosts;          /* by HostId */
     ARRAY_OF(OpenSlotModel) open_slots; /* MIGRATING or IMPORTING on any node; sorted by slot */
     uint16_t owner_shard[SLOT_COUNT];   /* the shard of each slot's owner, or SHARD_NONE */
-    /* Each slot's owner, running or not: the host whose claim counts (docs/internals/model.md), or HOST_NONE. */
+    /* Each slot's owner, running or not: the host whose claim counts, or HOST_NONE. */
     HostId holder_host[SLOT_COUNT];
     HostId owner_host[SLOT_COUNT]; /* the host that would accept a write now, or HOST_NONE */
     /* A second host that would accept a write (the slot is contested), or HOST_NONE. */

@@ -1,5 +1,4 @@
-/* branches.h -- This module finds the two periods of a run ("branches") that a lesson shows side by side
- * (docs/internals/figures.md#branches).
+/* branches.h -- This module finds the two periods of a run ("branches") that a lesson shows side by side.
  *
  * A FIGURE record of the kind "branches" either ends one branch or shows two. It repeats the options of the
  * current figure. */

@@ -1,5 +1,5 @@
 /* decisive.h -- A DecisiveIndex lists the messages of a run that change a flag, a vote, a role or an owner, and the
- * periods in which playback slows so that their flight can be followed (docs/internals/view.md).
+ * periods in which playback slows so that their flight can be followed.
  *
  * Most are decisive by their type. A heartbeat is known to be so only when its receiver has acted on it, and only in a
  * trace of level 2. */

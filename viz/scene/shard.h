@@ -1,6 +1,6 @@
 /* shard.h -- A ShardPalette gives each shard its name and colour, so that the stage, the slot map and the lists agree.
  *
- * Up to six shards have a hue each (view tokens §2). More are all blue, except that faulty and selected shards
+ * Up to six shards have a hue each. More are all blue, except that faulty and selected shards
  * ("pinned") are sky blue. During a shard-by-shard operation, only the current shard and faulty ones have hues. Shards
  * are named by letters, or by numbers if there are more than 26. */
 #ifndef SCENE_SHARD_H

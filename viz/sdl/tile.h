@@ -1,4 +1,4 @@
-/* tile.h -- A TileSet paints textures by repeating small cached pictures (view tokens §7).
+/* tile.h -- A TileSet paints textures by repeating small cached pictures.
  *
  * A tile is rendered once per (pattern, period, weight, colour) at the current scale. It holds a whole number of
  * periods, for which the period is adjusted by less than 2%. Tiles are aligned to the corner of the screen, so that

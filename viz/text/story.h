@@ -1,4 +1,4 @@
-/* story.h -- A StoryPrinter prints a run without beats as a few episodes (docs/internals/episodes.md) between the
+/* story.h -- A StoryPrinter prints a run without beats as a few episodes between the
  * script's own narration, instead of listing every event. */
 #ifndef TEXT_STORY_H
 #define TEXT_STORY_H

@@ -1,5 +1,5 @@
 /* control.h -- These functions draw the small widgets that the panels share: buttons, segmented controls, tabs, chips,
- * pills and badges. Corner radii follow view tokens §4: 7 for buttons, half the height for pills, 3 for chips. */
+ * pills and badges. Corner radii are 7 for buttons, half the height for pills, 3 for chips. */
 #ifndef UI_CONTROL_H
 #define UI_CONTROL_H
 

@@ -28,7 +28,7 @@ float label_middle(const Ui *ui, Rect rect, TypeRole role);
 void label_in(const Ui *ui, Rect rect, TextAlign align, float padding, TypeRole role, Color color,
               const char *chars);
 
-/* The distances in px from the baseline of a label to that of the value below it (view tokens §3), as the `gap` of
+/* The distances in px from the baseline of a label to that of the value below it, as the `gap` of
  * label_pair. That function draws both, with `at` on the label's baseline, and returns the larger of their widths. */
 #define LABEL_GAP_HEADER    21.0f
 #define LABEL_GAP_INSPECTOR 19.0f

@@ -1,4 +1,4 @@
-/* type.c -- the table of view tokens §3. */
+/* type.c -- the table of text roles. */
 #include "viz/ui/type.h"
 
 #include "sim/base/assert.h"

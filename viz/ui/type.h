@@ -1,4 +1,4 @@
-/* type.h -- This module gives each role of text its font face, size and line height (view tokens §3). Drawing code
+/* type.h -- This module gives each role of text its font face, size and line height. Drawing code
  * names a role and never a size, so that all text can adapt to a projector.
  *
  * The projector has its own table of sizes, which are not the desktop's times 1.5. All sizes are logical px. label.h

@@ -1,5 +1,5 @@
 -- This module names the cause of a violated guarantee, such as a lost key. It uses only evidence from the history of the slot, key or node concerned.
--- docs/internals/search.md describes each cause.
+-- tests/search/causes.txt describes each cause.
 local core = require "core"
 local tables = require "base.tables"
 local registry = require "hosts.registry"

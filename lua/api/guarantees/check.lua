@@ -1,5 +1,5 @@
 -- cluster:guarantees(): after its faults, a cluster must converge, serve every slot, and keep every key that WAIT has confirmed
--- (docs/internals/search.md).
+-- (docs/internals/testing.md).
 local core = require "core"
 local duration, errors, object = require "base.duration", require "base.errors", require "base.object"
 local tables = require "base.tables"

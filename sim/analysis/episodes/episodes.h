@@ -1,5 +1,5 @@
-/* episodes.h -- This module summarizes a run as a short list of episodes with captions, derived from its facts
- * (docs/internals/episodes.md). The window, the slides and the terminal all show this list. Sentences use the markup of
+/* episodes.h -- This module summarizes a run as a short list of episodes with captions, derived from its facts.
+ * The window, the slides and the terminal all show this list. Sentences use the markup of
  * narration: *n1* is a host, and **text** is emphasized. */
 #ifndef ANALYSIS_EPISODES_EPISODES_H
 #define ANALYSIS_EPISODES_EPISODES_H

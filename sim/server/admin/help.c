@@ -1,7 +1,7 @@
 /* help.c -- <container> HELP: a heading, the forms, each with a line about it, a closing
  * (redis-server 7.0: addReplyHelp).
  *
- * Simplified: the lines about a form are ours (docs/reference/fidelity.md, §11). */
+ * Simplified: the lines about a form are ours. */
 #include "sim/server/server_internal.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-/* equal.c -- compares two states and names the first difference (docs/internals/determinism.md).
+/* equal.c -- compares two states and names the first difference (docs/internals/architecture.md).
  *
  * One line a field; the functions stop at the first that differs. `Compare` says where we are. */
 #include "sim/trace/state/state.h"

@@ -1,6 +1,6 @@
 /* keyframe.c -- the truth as a TraceState, made from the processes themselves and never from the
  * records, so that comparing it with the fold of the records is a check of both
- * (docs/internals/determinism.md). */
+ * (docs/internals/architecture.md). */
 #include "sim/cluster/failure.h"
 #include "sim/cluster/table/peers.h"
 #include "sim/world/query/details.h"

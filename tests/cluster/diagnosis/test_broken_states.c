@@ -1,5 +1,5 @@
 /* test_broken_states.c -- checks the diagnosis against the simulator, on random broken states
- * (docs/internals/verification.md).
+ * (docs/reference/fidelity.md).
  *
  *   BROKEN_STATES=2000 build/tests test_broken_states     so many states
  *   BROKEN_FIRST=17 BROKEN_STATES=1 ...                   one state, with its scenario and diagnosis */

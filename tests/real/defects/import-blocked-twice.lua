@@ -1,4 +1,4 @@
--- Redis 8.6: docs/internals/search.md#causes
+-- Redis 8.6: tests/search/causes.txt
 title "An importing node hears of two failovers in the wrong order"
 
 local KEY = "{06S}order" -- in slot 0

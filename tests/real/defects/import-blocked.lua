@@ -1,4 +1,4 @@
--- Redis 7.0: docs/internals/search.md#causes
+-- Redis 7.0: tests/search/causes.txt
 title "An importing node ignores the successor of its source"
 
 local KEY = "{06S}order" -- in slot 0

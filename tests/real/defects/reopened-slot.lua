@@ -1,4 +1,4 @@
--- Redis 7.0: docs/internals/search.md#causes
+-- Redis 7.0: tests/search/causes.txt
 title "A restart with old copies of migrated keys reopens their slot"
 
 local KEY, SLOT = "{b}1", 3300

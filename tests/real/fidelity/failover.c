@@ -51,7 +51,7 @@ void fidelity_failover(FidelityReport *report, const char *file, uint32_t seeds)
                    .has_quick_ack = strstr(file, "quickack") != NULL};
     bool is_valkey = trial.series.is_valkey;
     /* The one exception. Its twin without delayed ACK measures the same time, 94 ms later, and is tested in full
-     * (docs/internals/verification.md). */
+     * (docs/reference/fidelity.md). */
     bool is_exception = strcmp(file, "valkey9/failover_kill_3x1_nt2000") == 0;
     Verdict suspicion = is_exception ? VERDICT_MEDIAN : VERDICT_TIMES;
     const Figure figures[] = {

@@ -1,5 +1,5 @@
 /* shell.h -- A Shell holds the stack of screens of a window or page. The top screen is shown and gets the input, and
- * Esc leads to the one below it (docs/internals/view.md).
+ * Esc leads to the one below it.
  *
  * A key and a click become the same thing, an action with an argument. The shell itself provides what every screen has:
  * the theme, the list of keys, a way back, and a keyboard focus for buttons. It does not use SDL. */

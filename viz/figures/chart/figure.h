@@ -1,5 +1,5 @@
-/* figure.h -- The chart figure shows the results that a script reports, or the metrics of the run over time
- * (docs/internals/figures.md). motion/figures.c calls these two functions. */
+/* figure.h -- The chart figure shows the results that a script reports, or the metrics of the run over time.
+ * motion/figures.c calls these two functions. */
 #ifndef CHART_FIGURE_H
 #define CHART_FIGURE_H
 

@@ -1,5 +1,5 @@
 /* bands.h -- This layout of the cluster figure shows any number of nodes. It is the stage of the run screen, and is
- * used in a lesson when that of cluster.h does not fit (docs/internals/figures.md). The band_*.c files share its types.
+ * used in a lesson when that of cluster.h does not fit. The band_*.c files share its types.
  *
  * Columns are shards or groups of shards, and the horizontal *bands* are the sides of a partition. Each cluster has its
  * own bands. A node that is too small for its name is drawn as a *mark*. All places follow from the *anchor*, the last

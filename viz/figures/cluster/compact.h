@@ -1,4 +1,4 @@
-/* compact.h -- This layout fits the cluster figure into the small area beside the terminal (docs/internals/figures.md).
+/* compact.h -- This layout fits the cluster figure into the small area beside the terminal.
  * It reuses the members, columns and slot bars of cluster.h, and adds addresses and the last typed command.
  *
  * A *hop* is one request of that command with its reply, and a *pin* marks the slot of a key on the bar. */

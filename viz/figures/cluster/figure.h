@@ -1,5 +1,5 @@
-/* figure.h -- The cluster figure shows clients, slots, primaries and replicas, with partitions and zones
- * (docs/internals/figures.md). This is its interface for other folders; it chooses a layout that fits. */
+/* figure.h -- The cluster figure shows clients, slots, primaries and replicas, with partitions and zones.
+ * This is its interface for other folders; it chooses a layout that fits. */
 #ifndef CLUSTER_FIGURE_H
 #define CLUSTER_FIGURE_H
 

@@ -1,5 +1,5 @@
 /* reshard.h -- This module shows a migration of many slots in the cluster figure: as a layout of its own, or, when that
- * cannot be used, as a line of text (docs/internals/figures.md). */
+ * cannot be used, as a line of text. */
 #ifndef CLUSTER_RESHARD_H
 #define CLUSTER_RESHARD_H
 

@@ -2,7 +2,7 @@
  * objects, such as nodes, keys and arrows.
  *
  * A figure only draws stills. transition.h animates between two of them by matching their objects, and tests and the
- * mouse read the objects too. Lengths are px of the 1280 x 720 grid (docs/internals/figures.md). */
+ * mouse read the objects too. Lengths are px of the 1280 x 720 grid. */
 #ifndef DIAGRAM_DIAGRAM_H
 #define DIAGRAM_DIAGRAM_H
 

@@ -1,5 +1,5 @@
 /* transition.h -- This module animates from one still picture of a figure to the next, so that figures need no
- * animation code of their own (docs/internals/figures.md).
+ * animation code of their own.
  *
  * Objects that both stills have move and change colour; the others fade. New messages travel
  * first, and everything else changes when they have arrived. */

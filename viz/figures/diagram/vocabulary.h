@@ -1,5 +1,5 @@
 /* vocabulary.h -- These functions draw nodes, clients, keys, slot ranges and messages, so that they look the same in
- * all figures (docs/internals/figures.md).
+ * all figures.
  *
  * A function that returns an object starts a new one, which the caller may adjust or add to. The symbol_* functions add
  * to the current object. */

@@ -1,5 +1,5 @@
-/* figure.h -- The election figure follows one failure from PFAIL through FAIL and the votes to the end of the outage
- * (docs/internals/figures.md). motion/figures.c calls these two functions. */
+/* figure.h -- The election figure follows one failure from PFAIL through FAIL and the votes to the end of the outage.
+ * motion/figures.c calls these two functions. */
 #ifndef ELECTION_FIGURE_H
 #define ELECTION_FIGURE_H
 

@@ -1,5 +1,5 @@
 /* forms.h -- These are the alternative forms of the election figure, each of which illustrates one argument about
- * quorums (docs/internals/figures.md). The *subject* is the primary that has failed.
+ * quorums. The *subject* is the primary that has failed.
  *
  * Each returns false and draws nothing if the run lacks the nodes that the form needs, or has too many. */
 #ifndef ELECTION_FORMS_H

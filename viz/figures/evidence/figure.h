@@ -1,5 +1,5 @@
-/* figure.h -- The evidence figure quotes replies and log lines, so that a lesson can show what an operator would see
- * (docs/internals/figures.md). motion/figures.c calls these two functions. */
+/* figure.h -- The evidence figure quotes replies and log lines, so that a lesson can show what an operator would see.
+ * motion/figures.c calls these two functions. */
 #ifndef EVIDENCE_FIGURE_H
 #define EVIDENCE_FIGURE_H
 

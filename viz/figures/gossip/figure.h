@@ -1,5 +1,5 @@
-/* figure.h -- The gossip figure shows what each node knows about the others, and how that knowledge spreads
- * (docs/internals/figures.md). motion/figures.c calls these two functions, which choose among its forms. */
+/* figure.h -- The gossip figure shows what each node knows about the others, and how that knowledge spreads.
+ * motion/figures.c calls these two functions, which choose among its forms. */
 #ifndef GOSSIP_FIGURE_H
 #define GOSSIP_FIGURE_H
 

@@ -1,5 +1,5 @@
 /* areas.h -- These constants give the room of a figure beside the terminal, for the screens that place it and the
- * layouts that fill it. Other heights work too (docs/internals/figures.md). */
+ * layouts that fill it. Other heights work too. */
 #ifndef INPUT_AREAS_H
 #define INPUT_AREAS_H
 

@@ -1,5 +1,5 @@
 /* input.h -- A FigureInput holds everything that a figure is drawn from: the model at one moment, the options, the area
- * and the beat, which is one step of a lesson (docs/internals/figures.md). A figure is a pure function of it. */
+ * and the beat, which is one step of a lesson. A figure is a pure function of it. */
 #ifndef INPUT_INPUT_H
 #define INPUT_INPUT_H
 

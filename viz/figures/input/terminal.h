@@ -1,5 +1,5 @@
 /* terminal.h -- This module holds what the figures beside the terminal share: the last typed command, the addresses of
- * nodes, and the highlight of the node whose line the user points at (docs/internals/figures.md). */
+ * nodes, and the highlight of the node whose line the user points at. */
 #ifndef INPUT_TERMINAL_H
 #define INPUT_TERMINAL_H
 

@@ -1,5 +1,5 @@
 /* figure.h -- The migration figure shows one slot moving from a source to a target, with its keys and the requests for
- * them (docs/internals/figures.md). motion/figures.c calls these two functions. */
+ * them. motion/figures.c calls these two functions. */
 #ifndef MIGRATION_FIGURE_H
 #define MIGRATION_FIGURE_H
 

@@ -1,5 +1,5 @@
-/* figure.h -- The queue figure shows load: clients, the requests that wait at each node, and how busy its cores are
- * (docs/internals/figures.md). motion/figures.c calls these two functions. */
+/* figure.h -- The queue figure shows load: clients, the requests that wait at each node, and how busy its cores are.
+ * motion/figures.c calls these two functions. */
 #ifndef QUEUE_FIGURE_H
 #define QUEUE_FIGURE_H
 

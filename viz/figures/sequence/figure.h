@@ -1,5 +1,5 @@
-/* figure.h -- The sequence figure shows messages and values over time, with a lane for each client and node
- * (docs/internals/figures.md). Lessons draw it through motion/figures.c, and the Messages tab has its own form. */
+/* figure.h -- The sequence figure shows messages and values over time, with a lane for each client and node.
+ * Lessons draw it through motion/figures.c, and the Messages tab has its own form. */
 #ifndef SEQUENCE_FIGURE_H
 #define SEQUENCE_FIGURE_H
 

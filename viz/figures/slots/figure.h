@@ -1,4 +1,4 @@
-/* figure.h -- The slots figure shows how keys map to slots, and slots to nodes (docs/internals/figures.md). It has two
+/* figure.h -- The slots figure shows how keys map to slots, and slots to nodes. It has two
  * main forms: the lookup from a key to its owner (lookup.h), and lanes for ranges that move (lanes.h). */
 #ifndef SLOTS_FIGURE_H
 #define SLOTS_FIGURE_H

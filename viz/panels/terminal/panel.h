@@ -1,5 +1,5 @@
 /* panel.h -- A TerminalPanel draws a TerminalModel (viz/terminal) in the window, and keeps its scroll position and
- * selection (docs/internals/view.md §25). Lengths are px of the grid of the figures.
+ * selection. Lengths are px of the grid of the figures.
  *
  * Only the visible rows are styled and wrapped, so a frame costs the same for any length of the output. */
 #ifndef PANELS_TERMINAL_PANEL_H

@@ -1,6 +1,5 @@
 /* curve.h -- A Curve is the screen of `slotscope odds`. It shows how likely an outcome was at each moment of a run, and
- * the steps at which that probability jumped, so that the user finds the point of no return (docs/internals/view.md
- * §21). */
+ * the steps at which that probability jumped, so that the user finds the point of no return. */
 #ifndef SCREENS_BRANCH_CURVE_H
 #define SCREENS_BRANCH_CURVE_H
 

@@ -1,4 +1,4 @@
-/* reason.c -- why two futures end differently, in a sentence or two (docs/internals/view.md §20).
+/* reason.c -- why two futures end differently, in a sentence or two.
  *
  * If only one branch ends with a shard that is not served, the diagnosis gives the cause. Otherwise the sentence says
  * what is different, and no more. */

@@ -1,5 +1,5 @@
-/* screen.h -- A BranchScreen shows two branches of one run side by side, so that the user sees what one change leads to
- * (docs/internals/view.md §20).
+/* screen.h -- A BranchScreen shows two branches of one run side by side, so that the user sees what one change leads
+ * to.
  *
  * Each branch is a run of its own, with the same records up to the fork. The caller creates both, and may let them grow
  * while they are shown. When both are complete, it calls branch_screen_compare, and the screen shows what differs. */

@@ -1,4 +1,4 @@
-/* screen.h -- A DrillScreen shows the results of a drill (docs/internals/view.md §18): the shards in their zones, the
+/* screen.h -- A DrillScreen shows the results of a drill: the shards in their zones, the
  * weak places with their remedies, the failures that were tried, and the result for every pair of nodes. */
 #ifndef SCREENS_DRILL_SCREEN_H
 #define SCREENS_DRILL_SCREEN_H

@@ -1,6 +1,6 @@
 /* screen.h -- A LessonScreen shows a lesson beat by beat: one figure and one sentence, at the reader's pace.
  *
- * The screen is laid out on a grid of 1280 x 720 and scaled to the window (docs/internals/figures.md).
+ * The screen is laid out on a grid of 1280 x 720 and scaled to the window.
  * viz/screens/lesson/control/lesson.c runs the script and handles the keys. */
 #ifndef LESSON_SCREEN_H
 #define LESSON_SCREEN_H

@@ -2,7 +2,7 @@
  *
  * A header names the runs. Charts show throughput, 99th-percentile latency and errors, with each run's totals at the
  * left. Lanes show outages, faults, failovers and an operator's operations. All share one time axis. Runs differ by
- * grey and dash, not by hue; only what is dangerous has a colour (view tokens §1). */
+ * grey and dash, not by hue; only what is dangerous has a colour. */
 #ifndef SCREENS_PLOT_PLOT_H
 #define SCREENS_PLOT_PLOT_H
 

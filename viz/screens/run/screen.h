@@ -1,6 +1,5 @@
 /* screen.h -- A RunScreen shows a run: a header, the stage with the cluster's figure, a caption, the transport, and a
- * side panel. It serves scripted runs, traces, free play, paused lessons, labs and real clients
- * (docs/internals/view.md).
+ * side panel. It serves scripted runs, traces, free play, paused lessons, labs and real clients.
  *
  * viz/app/run.c sets the moment that is shown. */
 #ifndef RUN_SCREEN_H

@@ -1,7 +1,7 @@
 /* screen.h -- A StartScreen shows a running cluster, and lets the user choose what to open: the tour, free play, a
  * lesson of the course, with its progress, an example, an incident or a file.
  *
- * It has the grid and the fonts of lesson mode (docs/internals/figures.md). viz/screens/start/control/start.c fills
+ * It has the grid and the fonts of lesson mode. viz/screens/start/control/start.c fills
  * it and handles the input. */
 #ifndef START_SCREEN_H
 #define START_SCREEN_H

@@ -1,5 +1,5 @@
-/* lab.h -- This module plays a lab, a sequence of goals that the learner meets by typing commands, on the run screen
- * (docs/internals/view.md §26). Goals take the place of beats in lesson mode: lesson_show opens a lab, lesson_go_to
+/* lab.h -- This module plays a lab, a sequence of goals that the learner meets by typing commands, on the run screen.
+ * Goals take the place of beats in lesson mode: lesson_show opens a lab, lesson_go_to
  * leads to a goal, and the end card of a lesson follows the last goal. */
 #ifndef APP_LAB_H
 #define APP_LAB_H

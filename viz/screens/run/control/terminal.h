@@ -1,5 +1,5 @@
 /* terminal.h -- This module runs the terminal in which the user types commands for a run, in the window and in the
- * browser (docs/internals/view.md §25).
+ * browser.
  *
  * The terminal's contents are read from the trace (viz/terminal). What the user enters becomes a line of Lua, and thus
  * a user action like any other. */

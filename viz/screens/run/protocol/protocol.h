@@ -1,5 +1,5 @@
 /* protocol.h -- A ProtocolLayer shows the protocol at work over the figure of the run screen: heartbeats, decisive
- * messages, requests, timers, and how far a failover has come (docs/internals/view.md).
+ * messages, requests, timers, and how far a failover has come.
  *
  * It has no layout of its own. It finds the hosts in whichever figure has been drawn, and draws between them. A frame
  * depends only on the moment that is shown, so pausing, seeking and filming need nothing more. */
