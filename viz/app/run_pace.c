@@ -1,5 +1,8 @@
 /* run_pace.c -- decides how fast the run screen plays: the usual speed of a step, slow motion for decisive messages,
- * and the time for which a caption stands; see run.h. */
+ * and the time for which a caption stands; see run.h.
+ *
+ * The whole run slows down, and not only a message's animation, so that a message arrives on screen at the moment
+ * when it takes effect. */
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"

@@ -1,5 +1,8 @@
 /* theme.h -- A Theme names the colours of the view. Drawing code uses these names, so that it works
- * with the dark, the light and the high-contrast theme. */
+ * with the dark, the light and the high-contrast theme.
+ *
+ * Hues are reserved for shards, except vermillion, which means danger. Text never has a shard's hue. Colour alone
+ * never carries a meaning: a letter, a texture or a shape always says the same. */
 #ifndef DRAW_THEME_H
 #define DRAW_THEME_H
 

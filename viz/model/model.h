@@ -5,7 +5,11 @@
  * records; seeking backwards gives the same result (tests/viz/test_scrub.c). The trace may grow meanwhile, but after
  * trace_truncate a new Model is needed.
  *
- * For a process that does not run, the "truth" is what the largest faction believes about it. */
+ * For a process that does not run, the "truth" is what the largest faction believes about it.
+ *
+ * An island is a side of a partition: nodes that reach each other in both directions, directly or through other
+ * nodes. Clients forward nothing, so they join no islands. A slot's holder is the node whose claim has the highest
+ * epoch, even if it is down, unless it is flagged FAIL and refuses the slot while another node accepts it. */
 #ifndef MODEL_MODEL_H
 #define MODEL_MODEL_H
 

@@ -1,6 +1,9 @@
 /* episodes.h -- This module summarizes a run as a short list of episodes with captions, derived from its facts.
  * The window, the slides and the terminal all show this list. Sentences use the markup of
- * narration: *n1* is a host, and **text** is emphasized. */
+ * narration: *n1* is a host, and **text** is emphasized.
+ *
+ * A caption never predicts. It depends only on the trace up to the moment shown, so playing and seeking give the
+ * same text. */
 #ifndef ANALYSIS_EPISODES_EPISODES_H
 #define ANALYSIS_EPISODES_EPISODES_H
 

@@ -1,5 +1,7 @@
 /* verdict.c -- This file writes the caption that closes a run: its harm, and the faults and the obstacle behind most of
- * it. */
+ * it.
+ *
+ * It reads only this run, so it can name a fault without which the harm would be the same (see lua/run/trials.h). */
 #include "sim/analysis/episodes/caption.h"
 
 /* A second fault is named if it has a part in this percentage of the time for which the first is blamed. */

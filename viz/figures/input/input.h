@@ -1,5 +1,8 @@
 /* input.h -- A FigureInput holds everything that a figure is drawn from: the model at one moment, the options, the area
- * and the beat, which is one step of a lesson. A figure is a pure function of it. */
+ * and the beat, which is one step of a lesson. A figure is a pure function of it.
+ *
+ * No figure may reveal what happens later in the run. A time axis that just fits an outage would reveal its end, so
+ * the length of an axis comes from the option `span` or from the node timeout. */
 #ifndef INPUT_INPUT_H
 #define INPUT_INPUT_H
 

@@ -1,5 +1,7 @@
 /* curve.h -- A Curve is the screen of `slotscope odds`. It shows how likely an outcome was at each moment of a run, and
- * the steps at which that probability jumped, so that the user finds the point of no return. */
+ * the steps at which that probability jumped, so that the user finds the point of no return.
+ *
+ * The curve is not smoothed, because its jumps mark the events that decided the outcome. */
 #ifndef SCREENS_BRANCH_CURVE_H
 #define SCREENS_BRANCH_CURVE_H
 

@@ -1,5 +1,7 @@
 /* screen.h -- An ExamScreen is the window of the exam "3 a.m.", in which a student on call inspects a broken cluster,
- * names the cause and repairs it (docs/howto/exam.md). It knows only what lua/classroom/exam reveals to a student. */
+ * names the cause and repairs it (docs/howto/exam.md). It knows only what lua/classroom/exam reveals to a student.
+ *
+ * Nodes have no hues here, because those would reveal which nodes form a shard. */
 #ifndef SCREENS_EXAM_SCREEN_H
 #define SCREENS_EXAM_SCREEN_H
 
