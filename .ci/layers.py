@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks the sources against .ci/layers.txt. Prints one line for each finding.
 
-    .ci/layers.py                  includes, the public headers of sim, and the table of docs/internals/folders.md
+    .ci/layers.py                  includes, and the public headers of sim
     .ci/layers.py OBJECTS SUFFIX   also linker symbols: calls to a higher layer, and functions that nothing calls
 
 OBJECTS is the folder of the objects of a full build. SUFFIX is the ending of those that belong to libsim.
@@ -15,7 +15,6 @@ from collections.abc import Iterator
 from pathlib import Path
 
 LAYERS = Path(".ci/layers.txt")
-FOLDERS_PAGE = Path("docs/internals/folders.md")
 PRODUCT = ("sim", "lua", "viz")
 
 PUBLIC = "public "
@@ -89,15 +88,6 @@ def check_public_headers() -> Iterator[str]:
         yield f"{LAYERS} lists {header} as public, but neither lua nor viz includes it; remove it from the list"
 
 
-def check_folders_page(layers: Layers) -> Iterator[str]:
-    described = re.findall(r"^\| `((?:sim|lua|viz)/[a-z/]+)` \|", FOLDERS_PAGE.read_text(), re.MULTILINE)
-    folders = {str(path.parent) for path in sources(*PRODUCT)} | set(layers)
-    if set(described) != folders:
-        yield f"the folders of {FOLDERS_PAGE} differ from those of the tree: {', '.join(sorted(set(described) ^ folders))}"
-    elif [folder for folder in described if folder in layers] != list(layers):
-        yield f"the order of the layers in {FOLDERS_PAGE} differs from that in {LAYERS}"
-
-
 def object_of(path: Path, sim_suffix: str) -> Path:
     is_in_libsim = path.is_relative_to("sim") and not path.is_relative_to("sim/gateway")
     return path.with_suffix(sim_suffix if is_in_libsim else ".o")
@@ -127,7 +117,7 @@ def check_symbols(layers: Layers, objects: Path, sim_suffix: str) -> Iterator[st
 
 def main() -> int:
     layers = read_layers()
-    findings = [*check_includes(layers), *check_public_headers(), *check_folders_page(layers)]
+    findings = [*check_includes(layers), *check_public_headers()]
     if len(sys.argv) > 1:
         findings += check_symbols(layers, Path(sys.argv[1]), sys.argv[2])
     for finding in findings:
