@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Searches random histories for violations of the cluster's guarantees (docs/internals/search.md).
+"""Searches random histories for violations of the cluster's guarantees (docs/internals/testing.md).
 
-Exit status: 0 if the page lists the cause of every violation, 1 if not, 2 for bad input.
+Exit status: 0 if causes.txt lists the cause of every violation, 1 if not, 2 for bad input.
 """
 
 import argparse
@@ -15,16 +15,21 @@ from pathlib import Path
 from typing import Any
 
 HERE = Path(__file__).resolve().parent
-PAGE = HERE.parents[1] / "docs/internals/search.md"
+CAUSES = HERE / "causes.txt"
+CAUSE_ROW = re.compile(r"[a-z-]+ (allowed §[\d.]+ \S+/cluster-spec/#\S+|unspecified §[\d.]+|defect [a-z-]+)")
 PROFILES = ["redis-7.0", "redis-8.6", "valkey-9.1"]
 REPLICAS = ["1", "2"]
 Run = dict[str, Any]
 
 
 def read_verdicts() -> dict[str, str]:
-    """The verdict on each cause, from the table of the page."""
-    rows = re.findall(r"^\| `([a-z-]+)` \| ([^|]+) \|", PAGE.read_text(encoding="utf-8"), re.MULTILINE)
-    return {cause: re.sub(r"\[(.*?)\]\(.*?\)", r"\1", verdict) for cause, verdict in rows}
+    """The verdict on each cause. A cause is accepted only with a reference to where that behaviour is described."""
+    rows = [line for line in CAUSES.read_text(encoding="utf-8").splitlines() if line and not line.startswith("#")]
+    for row in rows:
+        if not CAUSE_ROW.fullmatch(row):
+            print(f'{CAUSES}: "{row}" must have one of the three forms at the top of that file', file=sys.stderr)
+            sys.exit(2)
+    return {row.split()[0]: row.split()[1] for row in rows}
 
 
 def causes_of(run: Run) -> list[str]:
