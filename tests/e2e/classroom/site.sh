@@ -10,7 +10,7 @@ player=share/slotscope/player
 mkdir -p bin $player/manual class/sub scenarios
 cp "$program" bin && program=$work/bin/slotscope
 ln -s "$root/scenarios" share/slotscope
-for file in site-player.js editor.js player.css site.js site.css notices.txt; do echo "$file" >$player/$file; done
+for file in site-player.js editor.js player.css site.js site-search.js site.css notices.txt; do echo "$file" >$player/$file; done
 echo '{"pages":{"exam":{}}}' >$player/manual/pages.json
 
 has() { holds "$1 lacks $2" grep -qF -- "$2" "$1"; }

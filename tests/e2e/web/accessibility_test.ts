@@ -14,7 +14,9 @@ const KINDS: [string, string][] = [
   ["free-play.html", ".run-screen .host"],
   ["playground.html", ".pane .host"],
   ["exam.html", "#exam"],
-  ["accessibility.html", "main table"],
+  ["accessibility.html", "main p"],
+  ["reference-keys.html", "main table"],
+  ["manual-contents.html", ".sidebar details[open]"],
 ];
 const MOVING = "The picture is still moving.";
 

@@ -9,6 +9,7 @@ import { testExam } from "./exam_test";
 import { testHomework } from "./homework_test";
 import { testLabs } from "./lab_test";
 import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./lesson_test";
+import { testManual } from "./manual_test";
 import { testOwnCourse } from "./own_course_test";
 import { testParts } from "./parts_test";
 import { testPlayground, testWalkthrough } from "./playground_test";
@@ -39,6 +40,7 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   terminal: testTerminal,
   labs: testLabs,
   site: testSite,
+  manual: testManual,
   start: testStart,
   parts: testParts,
   "own-course": testOwnCourse,

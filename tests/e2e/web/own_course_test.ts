@@ -7,7 +7,9 @@ import { checkLinks } from "./site_test";
 import { type Setup, Tab } from "./tab";
 
 const filesWith = (site: string, pattern: RegExp): string[] =>
-  readdirSync(site).filter((name) => name.endsWith(".html") && pattern.test(readFileSync(join(site, name), "utf8")));
+  readdirSync(site).filter(
+    (name) => /\.html$|^search\.js$/.test(name) && pattern.test(readFileSync(join(site, name), "utf8")),
+  );
 const guidesOf = (site: string): string[] => readdirSync(site).filter((name) => /(guide|teaching)\.html$/.test(name));
 const PAPER_ANSWER = /Only the second pair/;
 
@@ -22,10 +24,17 @@ export async function testOwnCourse(setup: Setup): Promise<void> {
   writeFileSync(course, "# Kurs\nlanguage: de\n4\ngröße.lua\n25\n");
   build("--answers");
   assert.deepEqual(guidesOf(site), ["04-hash-slots-guide.html", "25-create-and-use-guide.html"]);
-  assert.deepEqual(filesWith(site, PAPER_ANSWER), ["paper-exam.html"]);
+  assert.deepEqual(filesWith(site, PAPER_ANSWER), ["paper-exam.html", "search.js"]);
   assert.deepEqual(filesWith(site, />(Lesson|Lab) \d+:|Hash slots #4|<data /), []);
   build();
   assert.deepEqual(guidesOf(site), []);
+  assert.deepEqual(filesWith(site, /(internals|protocol)-[\w-]+\.html|-guide\.html|<strong>Contribute/), []);
+  assert.deepEqual(
+    readdirSync(site).filter((name) => /^(internals|protocol|howto-homework)/.test(name)),
+    [],
+  );
+  for (const page of ["reference-glossary", "accessibility", "howto-exam"])
+    assert.ok(filesWith(site, new RegExp(`${page}\\.html`)).includes("search.js"), page);
   for (const folder of [site, join(setup.build, "site")]) assert.deepEqual(filesWith(folder, PAPER_ANSWER), []);
 
   const tab = await Tab.create(setup),

@@ -52,7 +52,7 @@ static bool add_run(Site *site, SiteRun run)
 static bool check_name(const Site *site, const char *name, Error *err)
 {
     bool is_taken = strcasecmp(name, "index") == 0 || strcasecmp(name, "playground") == 0 ||
-                    site_manual_has(site, name);
+                    site_publishes(site, name);
     for (size_t i = 0; i < ARRAY_LENGTH(free_play); i++)
         is_taken |= strcasecmp(name, free_play[i]) == 0;
     return !is_taken ||
@@ -266,7 +266,7 @@ static bool add_playground(Site *site, Error *err)
     if (!add_run(site, (SiteRun){.name = "playground", .json = run, .is_shipped = true}))
         return false;
     cJSON_ReplaceItemInObject(run, "title", cJSON_CreateString("Playground"));
-    cJSON_AddStringToObject(run, "guide", "howto-playground.html");
+    cJSON_AddStringToObject(run, "guide", "tutorial.html");
     cJSON *examples = cJSON_AddArrayToObject(run, "examples");
     for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
         static const char *const keys[] = {"title", "name", "text"};
@@ -303,16 +303,14 @@ static bool add_runs(Site *site, Error *err)
 
 /* --- the files --- */
 
-static bool add_guide(Site *site, const SiteRun *run, Error *err)
+static void link_guide(const Site *site, const SiteRun *run)
 {
     Text guide = {0};
     text_append(&guide, "%s-guide", run->name);
     bool is_published = site_publishes(site, text_chars(&guide));
-    bool ok = site_add_manual(site, text_chars(&guide), err);
     text_append(&guide, ".html");
     if (is_published) cJSON_AddStringToObject(run->json, "guide", text_chars(&guide));
     text_deinit(&guide);
-    return ok;
 }
 
 static void append_link(Text *out, const char *relation, const SiteRun *target)
@@ -354,16 +352,12 @@ static bool add_files(Site *site, Error *err)
 {
     static const char *const assets[] = {"editor.js", "player.css", "site.js", "site.css",
                                          "notices.txt"};
-    static const char *const pages[] = {
-        "guide",           "teaching",        "paper-exam", "exam", "reference-glossary",
-        "howto-free-play", "howto-playground"};
     bool ok = page_read_asset("site-player.js", site_files_add(&site->files, "player.js", ""), err);
     for (size_t i = 0; ok && i < ARRAY_LENGTH(assets); i++)
         ok = page_read_asset(assets[i], site_files_add(&site->files, assets[i], ""), err);
-    for (size_t i = 0; ok && i < ARRAY_LENGTH(pages); i++)
-        ok = site_add_manual(site, pages[i], err);
+    ok = ok && site_add_manual(site, err);
     for (uint32_t i = 0; ok && i < site->runs.count; i++) {
-        ok = add_guide(site, &site->runs.items[i], err);
+        link_guide(site, &site->runs.items[i]);
         add_run_page(site, i);
     }
     return ok && site_add_index(site, err);

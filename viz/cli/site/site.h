@@ -54,10 +54,9 @@ bool site_add_index(Site *site, Error *err);
 
 /* The pages of the manual, in site_manual.c. They are named without .html. */
 bool site_read_manual(Site *site, Error *err);
-bool site_manual_has(const Site *site, const char *page); /* ignores the case of `page` */
-bool site_publishes(const Site *site, const char *page);
-/* Adds a page of the manual if this site publishes it, and all pages and pictures that it links to. */
-bool site_add_manual(Site *site, const char *page, Error *err);
+bool site_publishes(const Site *site, const char *page); /* ignores the case of `page` */
+/* Adds the pages that this site publishes, their pictures, and the search over them. */
+bool site_add_manual(Site *site, Error *err);
 /* Adds the pictures of the start page. */
 bool site_add_pictures(Site *site, Error *err);
 /* Begins a page in the style of the site, and leaves its <head> open. */

@@ -149,11 +149,10 @@ static void append_preview(Text *out, const char *title)
 
 static void append_footer(Text *out, const Site *site)
 {
-    static const char *const pages[][2] = {{"reference-glossary", "Glossary"},
-                                           {"teaching", "For teachers"},
-                                           {"howto-install", "Install the program"},
-                                           {"paper-exam", "Paper exam"},
-                                           {"accessibility", "Accessibility"}};
+    static const char *const pages[][2] = {
+        {"manual-contents", "Manual"}, {"reference-glossary", "Glossary"},
+        {"guide", "For teachers"},     {"howto-install", "Install the program"},
+        {"paper-exam", "Paper exam"},  {"accessibility", "Accessibility"}};
     text_append(out, "<footer>\n"
                      "<p>The simulator runs in your browser, and your progress stays there. No "
                      "data is sent.</p>\n"

@@ -35,11 +35,6 @@ bool site_read_manual(Site *site, Error *err)
             error_set(err, "the player's manual/pages.json is damaged; install Slotscope again"));
 }
 
-bool site_manual_has(const Site *site, const char *page)
-{
-    return find_page(site, page) != NULL;
-}
-
 static bool plays_shipped(const Site *site, const char *name)
 {
     const SiteRun *run = site_find_run(site, name);
@@ -50,12 +45,15 @@ static bool plays_shipped(const Site *site, const char *name)
  * it unless --answers is given. */
 bool site_publishes(const Site *site, const char *page)
 {
-    if (!site_manual_has(site, page)) return false;
-    if (strcmp(page, "paper-exam") == 0) return site->has_answers;
+    const cJSON *json = find_page(site, page);
+    const char *successor = site_string(json, "movedTo");
+    if (*successor != '\0') json = find_page(site, successor);
+    if (!json) return false;
+    const char *only = site_string(json, "only"), *scenario = site_string(json, "guideOf");
+    if (strcmp(only, "answers") == 0) return site->has_answers;
     if (site->is_standard) return true;
-    const char *scenario = site_string(find_page(site, page), "guideOf");
     if (*scenario != '\0') return site->has_answers && plays_shipped(site, scenario);
-    return strcmp(page, "guide") != 0 && strcmp(page, "teaching") != 0;
+    return *only == '\0';
 }
 
 void site_begin_page(Text *out, const char *language, const char *title)
@@ -80,6 +78,9 @@ static void append_page(Text *out, const Site *site, const cJSON *page)
     Text title = {0};
     append_parts(&title, site, first_of(page, "title"));
     site_begin_page(out, HTML_ENGLISH, text_chars(&title));
+    const char *successor = site_string(page, "movedTo");
+    if (*successor != '\0')
+        text_append(out, "<meta http-equiv=\"refresh\" content=\"0; url=%s.html\">\n", successor);
     html_begin_body(out, HTML_ENGLISH, site_string(page, "kind"));
     append_parts(out, site, first_of(page, "body"));
     html_link_script(out, "", site_string(page, "script"));
@@ -109,15 +110,28 @@ bool site_add_pictures(Site *site, Error *err)
     return add_attachments(site, site->manual, err);
 }
 
-bool site_add_manual(Site *site, const char *page, Error *err)
+/* Adds search.js (viz/web/player/site_search.ts). It has only the text of published pages, so it reveals no answers. */
+static bool add_search(Site *site, Error *err)
 {
-    Text *out = site_publishes(site, page) ? site_files_add(&site->files, page, ".html") : NULL;
-    if (!out) return true;
-    const cJSON *json = find_page(site, page);
-    append_page(out, site, json);
-    if (!add_attachments(site, json, err)) return false;
-    for (const cJSON *part = first_of(json, "body"); part; part = part->next) {
-        if (!site_add_manual(site, site_string(part, "needs"), err)) return false;
+    Text *out = site_files_add(&site->files, "search.js", "");
+    text_append(out, "const slotscopeSections=[\n");
+    for (const cJSON *page = first_of(site->manual, "pages"); page; page = page->next) {
+        if (!site_publishes(site, page->string)) continue;
+        for (const cJSON *section = first_of(page, "sections"); section; section = section->next) {
+            json_print(section, JSON_ONE_LINE, out);
+            text_append(out, ",\n");
+        }
     }
-    return true;
+    text_append(out, "];\n");
+    return page_read_asset("site-search.js", out, err);
+}
+
+bool site_add_manual(Site *site, Error *err)
+{
+    for (const cJSON *page = first_of(site->manual, "pages"); page; page = page->next) {
+        if (!site_publishes(site, page->string)) continue;
+        append_page(site_files_add(&site->files, page->string, ".html"), site, page);
+        if (!add_attachments(site, page, err)) return false;
+    }
+    return add_search(site, err);
 }

@@ -1,8 +1,8 @@
 // build.mjs -- bundles the player: node build.mjs FOLDER NOTICE...
-// FOLDER has module.js, module.wasm and fonts.css, and gets player.js, player.css, site.js, site.css and notices.txt.
-// For the site, player.js is also written in two parts: editor.js and site-player.js.
+// FOLDER has module.js, module.wasm and fonts.css, and gets player.js, player.css, site.js, site.css, site-search.js and
+// notices.txt. For the site, player.js is also written in two parts: editor.js and site-player.js.
 import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { build, transformSync } from "esbuild";
@@ -19,18 +19,24 @@ const result = await build({
   metafile: true,
 });
 await build({ ...forBrowsers, entryPoints: ["site_main.ts"], outfile: join(folder, "site.js") });
-// The given notices, then the license of each npm package that is in the bundle.
-const packages = new Set(
-  Object.keys(result.metafile.inputs).flatMap((path) => /^node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? []),
-);
-const notices = [
-  ...process.argv.slice(3).map((path) => readFileSync(path, "utf8")),
-  ...[...packages].sort().map((name) => {
-    const license = readFileSync(join("node_modules", name, "LICENSE"), "utf8");
-    return `${name}\n${"-".repeat(name.length)}\n\n${license}`;
-  }),
-].join("\n\n");
-writeFileSync(join(folder, "notices.txt"), notices);
+const search = await build({
+  ...forBrowsers,
+  entryPoints: ["site_search.ts"],
+  outfile: join(folder, "site-search.js"),
+  metafile: true,
+});
+/** The license of each npm package that is in a bundle.
+ * @type {(bundle: import("esbuild").Metafile) => string[]} */
+const licensesOf = ({ inputs }) => {
+  const packages = Object.keys(inputs).flatMap((path) => /^node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? []);
+  return [...new Set(packages)].sort().map((name) => {
+    const file = readdirSync(join("node_modules", name)).find((each) => each.startsWith("LICENSE")) ?? "LICENSE";
+    return `${name}\n${"-".repeat(name.length)}\n\n${readFileSync(join("node_modules", name, file), "utf8")}`;
+  });
+};
+const given = process.argv.slice(3).map((path) => readFileSync(path, "utf8"));
+const notices = [...given, ...licensesOf(result.metafile)].join("\n\n");
+writeFileSync(join(folder, "notices.txt"), [notices, ...licensesOf(search.metafile)].join("\n\n"));
 // Zopfli writes the format of gzip. Its output is 4% smaller, but it takes most of a minute.
 const [compressor, flags] = process.env.SMALLEST ? ["zopfli", "-c"] : ["gzip", "-9nc"];
 const wasm = execFileSync(compressor, [flags, join(folder, "module.wasm")], { maxBuffer: 2 ** 26 }).toString("base64");

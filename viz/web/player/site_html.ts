@@ -19,6 +19,14 @@ interface Part {
   needs?: string; // a page (without .html) that the site must have, or else this piece of text is omitted
 }
 
+/** What the search finds: the text of a page from one heading to the next. */
+export interface Section {
+  address: string;
+  page: string; // the page's title
+  heading: string; // empty for the text below the title
+  text: string;
+}
+
 export interface Page {
   title: Part[]; // the page's title, as plain text without HTML
   body: Part[];
@@ -26,6 +34,9 @@ export interface Page {
   script: string;
   files?: string[]; // pictures and other files that the page needs
   guideOf?: string; // the scenario whose guide this page is
+  only?: "course" | "answers"; // the page is published only with the whole built-in course, or only with --answers
+  movedTo?: string; // the successor of a page that an earlier release had
+  sections?: Section[];
 }
 
 /** Marks text, such as a lesson's number, that is shown only on a site with the whole built-in course. */

@@ -2,6 +2,7 @@
 import { Assignment, type Entry, findWork, pointsText } from "./assignment";
 import { element } from "./dom";
 import { numberedName, Progress } from "./progress";
+import { startSidebar } from "./site_sidebar";
 import { readWork, removeAllWork } from "./student";
 import { startTheme } from "./theme";
 import { awaitsScore } from "./work_record";
@@ -124,4 +125,5 @@ function startCourse(): void {
 
 startTheme();
 followZoom();
+startSidebar();
 if (links.length > 0) startCourse();

@@ -1,21 +1,35 @@
-// site_manual.ts -- the guide of the course as HTML, with every page of the manual that it leads to.
-import { copyFileSync, existsSync, readFileSync } from "node:fs";
+// site_manual.ts -- the pages of the manual as HTML.
+import { copyFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { marked } from "marked";
+import { contentsPage, STUDENT_PAGES, sidebar } from "./site_contents";
 import { withExperiments } from "./site_experiments";
-import { escaped, htmlPage, inWholeCourse, type Page, type Scenario } from "./site_html";
+import { escaped, htmlPage, inWholeCourse, type Page, type Scenario, type Section } from "./site_html";
 
 export const COURSE_GUIDE = "docs/guide/README.md";
-const GLOSSARY = "docs/reference/glossary.md";
-const ACCESSIBILITY = "docs/accessibility.md";
+const CONTENTS = "docs/README.md";
+const PAPER_EXAM = "docs/guide/paper-exam.md";
 const OPENING_COMMAND = /^(# .*\n\n) {4}\S*slotscope view \S+\n/;
 
-/** All pages lie in one folder: docs/howto/exam.md is howto-exam.html. */
+/** Returns the name of a page, without .html. All pages lie in one folder: docs/howto/exam.md is howto-exam. */
 function pageOf(path: string, scenarios: Scenario[]): string {
   const scenario = scenarios.find(({ guide }) => guide === path);
-  if (scenario) return `${scenario.name}-guide.html`;
-  if (path === COURSE_GUIDE) return "guide.html";
-  return `${path.replace(/^docs\/(guide\/)?|\.md$/g, "").replaceAll("/", "-")}.html`;
+  if (scenario) return `${scenario.name}-guide`;
+  if (path === COURSE_GUIDE) return "guide";
+  if (path === CONTENTS) return "manual-contents";
+  return path.replace(/^docs\/(guide\/)?|\.md$/g, "").replaceAll("/", "-");
+}
+
+const markdownIn = (folder: string): string[] =>
+  readdirSync(folder, { withFileTypes: true })
+    .flatMap((entry) => (entry.isDirectory() ? markdownIn(join(folder, entry.name)) : join(folder, entry.name)))
+    .filter((path) => path.endsWith(".md"))
+    .sort();
+
+/** Returns the successor of each page that an earlier release had. */
+function readMoved(): Map<string, string> {
+  const lines = readFileSync("docs/moved.txt", "utf8").matchAll(/^([^#\s]+) +(\S+)$/gm);
+  return new Map([...lines].map(([, old, successor]) => [join("docs", old!), join("docs", successor!)]));
 }
 
 /** Headings get the anchors that GitHub gives them. */
@@ -52,51 +66,93 @@ function withScrolling(html: string): string {
 const withOptionalNumbers = (html: string): string =>
   html.replace(/(?<=^|<h1[^>]*>)(Lesson|Lab) \d+: | #\d+(?=<\/a>)/g, inWholeCourse);
 
+function plainText(html: string): string {
+  const entities: Record<string, string> = { amp: "&", lt: "<", gt: ">", quot: '"', "#39": "'" };
+  return html
+    .replace(/<course>.*?<\/course>|<[^>]*>/gs, "")
+    .replace(/&(#?\w+);/g, (entity, name: string) => entities[name] ?? entity)
+    .replace(/\s+/g, " ")
+    .trim();
+}
+
+function sectionsOf(name: string, html: string): Section[] {
+  const parts = [...html.matchAll(/<h\d id="([^"]*)">(.*?)<\/h\d>(.*?)(?=<h\d id=|$)/gs)];
+  return parts.map(([, anchor, heading, text], place) => ({
+    address: place === 0 ? `${name}.html` : `${name}.html#${anchor}`,
+    page: plainText(parts[0]![2]!),
+    heading: place === 0 ? "" : plainText(heading!),
+    text: plainText(text!),
+  }));
+}
+
+/** Returns the HTML of a Markdown file, and the pictures and other files that it needs. `names` has all pages by path. */
+function convert(path: string, names: Map<string, string>): { title: string; html: string; needed: string[] } {
+  const source = readFileSync(path, "utf8").replace(OPENING_COMMAND, "$1"),
+    needed: string[] = [];
+  const attach = (file: string): string => {
+    needed.push(file);
+    return basename(file);
+  };
+  /** A target outside the manual and the assignment, such as source code, becomes plain text. */
+  const linkTo = (target: string, anchor: string, text: string): string => {
+    if (names.has(target)) return `<a href="${names.get(target)}.html${anchor}">${text}</a>`;
+    const isAttachment = /^(docs|scenarios\/assignment)\/.*\.(?!md$)\w+$/.test(target) && existsSync(target);
+    return isAttachment ? `<a href="${attach(target)}">${text}</a>` : text;
+  };
+  const html = withScrolling(withAnchors(marked.parse(source, { async: false })))
+    .replace(/<img src="([^"]*)"/g, (_, link: string) => `<img src="${attach(join(dirname(path), link))}"`)
+    .replace(/<a href="(?!https?:)([^"#]+)([^"]*)">(.*?)<\/a>/gs, (_, link: string, anchor: string, text: string) =>
+      linkTo(join(dirname(path), link), anchor, text),
+    );
+  const title = /^# (.*)/m.exec(source)?.[1] ?? basename(path);
+  return { title: withOptionalNumbers(title), html: withOptionalNumbers(html), needed };
+}
+
+function withPlayButton(html: string, scenario?: Scenario): string {
+  if (!scenario) return html;
+  const kind = dirname(scenario.guide).endsWith("incidents") ? "incident" : "lesson",
+    label = scenario.isLab ? "Start the lab" : `Play the ${kind}`;
+  return html.replace(
+    "</h1>",
+    `</h1>\n<p><a class="pill primary" href="${escaped(scenario.name)}.html">${label}</a></p>`,
+  );
+}
+
+// No heading's anchor has a dot.
+const TOP = `<a class="skip" href="#main.text">Skip to the text</a>
+<nav aria-label="Course">
+<a href="index.html">All lessons</a>
+<a href="manual-contents.html">Manual</a>
+<a href="accessibility.html">Accessibility</a>
+</nav>`;
+
+function movedPage(successor: string): Page {
+  const body = `<main>\n<h1>This page has moved</h1>\n<p><a href="${successor}.html">Open its successor.</a></p>\n</main>`;
+  return { ...htmlPage("This page has moved", "start", body), movedTo: successor };
+}
+
 /** Returns the pages by name, and copies their pictures to `output`. */
 export function renderManual(output: string, scenarios: Scenario[]): Record<string, Page> {
   const pages: Record<string, Page> = {},
-    files: string[] = []; // the files that the current page needs
-  // The loop adds linked pages.
-  const paths = new Set([COURSE_GUIDE, GLOSSARY, ACCESSIBILITY, ...scenarios.map(({ guide }) => guide)]);
-  const copy = (path: string): string => {
-    copyFileSync(path, join(output, basename(path)));
-    files.push(basename(path));
-    return basename(path);
-  };
-  /** Returns the HTML of a link. A target outside the manual and the assignment, such as source code, becomes plain text. */
-  const linkTo = (path: string, anchor: string, text: string): string => {
-    if (!/^(docs|scenarios\/assignment)\/.*\.\w+$/.test(path) || !existsSync(path)) return text;
-    if (!path.endsWith(".md")) return `<a href="${copy(path)}">${text}</a>`;
-    paths.add(path);
-    return `<a href="${pageOf(path, scenarios)}${anchor}">${text}</a>`;
-  };
-  for (const path of paths) {
+    moved = readMoved(),
+    paths = markdownIn("docs").filter((path) => !moved.has(path)),
+    names = new Map(paths.map((path) => [path, pageOf(path, scenarios)])),
+    contents = convert(CONTENTS, names).html;
+  for (const [path, name] of names) {
     const scenario = scenarios.find(({ guide }) => guide === path),
-      source = readFileSync(path, "utf8").replace(OPENING_COMMAND, "$1"),
-      folder = dirname(path);
-    const kind = folder.endsWith("incidents") ? "incident" : "lesson",
-      play = scenario
-        ? `\n<p><a class="pill primary" href="${escaped(scenario.name)}.html">${scenario.isLab ? "Start the lab" : `Play the ${kind}`}</a></p>`
-        : "";
-    const html = withScrolling(withAnchors(marked.parse(source, { async: false })))
-      .replace(/<img src="([^"]*)"/g, (_, link: string) => `<img src="${copy(join(folder, link))}"`)
-      .replace(/<a href="(?!https?:)([^"#]+)([^"]*)">(.*?)<\/a>/gs, (_, link: string, anchor: string, text: string) =>
-        linkTo(join(folder, link), anchor, text),
-      )
-      .replace("</h1>", `</h1>${play}`);
-    const body = `<nav aria-label="Course">
-<a href="index.html">All lessons</a>
-${inWholeCourse(`<a href="${pageOf(COURSE_GUIDE, scenarios)}">Guide</a>`)}
-<a href="${pageOf(GLOSSARY, scenarios)}">Glossary</a>
-<a href="${pageOf(ACCESSIBILITY, scenarios)}">Accessibility</a>
-</nav>
-<main>\n${withExperiments(html, scenarios, scenario)}</main>`;
-    const title = /^# (.*)/m.exec(source)?.[1] ?? basename(path);
-    pages[basename(pageOf(path, scenarios), ".html")] = {
-      ...htmlPage(withOptionalNumbers(title), "manual", withOptionalNumbers(body)),
-      files: files.splice(0),
-      guideOf: scenario?.name ?? "",
+      { title, html, needed } = convert(path, names),
+      parent = path.split("/")[1]!; // the pages "guide" and "protocol" list the pages in their folders
+    const text = path === CONTENTS ? contentsPage(html) : withPlayButton(html, scenario),
+      main = `<main id="main.text">\n${withExperiments(text, scenarios, scenario)}</main>`;
+    for (const file of needed) copyFileSync(file, join(output, basename(file)));
+    pages[name] = {
+      ...htmlPage(title, "manual", `${TOP}\n${sidebar(contents, name, parent)}\n${main}`),
+      files: needed.map((file) => basename(file)),
+      guideOf: scenario?.name,
+      only: path === PAPER_EXAM ? "answers" : STUDENT_PAGES.includes(name) ? undefined : "course",
+      sections: path === CONTENTS ? [] : sectionsOf(name, html),
     };
   }
+  for (const [old, successor] of moved) pages[pageOf(old, scenarios)] = movedPage(pageOf(successor, scenarios));
   return pages;
 }

@@ -1,0 +1,43 @@
+// site_sidebar.ts -- opens the manual's contents where they fit beside the text, and loads the search on its first use.
+import { element } from "./dom";
+
+const isWide = matchMedia("(min-width: 1000px)"); // as in site.css
+
+function startContents(sidebar: HTMLElement): void {
+  const fit = (): void => {
+    sidebar.querySelector("details")!.open = isWide.matches;
+    const current = sidebar.querySelector<HTMLElement>("[aria-current]");
+    if (current && current.offsetTop + current.offsetHeight > sidebar.clientHeight)
+      sidebar.scrollTop = current.offsetTop - sidebar.clientHeight / 2;
+  };
+  fit();
+  isWide.addEventListener("change", fit);
+}
+
+/** The search is a script, because a page from a folder may not fetch data. site_search.ts then handles the form. */
+function loadSearchOnInput(form: HTMLFormElement): void {
+  const load = (): void => {
+    const script = Object.assign(element("script", ""), { src: "search.js" }),
+      status = form.querySelector("p")!;
+    status.textContent = "The search is loading.";
+    script.addEventListener("error", () => {
+      status.textContent = "The search could not be loaded. Check your connection, and type again.";
+      loadSearchOnInput(form);
+    });
+    document.head.append(script);
+  };
+  form.addEventListener("input", load, { once: true });
+}
+
+export function startSidebar(): void {
+  const sidebar = document.querySelector<HTMLElement>(".sidebar"),
+    form = sidebar?.querySelector("form");
+  if (!sidebar || !form) return;
+  form.hidden = false;
+  form.addEventListener("submit", (event) => {
+    event.preventDefault();
+    form.querySelector("a")?.focus();
+  });
+  loadSearchOnInput(form);
+  startContents(sidebar);
+}
