@@ -18,10 +18,6 @@ INDEX_HEAD = """## Commands
 
 `slotscope help COMMAND` and `man slotscope` explain each command and option, with defaults and examples.
 
-In the table, a *trace* is a recorded run, and the *course* is a series of lessons. A *hand-in file* holds the homework that a student
-has saved. A *sweep* runs one scenario many times, and a *drill* tests a cluster against a list of failures; `--shard` splits either
-into parts for several machines. Two *branches* of a run are identical up to a chosen moment, and differ after it.
-
 | Command | Purpose | Options |
 |---|---|---|
 """
