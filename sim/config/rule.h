@@ -25,7 +25,5 @@ static inline void rule_toggle(Rules *rules, Rule rule)
 }
 
 const char *rule_name(Rule rule);
-const char *rule_section(Rule rule);
-const char *rule_what(Rule rule);
 
 #endif

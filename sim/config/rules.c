@@ -1,4 +1,4 @@
-/* rules.c -- the table of rules.def as data: profiles, names, sections. */
+/* rules.c -- the table of rules.def as data: profiles and names. */
 #include "sim/config/rules.h"
 
 #include "sim/base/array.h"
@@ -11,13 +11,13 @@
 #include <string.h>
 
 typedef struct RuleRow {
-    const char *name, *section, *what;
+    const char *name;
     bool on[PROFILE_COUNT];
 } RuleRow;
 
 static const RuleRow ROWS[] = {
 #define RULE(NAME, name, redis_7_0, redis_8_6, valkey_9_1, section, what)                          \
-    {name, section, what, {redis_7_0, redis_8_6, valkey_9_1}},
+    {name, {redis_7_0, redis_8_6, valkey_9_1}},
 #include "sim/config/rules.def"
 #undef RULE
 };
@@ -56,16 +56,6 @@ static const RuleRow *row_of(Rule rule)
 const char *rule_name(Rule rule)
 {
     return row_of(rule)->name;
-}
-
-const char *rule_section(Rule rule)
-{
-    return row_of(rule)->section;
-}
-
-const char *rule_what(Rule rule)
-{
-    return row_of(rule)->what;
 }
 
 const char *profile_name(Profile profile)

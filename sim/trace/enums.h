@@ -168,17 +168,17 @@ typedef enum PictureKind { PICTURE_VALUES(ENUM_NAME) PICTURE_COUNT } PictureKind
     V(FIGURE_BRANCHES, "branches")
 typedef enum FigureKind { FIGURE_VALUES(ENUM_NAME) FIGURE_COUNT } FigureKind;
 
-/* why a key that a figure shows has changed on a node; docs/reference/trace.md defines each cause */
+/* why a key that a figure shows has changed on a node */
 #define KEY_CHANGE_VALUES(V) \
-    V(KEY_INITIAL, "initial") \
-    V(KEY_STORED, "stored") \
+    V(KEY_INITIAL, "initial") /* the node has the key when watching begins */ \
+    V(KEY_STORED, "stored") /* a client's write, including DEL */ \
     V(KEY_REPLICATED, "replicated") \
-    V(KEY_SYNCED, "synced") \
+    V(KEY_SYNCED, "synced") /* a full synchronisation replaced the data */ \
     V(KEY_LOADED, "loaded") \
-    V(KEY_IMPORTED, "imported") \
-    V(KEY_MIGRATED, "migrated") \
-    V(KEY_DROPPED, "dropped") \
-    V(KEY_EXPIRED, "expired") \
+    V(KEY_IMPORTED, "imported") /* it arrived by MIGRATE or an atomic migration */ \
+    V(KEY_MIGRATED, "migrated") /* the source deleted it after handing it over */ \
+    V(KEY_DROPPED, "dropped") /* the node lost the slot, or was flushed or reset */ \
+    V(KEY_EXPIRED, "expired") /* it expired or was evicted */ \
     V(KEY_CRASHED, "crashed")
 typedef enum KeyChange { KEY_CHANGE_VALUES(ENUM_NAME) KEY_CHANGE_COUNT } KeyChange;
 
@@ -190,37 +190,70 @@ typedef enum KeyChange { KEY_CHANGE_VALUES(ENUM_NAME) KEY_CHANGE_COUNT } KeyChan
     V(DECISION_BLOCK, "block")
 typedef enum Decision { DECISION_VALUES(ENUM_NAME) DECISION_COUNT } Decision;
 
-/* The recorded reasons. Their texts are identifiers that never change; docs/reference/trace.md defines each. The
- * reasons for a refused vote are in the order of VoteVerdict. */
+/* The recorded reasons. Their texts are identifiers that never change. `make docs` copies the comments to
+ * docs/reference/trace.md. The reasons for a refused vote are in the order of VoteVerdict. */
 #define REASON_VALUES(V) \
     V(REASON_NONE, "none") \
+    /* -- `state` -- */ \
+    /* The cluster is down until `at`, because the primary has just started. */ \
     V(REASON_STARTING, "starting") \
+    /* A slot has no owner in this node's table. */ \
     V(REASON_UNCOVERED, "uncovered-slots") \
+    /* `peer` owns slots and is marked FAIL. */ \
     V(REASON_FAILED_OWNER, "failed-owner") \
+    /* The primaries that this node has not flagged are no majority. */ \
     V(REASON_MINORITY, "minority") \
+    /* The cluster is down until `at`, because the primary was recently in a minority. */ \
     V(REASON_REJOIN_DELAY, "rejoin-delay") \
+    /* -- `election` -- */ \
+    /* `cluster-replica-no-failover` forbids an election to replace `peer`. */ \
     V(REASON_NO_FAILOVER, "no-failover") \
+    /* The replica has not synchronised since its start or demotion. */ \
     V(REASON_NEVER_SYNCED, "never-synced") \
+    /* The replica's data is too old. */ \
     V(REASON_STALE_DATA, "stale-data") \
+    /* The replica will request votes at `at`. */ \
     V(REASON_ELECTION_DELAY, "election-delay") \
+    /* The replica has too few votes so far. */ \
     V(REASON_AWAITING_VOTES, "awaiting-votes") \
+    /* The replica got too few votes, and may not try again before `at`. */ \
     V(REASON_ELECTION_LOST, "election-lost") \
+    /* The election expired for another reason, such as a freeze. None is possible before `at`. */ \
     V(REASON_ELECTION_MISSED, "election-missed") \
+    /* -- `vote` -- */ \
+    /* The candidate's epoch is older than the voter's. */ \
     V(REASON_EPOCH_TOO_OLD, "epoch-too-old") \
+    /* The voter has voted in this epoch. */ \
     V(REASON_ALREADY_VOTED, "already-voted") \
+    /* The candidate is a primary. */ \
     V(REASON_IS_PRIMARY, "candidate-is-primary") \
+    /* The voter does not know the candidate's primary. */ \
     V(REASON_PRIMARY_UNKNOWN, "primary-unknown") \
+    /* The candidate's primary is not marked FAIL. */ \
     V(REASON_PRIMARY_UP, "primary-not-failed") \
+    /* The voter voted to replace this primary less than two node timeouts ago. */ \
     V(REASON_VOTED_RECENTLY, "voted-recently") \
+    /* A slot that the candidate claims has a newer owner. */ \
     V(REASON_NEWER_OWNER, "newer-owner") \
+    /* The voter started less than 2 s ago. */ \
     V(REASON_VOTER_STARTING, "voter-starting") \
+    /* -- `block` -- */ \
+    /* The server waits in MIGRATE for a reply from `peer`. */ \
     V(REASON_MIGRATE, "migrate") \
+    /* The server runs a long script. */ \
     V(REASON_SCRIPT, "script") \
+    /* The server runs a long command. */ \
     V(REASON_LONG_COMMAND, "long-command") \
+    /* The server waits for its disk. */ \
     V(REASON_DISK_WAIT, "disk-wait") \
+    /* -- Keys -- */ \
+    /* The replica has replaced its data with that of its primary `peer`. */ \
     V(REASON_FULL_SYNC, "full-sync") \
+    /* The keys were only in the memory of a process that has exited. */ \
     V(REASON_PROCESS_EXIT, "process-exit") \
+    /* The keys were only in a file that was deleted, overwritten or not loaded. */ \
     V(REASON_FILE_LOST, "file-lost") \
+    /* The server has deleted the keys of slots that it lost, or was reset. */ \
     V(REASON_KEYS_DROPPED, "keys-dropped")
 typedef enum ReasonId { REASON_VALUES(ENUM_NAME) REASON_COUNT } ReasonId;
 

@@ -1,4 +1,4 @@
-/* test_server_log.c -- the logs of virtual servers (docs/reference/log.md), and the DEBUG switches of the bus. */
+/* test_server_log.c -- the logs of virtual servers (docs/reference/trace.md), and the DEBUG switches of the bus. */
 #include "sim/world/observe/logs.h"
 #include "tests/support/fixture.h"
 #include "tests/support/script_run.h"

@@ -1,4 +1,4 @@
-/* serverlog.h -- A ServerLog is the log of a virtual server, in the format of redis-server (docs/reference/log.md).
+/* serverlog.h -- A ServerLog is the log of a virtual server, in the format of redis-server (docs/reference/trace.md).
  *
  * A run keeps logs only if they are requested (sim/world/observe/logs.h). Otherwise NodeEnv.log is NULL, and SERVER_LOG
  * does not even evaluate its arguments. So the arguments must have no side effects, and no rule may read the log.

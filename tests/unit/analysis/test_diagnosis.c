@@ -405,40 +405,6 @@ static void one_cluster_of_two_is_chosen_by_its_hosts(void)
     script_run_close(&run);
 }
 
-/* The table has a row for each cause, in their order, and the protocol has each section. */
-static void the_manual_lists_the_causes(void)
-{
-    size_t size, protocol_size;
-    char *manual = script_read_file("docs/reference/causes.md", &size);
-
-    const char *at = manual ? strstr(manual, "\n## Causes\n") : NULL;
-    for (int kind = 0; kind < CAUSE_KIND_COUNT && at; kind++) {
-        char start[96], path[96] = "docs/", heading[32];
-        const char *rule = cause_rule((CauseKind)kind);
-        snprintf(start, sizeof(start), "\n| `%s` | [%s](../", cause_id((CauseKind)kind), rule);
-        at = strstr(at + 1, "\n| `");
-        bool is_listed = at && strncmp(at, start, strlen(start)) == 0;
-        if (!is_listed) printf("\nthe next row of the manual must begin with%s\n", start);
-        CU_ASSERT(is_listed);
-        if (!at || !is_listed) break;
-        sscanf(at + strlen(start), "%80[^)]", path + strlen(path));
-        char *protocol = script_read_file(path, &protocol_size);
-        snprintf(heading, sizeof(heading), "\n## %s ", rule + strlen("§"));
-        CU_ASSERT(protocol && strstr(protocol, heading));
-        free(protocol);
-    }
-    CU_ASSERT(at && !strstr(at + 1, "\n| `"));
-    const char *reasons = manual ? strstr(manual, "\n## Recorded reasons\n") : NULL;
-    for (int form = RECORDED_NONE + 1; form < RECORDED_COUNT; form++) {
-        char id[48];
-        if (!recorded_id((CauseForm)form)) continue; /* no diagnosis has this form */
-        snprintf(id, sizeof(id), " `%s`", recorded_id((CauseForm)form));
-        at = reasons ? strstr(reasons, id) : NULL;
-        CU_ASSERT(at && at < strstr(reasons, "\n## Causes\n"));
-    }
-    free(manual);
-}
-
 void test_diagnosis_suite(void)
 {
     CU_pSuite suite = CU_add_suite("diagnosis: causes, impact and outlook", NULL, NULL);
@@ -453,5 +419,4 @@ void test_diagnosis_suite(void)
     CU_ADD_TEST(suite, lost_keys_are_reported_without_changing_the_outlook);
     CU_ADD_TEST(suite, the_quorum_lists_who_can_vote);
     CU_ADD_TEST(suite, one_cluster_of_two_is_chosen_by_its_hosts);
-    CU_ADD_TEST(suite, the_manual_lists_the_causes);
 }

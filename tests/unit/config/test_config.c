@@ -169,7 +169,6 @@ static void rules_know_their_profile_and_their_names(void)
     CU_ASSERT_STRING_EQUAL(err.text,
                            "there is no rule 'vote-spaceing'; did you mean 'vote-spacing'?");
     CU_ASSERT_STRING_EQUAL(rule_name(RULE_REJOIN_DELAY), "rejoin-delay");
-    CU_ASSERT_STRING_EQUAL(rule_section(RULE_REJOIN_DELAY), "§5.7");
 }
 
 /* docs/reference/trace.md: the profile in the header. */
