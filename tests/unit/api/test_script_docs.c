@@ -98,7 +98,7 @@ static void every_example_runs(void)
     int count = 0;
     for (size_t i = 0; i < ARRAY_LENGTH(pages); i++) count += run_examples(pages[i]);
     CU_ASSERT(count > 80);
-    CU_ASSERT_EQUAL(run_examples("docs/howto/labs.md"), 2);
+    CU_ASSERT_EQUAL(run_examples("docs/howto/lessons.md"), 4);
 }
 
 /* --- names --- */
