@@ -26,17 +26,6 @@ asked=$(after $lessons/09-anatomy-of-a-failover.lua '"ELECTION_STARTED"' 700)
 publish() { # NAME WIDTH
     convert "$folder/$1.png" -resize "$2" +dither -colors 255 -strip "PNG8:docs/pictures/$1.png"
 }
-# A small copy for docs/internals/view.md, with numbered markers at the given points of a 960x540 picture.
-label() { # NAME SCREEN X,Y...
-    picture=$folder/$1.png screen=$2 number=0 markers=
-    shift 2
-    for point in "$@"; do
-        number=$((number + 1))
-        markers="$markers push graphic-context translate $point fill #FF4FD8 circle 0,0 0,11 fill black text -5,6 '$number' pop graphic-context"
-    done
-    convert "$picture" -resize 960x540 -font DejaVu-Sans-Bold -pointsize 15 -draw "$markers" +dither -colors 127 -strip \
-        "PNG8:docs/pictures/screen-$screen.png"
-}
 manual() {
     slotscope=$out/slotscope
     rm -rf "$folder/outages" "$folder/drill" "$folder/odds"
@@ -62,7 +51,11 @@ END
 
     for name in drill outages odds; do "$slotscope" render "$folder/$name" -o "$folder/$name.png"; done
     "$out/slotscope-view" --exam "$folder/exam.txt" --render -o "$folder/exam.png"
-    "$slotscope" render crash --at 11 --select n2 -o "$folder/failover.png"
+    cp lua/templates/crash.lua "$folder/my.lua"
+    sed -n '/^-- shop.lua/,/^expect/p' docs/tutorial.md >"$folder/shop.lua"
+    "$slotscope" render "$folder/my.lua" --at 9 --size 1280x720 -o "$folder/tutorial-crash.png"
+    "$slotscope" render "$folder/my.lua" --beat end --size 1280x720 -o "$folder/tutorial-end.png"
+    "$slotscope" render "$folder/shop.lua" --set outage=10s --at 3.5 --size 1280x720 -o "$folder/tutorial-partition.png"
     "$slotscope" render add-shards --beat 32.7s --size 1280x720 -o "$folder/reshard.png"
     "$slotscope" render upgrade --at 30.6 --size 1280x720 -o "$folder/upgrade.png"
     "$slotscope" fork 9 --at 15s --until 28s --do 'c.n2:kill()' -o "$folder/futures.png"
@@ -78,13 +71,7 @@ END
         publish "incident-${each%:*}" 1280
     done
     for name in exam outages drill futures odds; do publish $name 1920; done
-    for name in upgrade reshard plot; do publish $name 1280; done
-    label failover run 300,20 60,370 780,370 405,20 880,440 180,515
-    label drill drill 600,85 560,270 290,480 720,420
-    label exam exam 400,50 330,76 420,230 300,385 800,100 800,425 500,490
-    label odds odds 220,120 510,100 380,395 800,400 115,460
-    label outages sweep 250,300 430,270 880,55 480,500
-    label plot plot 760,155 120,200 880,470
+    for name in upgrade reshard plot tutorial-crash tutorial-end tutorial-partition; do publish $name 1280; done
 }
 if [ "${3:-}" = manual ]; then
     manual

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Checks the manual: tests/e2e/manual.py BUILD, from the root of the project.
 
-Every relative link, anchor and source path must resolve, and every
-command of the README, the tutorial and the reshard page must work. Those pages follow these conventions:
+Every relative link, anchor and source path must resolve, also a path of the manual that the source names, and the contents
+must list every page. Every command of the pages in RUN_PAGES must work. Those pages follow these conventions:
 
 - Each line of a `sh` block is a command, and so is inline code that starts with `make ` or
   `build/slotscope `. It must exit with 0, or with N if its comment ends in `exit status N`.
-- A `lua` block starts with `-- FILE`. It is saved as FILE, or must equal FILE if that exists.
+- A `lua` block starts with `-- FILE`. It must equal FILE if that exists. Otherwise it is saved as FILE, and must pass
+  if no command names it.
 - Each line of a `text` block must occur in the output of the command before it, spacing aside.
 """
 
@@ -18,6 +19,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 ROOT = Path.cwd()
@@ -25,10 +27,13 @@ FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 INLINE_COMMAND = re.compile(r"`((?:make|build/slotscope) [^`\n]+)`")
 LINK = re.compile(r"\]\(([^)\s]+)\)")
 SOURCE_PATH = re.compile(r"(?<![\w/])(?:sim|lua|viz|tests|scenarios|docs|\.ci|\.packaging)/[\w./*-]+")
+RUN_PAGES = ["README.md", "docs/tutorial.md", *(f"docs/howto/{name}.md" for name in ("free-play", "recipes", "reshard", "upgrades"))]
+MANUAL_PATH = re.compile(r"(?<![\w/])(docs/[\w/-]+\.md)(?:#([\w-]+))?")
 
 Check = tuple[bool, str]  # whether it passed, and the message if it did not
 
 
+@cache
 def anchors(page: Path) -> set[str]:
     """Returns the anchors of a page, as GitHub derives them from its headings."""
     text = FENCE.sub("", page.read_text(encoding="utf-8"))
@@ -65,6 +70,7 @@ def run_command(command: str, build: Path, work: Path) -> tuple[int, str]:
     """Returns the exit status and the output of a command of the manual."""
     hidden = ("DISPLAY", "WAYLAND_DISPLAY", "MAKEFLAGS", "MAKELEVEL")
     env = {name: value for name, value in os.environ.items() if name not in hidden}
+    command = re.sub(r"^slotscope ", "build/slotscope ", command)
     argv = command.partition("#")[0].split()
     if argv[0] == "make":
         # Build and install nothing. The other targets have tests of their own, or run this one.
@@ -118,6 +124,10 @@ def check_commands(page: Path, build: Path, work: Path) -> Iterator[Check]:
             file = work / comment.removeprefix("-- ")
             if file.parent == work:
                 file.write_text(body, encoding="utf-8")
+                if not any(file.name in command for kind, command in steps(page) if kind == "sh"):
+                    status, printed_text = run_command(f"slotscope run {file.name} --quiet", build, work)
+                    count += 1
+                    yield status == 0 and not printed_text, f"{file.name}: exit status {status}: {printed_text[-300:]}"
             else:
                 yield file.read_text(encoding="utf-8") == source, f"{comment}: the file differs"
         elif language == "text":
@@ -126,13 +136,35 @@ def check_commands(page: Path, build: Path, work: Path) -> Iterator[Check]:
                 yield printed, f"the command does not print: {line}"
         else:
             yield False, f"a code block must be sh, lua or text: {body[:40]}"
-    yield count >= 5, f"only {count} commands were found"
+    yield count >= 3, f"only {count} commands were found"
+
+
+def check_contents() -> Iterator[Check]:
+    """The contents lead to each page, or to the page of the course or the protocol that lists it."""
+    lists = [ROOT / "docs/README.md", ROOT / "docs/guide/README.md", ROOT / "docs/protocol.md", ROOT / "docs/howto/exam.md"]
+    listed = {(page.parent / link.partition("#")[0]).resolve() for page in lists for link in LINK.findall(page.read_text(encoding="utf-8"))}
+    for page in sorted(ROOT.glob("docs/**/*.md")):
+        yield page.resolve() in listed or page == lists[0], f"{page.relative_to(ROOT)} is not listed"
+
+
+def check_citations() -> Iterator[Check]:
+    """Checks the pages that comments, messages and the help name."""
+    for folder in ("sim", "viz", "lua", "scenarios", "tests", ".ci", ".packaging"):
+        for file in sorted((ROOT / folder).rglob("*")):
+            if file.suffix not in (".c", ".h", ".def", ".lua", ".ts", ".py", ".sh", ".mk") or "released" in file.parts:
+                continue
+            for path, anchor in set(MANUAL_PATH.findall(file.read_text(encoding="utf-8", errors="replace"))):
+                resolves = (ROOT / path).exists() and (not anchor or anchor in anchors(ROOT / path))
+                yield resolves, f"{file.relative_to(ROOT)} names {path}#{anchor}, which does not exist"
 
 
 def check_page(page: Path, build: Path) -> Iterator[Check]:
     yield from check_links(page)
     yield from check_paths(page)
-    if page in (ROOT / "README.md", ROOT / "docs/tutorial.md", ROOT / "docs/howto/reshard.md"):
+    if page == ROOT / "docs/README.md":
+        yield from check_contents()
+        yield from check_citations()
+    if page in (ROOT / name for name in RUN_PAGES):
         with tempfile.TemporaryDirectory() as work:
             yield from check_commands(page, build, Path(work))
 
