@@ -12,4 +12,5 @@ stds.api = {
   },
 }
 files["lua/api"] = { std = "api", global = true, unused = true, max_line_length = 180 }
-files["lua/api/slotscope.d.lua"] = { global = false, unused = false, self = false }
+-- Its comments become the tables of the manual, whose rows cannot be wrapped.
+files["lua/api/slotscope.d.lua"] = { global = false, unused = false, self = false, max_comment_line_length = false }

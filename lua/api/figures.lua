@@ -107,38 +107,51 @@ local function queue_problem(cells, nodes, hosts)
   if #nodes ~= 2 or #hosts ~= 2 then return "\"arrivals\" compares two nodes; list them as the actors" end
 end
 
+-- The comments below describe the options and parts that serve single lessons. docs/reference/lua-lessons.md has the others.
+-- Every kind accepts `loop`: up to three texts for the boxes Observe, Decide and Act of an operator's control loop.
 return {
+  -- "history" draws the writes of two nodes as a timeline that forks at a partition. "probes" draws a client as a program that monitors a shard.
   { "cluster", problem = cluster_problem,
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", disk = "node" },
     parts = { "codes", "epochs", "firewalls", "flags", "history", "operator", "probes", "quorum", "refusals", "roles", "slots",
               "values", "versions", "voters", "writes", "zones" } },
 
+  -- "remainders" draws hashing modulo the number of nodes, of which `filled` held the keys; "pattern" and "table" add a node to it and to 12 slots.
+  -- "routes" compares MOVED with a proxy. "steps" labels what can change, and "owners" stays visible during a question.
   { "slots", problem = slots_problem,
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot", upto = { "key", "hash", "slot", "owner" },
                 filled = "integer", labels = "texts" },
     parts = { "lanes", "nodes", "client", "bits", "bitmap", "steps", "crc16", "owners", "remainders", "pattern", "table", "maps", "routes" } },
 
+  -- "claim" draws the target's claim on its way to the source. "detours" compares the last ASK with the last MOVED.
   { "migration", nodes = 2, watch = "slot",
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot" },
     parts = { "ask", "detours", "epochs", "plan", "rules", "steps", "stream", "claim" } },
 
+  -- `upto` ends the figure at the n-th message. "thread" and "race" show two writes on one thread and on two. "cap" marks inconsistent and
+  -- unavailable periods. "handover" and "grant" are parts of an atomic migration. "pair" gives the last actor a lane for each of two keys.
   { "sequence", actors = { 2, 5 }, problem = sequence_problem,
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", since = "time", span = "span", unknown = "node", upto = "integer",
                 slot = "slot" },
     parts = { "acks", "cap", "claims", "election", "failover", "grant", "handover", "instants", "keys", "lag", "lost", "map", "migration", "offsets",
               "pair", "pauses", "pings", "promotion", "queue", "race", "restarts", "rows", "stale", "thread", "timeout", "timers", "unknown", "writes" } },
 
+  -- "sides", "strangers", "coverage", "disks", "timers" and "ignored" add to "lists"; "news" and "unclaimed" add to "owners"; "votes" adds to
+  -- "connections". "bitmaps" shows how large gossip entries would be with a slot bitmap each.
   { "gossip", watch = "heartbeats", problem = gossip_problem,
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", slot = "slot", fact = { "node", "slots", "suspicion" },
                 title = "text" },
     parts = { "addresses", "bitmaps", "card", "connections", "coverage", "disks", "entries", "epochs", "fact", "flags", "ids", "ignored", "lists", "mesh", "news",
               "owners", "reports", "sides", "slots", "spread", "strangers", "timers", "truth", "unclaimed", "votes" } },
 
+  -- "frames" outlines two overlapping majorities. "copies" compares the holders of a write with the voters, and "raft" does so for Raft.
+  -- "rounds" shows the waits after an election without a winner. "view" shows which nodes reply to the observer.
   { "election",
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", keys = "keys", span = "span" },
     parts = { "timers", "quorum", "votes", "phases", "timeout", "epochs", "candidates", "frames", "delays", "copies", "raft", "view",
               "refusals", "rounds" } },
 
+  -- "machine" draws one machine around all nodes, and "machines" one around each. "arrivals" compares the requests of two nodes over time.
   { "queue", watch = "load", problem = queue_problem,
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", limit = "integer", max = "integer", labels = "texts", span = "span" },
     parts = { "throughput", "latency", "request", "utilisation", "machine", "machines", "arrivals" } },

@@ -53,6 +53,8 @@ fi
 (cd "$root" && .ci/reference_docs.py "$1" --check) >stale 2>&1
 status=$?
 holds "$(cat stale)" test "$status" = 0
+(cd "$root" && .ci/lua_docs.py --check) >stale 2>&1
+holds "$(cat stale)" test ! -s stale
 if available groff "the syntax of the man pages"; then
     groff -man -Tutf8 -ww -z "$root"/docs/man/*.1 >warnings 2>&1
     holds "groff: $(cat warnings)" test ! -s warnings

@@ -161,6 +161,15 @@ expect_result("DrainResult", c:drain(c.n1))
 c:reconcile(function(view) expect_result("ReconcileView", view) end)
 for _, primary in ipairs(c:primaries()) do primary:kill() end
 wait "30s"
+-- Every declared metric occurs in some row. Only a real client has `program`.
+local metrics = { program = true }
+measures = c:measures()
+for _, rows in ipairs { measures.clients, measures.nodes, measures.slots } do
+  for _, row in ipairs(rows) do
+    for field in pairs(row) do metrics[field] = true end
+  end
+end
+expect_same("Measures", fields_of "Measures", metrics)
 local diagnosis = c:explain()
 for name, result in pairs { Diagnosis = diagnosis, Cause = diagnosis.causes[1], RecordedReason = diagnosis.reasons[1],
   Quorum = diagnosis.quorum, Repair = diagnosis.repairs[1],

@@ -1,4 +1,4 @@
-/* test_metrics_doc.c -- the measures as JSON: docs/reference/metrics.md names each field, and no other. */
+/* test_metrics_doc.c -- the measures as JSON: the intervals and the slots add up to the run. */
 #include "tests/support/script_run.h"
 #include "viz/text/metrics.h"
 
@@ -7,62 +7,8 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 void test_metrics_doc_suite(void);
-
-typedef struct Names {
-    char items[64][32];
-    uint32_t count;
-} Names;
-
-static void add_name(Names *names, const char *name, size_t size)
-{
-    for (uint32_t i = 0; i < names->count; i++)
-        if (strlen(names->items[i]) == size && memcmp(names->items[i], name, size) == 0) return;
-    CU_ASSERT_FATAL(names->count < 64 && size < 32);
-    memcpy(names->items[names->count++], name, size);
-}
-
-static bool has_name(const Names *names, const char *name)
-{
-    for (uint32_t i = 0; i < names->count; i++)
-        if (strcmp(names->items[i], name) == 0) return true;
-    return false;
-}
-
-static void add_fields(Names *names, const cJSON *value)
-{
-    const cJSON *item;
-    cJSON_ArrayForEach(item, value)
-    {
-        if (item->string) add_name(names, item->string, strlen(item->string));
-        add_fields(names, item);
-    }
-}
-
-/* What stands in backticks in the first column of the two tables, and in the rows that explain tables
- * within. */
-static void add_documented(Names *names)
-{
-    size_t size;
-    char *page = script_read_file("docs/reference/metrics.md", &size);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(page);
-    char *end_of_fields =
-        strstr(page, "\n## In a scenario"); /* options of Lua stand in tables, too */
-    if (end_of_fields) *end_of_fields = '\0';
-    for (char *row = strstr(strstr(page, "\n## JSON"), "\n| `"); row;
-         row = strstr(row + 1, "\n| `")) {
-        const char *end = strchr(row + 1, '\n');
-        for (char *at = strchr(row, '`'); at && at < end;) {
-            char *close = strchr(at + 1, '`');
-            size_t length = strspn(at + 1, "abcdefghijklmnopqrstuvwxyz_0123456789");
-            if (length > 0 && at + 1 + length == close) add_name(names, at + 1, length);
-            at = strchr(close + 1, '`');
-        }
-    }
-    free(page);
-}
 
 static cJSON *measures_of(const Trace *trace)
 {
@@ -88,32 +34,6 @@ static ScriptRun run_a_failure(void)
         "c:client { rate = 100, mix = { set = 1, get = 1 } }\n"
         "wait '2s' c.n1:kill() wait '6s' c.n1:restart() wait '2s'",
         1);
-}
-
-static void the_page_has_the_fields(void)
-{
-    ScriptRun run = run_a_failure();
-    Names fields = {.count = 0}, documented = {.count = 0};
-    cJSON *root = measures_of(sim_trace(script_sim(run.script)));
-    add_fields(&fields, root);
-    add_documented(&documented);
-    for (uint32_t i = 0; i < fields.count; i++) {
-        bool found = has_name(&documented, fields.items[i]);
-        if (!found) fprintf(stderr, "docs/reference/metrics.md has no field %s\n", fields.items[i]);
-        CU_ASSERT_TRUE(found);
-    }
-    for (uint32_t i = 0; i < documented.count; i++) {
-        const char *name = documented.items[i];
-        bool is_kind = strcmp(name, "fault") == 0 || strcmp(name, "takeover") == 0 ||
-                       strcmp(name, "operation") == 0;
-        bool found = is_kind || has_name(&fields, name);
-        if (!found)
-            fprintf(stderr, "docs/reference/metrics.md explains %s, which is not there\n", name);
-        CU_ASSERT_TRUE(found);
-    }
-    CU_ASSERT_TRUE(fields.count > 30);
-    cJSON_Delete(root);
-    script_run_close(&run);
 }
 
 static double number_of(const cJSON *row, const char *name)
@@ -145,7 +65,6 @@ static void the_seconds_are_the_run(void)
 
 void test_metrics_doc_suite(void)
 {
-    CU_pSuite suite = CU_add_suite("measures: JSON and its page", NULL, NULL);
-    CU_add_test(suite, "the page has the fields", the_page_has_the_fields);
+    CU_pSuite suite = CU_add_suite("measures: JSON", NULL, NULL);
     CU_add_test(suite, "the seconds are the run", the_seconds_are_the_run);
 }

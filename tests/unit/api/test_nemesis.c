@@ -2,7 +2,6 @@
  * statements that `slotscope shrink` leaves out (lua/shrink/shrink.h). */
 #include "lua/shrink/shrink.h"
 #include "lua/syntax/statements.h"
-#include "sim/analysis/check/check.h"
 #include "sim/base/array.h"
 #include "sim/trace/record.h"
 #include "tests/support/script_run.h"
@@ -168,30 +167,6 @@ static void drawn_faults_make_the_same_run(void)
     text_deinit(&drawn);
 }
 
-/* --- the page about them --- */
-
-static void the_page_has_every_rule(void)
-{
-    static const char *const sections[] = {
-#define CHECK_RULE(NAME, name, section, what) section,
-#include "sim/analysis/check/check_rules.def"
-#undef CHECK_RULE
-    };
-    size_t size;
-    char *page = script_read_file("docs/reference/lua.md", &size);
-    CU_ASSERT_PTR_NOT_NULL_FATAL(page);
-    for (int rule = 0; rule < CHECK_RULE_COUNT; rule++) {
-        Text row = {0};
-        text_append(&row, "| `%s` | %s | %s |", check_rule_name((CheckRule)rule),
-                    check_rule_what((CheckRule)rule), sections[rule]);
-        bool is_there = strstr(page, text_chars(&row)) != NULL;
-        if (!is_there) fprintf(stderr, "\ndocs/reference/lua.md lacks %s\n", text_chars(&row));
-        CU_ASSERT_TRUE(is_there);
-        text_deinit(&row);
-    }
-    free(page);
-}
-
 /* --- smaller texts --- */
 
 static void statements_are_found_at_every_depth(void)
@@ -292,7 +267,6 @@ void test_nemesis_suite(void)
     CU_add_test(suite, "a nemesis that is stopped leaves nothing broken",
                 a_nemesis_that_is_stopped_leaves_nothing_broken);
     CU_add_test(suite, "drawn faults make the same run", drawn_faults_make_the_same_run);
-    CU_add_test(suite, "the page has every rule", the_page_has_every_rule);
     CU_add_test(suite, "statements are found at every depth", statements_are_found_at_every_depth);
     CU_add_test(suite, "smaller texts are found", smaller_texts_are_found);
 }

@@ -1,21 +1,19 @@
-/* test_script_docs.c -- the pages about scenarios: every example runs, and every function that a script
- * can call has a heading there, and the other way round. */
+/* test_script_docs.c -- the pages about scenarios: every example runs, and every listed event exists. */
 #include "tests/support/script_run.h"
 
 #include "sim/base/array.h"
 
 #include <CUnit/CUnit.h>
 
-#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 void test_script_docs_suite(void);
 
-static const char *const pages[] = {"docs/reference/lua.md",        "docs/reference/clients.md",
-                                    "docs/reference/operations.md", "docs/reference/metrics.md",
-                                    "docs/reference/machines.md",   "docs/howto/twin.md"};
+static const char *const pages[] = {"docs/reference/lua.md", "docs/reference/lua-lessons.md",
+                                    "docs/reference/metrics.md", "docs/howto/twin.md",
+                                    "tests/scenarios/scripts/api_cases.md"};
 #define EVENTS_PAGE "docs/reference/lua.md"
 
 /* What the pages say `c` is where an example does not make it. */
@@ -101,88 +99,11 @@ static void every_example_runs(void)
     CU_ASSERT_EQUAL(run_examples("docs/howto/lessons.md"), 4);
 }
 
-/* --- names --- */
-
-/* Texts of the plain heap. */
-typedef ARRAY_OF(char *) Names;
-
-static void add_name(Names *names, const char *name, size_t size)
-{
-    char *copy = strndup(name, size);
-    array_push(NULL, names, copy);
-}
-
-static bool has_name(const Names *names, const char *name)
-{
-    for (uint32_t i = 0; i < names->count; i++) {
-        if (strcmp(names->items[i], name) == 0) return true;
-    }
-    return false;
-}
-
-static void free_names(Names *names)
-{
-    for (uint32_t i = 0; i < names->count; i++) free(names->items[i]);
-    array_deinit(NULL, names);
-}
+/* --- events --- */
 
 static size_t word_size(const char *word)
 {
     return strspn(word, "abcdefghijklmnopqrstuvwxyz_");
-}
-
-/* The functions of slotscope.d.lua, as headings name them: "wait", "node:kill". test_script_api.c
- * compares that file with the implementation. */
-static void add_api_names(Names *names)
-{
-    char *text = read_text("lua/api/slotscope.d.lua");
-    for (char *at = text; (at = strstr(at, "\nfunction ")) != NULL;) {
-        at += strlen("\nfunction ");
-        *at = (char)tolower((unsigned char)*at);
-        add_name(names, at, strcspn(at, "("));
-    }
-    add_name(names, "seed", 4);
-    add_name(names, "lab", 3); /* a table that can be called */
-    free(text);
-}
-
-/* The words in backticks of all "### " headings, up to their bracket. */
-static void add_page_names(const char *path, Names *names)
-{
-    char *page = read_text(path);
-    for (char *at = page; (at = strstr(at, "\n### ")) != NULL; at++) {
-        const char *end = strchr(at + 1, '\n');
-        for (const char *tick = strchr(at, '`'); tick && tick < end; tick = strchr(tick + 1, '`')) {
-            size_t owner = word_size(tick + 1);
-            bool has_part = tick[1 + owner] == ':' || tick[1 + owner] == '.';
-            size_t size = has_part ? owner + 1 + word_size(tick + 2 + owner) : owner;
-            if (size > 0 && tick[-1] == ' ') add_name(names, tick + 1, size);
-        }
-    }
-    free(page);
-}
-
-static void every_function_has_a_heading(void)
-{
-    Names api_names = {0};
-    add_api_names(&api_names);
-    Names documented = {0};
-    for (size_t i = 0; i < ARRAY_LENGTH(pages); i++) add_page_names(pages[i], &documented);
-    for (uint32_t i = 0; i < api_names.count; i++) {
-        const char *name = api_names.items[i];
-        bool found = has_name(&documented, name);
-        if (!found) fprintf(stderr, "no page has a heading for %s\n", name);
-        CU_ASSERT_TRUE(found);
-    }
-    for (uint32_t i = 0; i < documented.count; i++) {
-        bool found = has_name(&api_names, documented.items[i]);
-        if (!found)
-            fprintf(stderr, "a page explains %s, which is not there\n", documented.items[i]);
-        CU_ASSERT_TRUE(found);
-    }
-    CU_ASSERT(documented.count > 60);
-    free_names(&documented);
-    free_names(&api_names);
 }
 
 /* The events in the page's table are events. */
@@ -216,6 +137,5 @@ void test_script_docs_suite(void)
 {
     CU_pSuite suite = CU_add_suite("script: its page", NULL, NULL);
     CU_add_test(suite, "every example runs", every_example_runs);
-    CU_add_test(suite, "every function has a heading", every_function_has_a_heading);
     CU_add_test(suite, "every event of the page exists", every_event_of_the_page_exists);
 }
