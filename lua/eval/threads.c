@@ -111,6 +111,7 @@ static int push_results(lua_State *caller, Frame frame, int status)
     int count = is_ok ? lua_gettop(frame.thread) : 1;
     const char *failure = NULL;
     if (frame.kind == FRAME_HANDLER) {
+        /* Simplified: a handler that fails is not called again. */
         if (is_ok) lua_settop(frame.thread, count = 1);
         else failure = "error in error handling";
         is_ok = false;

@@ -152,6 +152,7 @@ static void reply_without_keys(Reply *reply, uint32_t next_slot)
 
 static bool is_wanted(const Request *request, const Scan *scan, const Key *key)
 {
+    /* Simplified: an expired key is skipped, but not deleted. */
     if (key_is_expired(key, request->now_ms)) return false;
     if (scan->has_pattern && !glob_matches(scan->pattern, (Slice){key->name, key->size}))
         return false;

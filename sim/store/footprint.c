@@ -83,6 +83,7 @@ static uint64_t table_size(const Meter *meter, uint64_t count)
     return meter->layout->table + buckets * (meter->is_valkey ? 64 : 8) + chains;
 }
 
+/* Simplified: all elements of a collection count as having their average size. */
 static uint64_t average(uint64_t bytes, uint64_t count)
 {
     return count > 0 ? (bytes + count / 2) / count : 0;

@@ -93,6 +93,7 @@ static void announce_to_primary(Server *server)
     }
     server->addrs = world->table(world->state);
     AddrState addr = server->addrs[server->parts.listens];
+    /* Simplified: a name of more than 95 characters has no effect. */
     addr_set_ip(&addr, ip);
     addr.port = port != 0 ? port : address_port(server, ports->replicates_in_tls);
     repl_announce(server->parts.repl, resolve(server, addr));

@@ -89,6 +89,7 @@ static Run read_run(Slice bytes, uint32_t at)
     uint32_t byte = (uint8_t)bytes.chars[at];
     if (byte & 0x80) return (Run){1, (byte & 3) + 1, (uint8_t)((byte >> 2 & 31) + 1)};
     if (!(byte & 0x40)) return (Run){1, byte + 1, 0};
+    /* Simplified: if a corrupt string ends inside this opcode, redis-server reads the byte after its end. */
     uint32_t low = at + 1 < bytes.size ? (uint8_t)bytes.chars[at + 1] : 0;
     return (Run){2, ((byte & 0x3f) << 8 | low) + 1, 0};
 }

@@ -1,4 +1,5 @@
-/* disk.c -- draws a node's files, which the lesson lists in its FIGURE record, beside its memory; see disk.h. */
+/* disk.c -- draws a node's files, which the lesson lists in its FIGURE record, beside its memory; see disk.h.
+ * Simplified: the files are those of the moment of that record, and an append-only file is taken to hold all keys. */
 #include "viz/figures/cluster/disk.h"
 
 #include "sim/trace/record.h"
