@@ -15,8 +15,8 @@
 #define RDB_EMPTY_BYTES 175 /* magic, auxiliary fields, end of file, checksum */
 #define RDB_MARK_BYTES  87  /* $EOF:<40> before and <40> after a diskless transfer */
 /* Simplified: a piece counts as at most 4 GiB, so a transfer above 256 GiB takes only as long as one of that size. */
-#define RDB_PIECES_MAX  64
-#define SOCKET_BYTES    65536 /* that the kernel takes although the replica reads nothing */
+#define RDB_PIECES_MAX 64
+#define SOCKET_BYTES   65536 /* that the kernel takes although the replica reads nothing */
 
 /* --- sending --- */
 
