@@ -296,20 +296,13 @@ function Node:sees(other) end
 ---@field time? Duration
 
 ---@class Reasons
----@field state? Reason
----@field election? Reason
----@field vote? Reason
----@field block? Reason
+---@field state? Reason # Why `cluster_state` is `fail`
+---@field election? Reason # Why a replica has not replaced its primary
+---@field vote? Reason # Why a primary last refused a vote
+---@field block? Reason # What blocks the server
 
 ---Returns why the node behaves as it does, in a table with an entry for each decision that applies at present. An entry has an `id`, and
----can have a `peer` and a `time`. The [trace reference](trace.md) explains each `id`.
----
----| Decision | The reason says | `id` |
----|---|---|---|
----| `state` | Why `cluster_state` is `fail` | `starting`, `uncovered-slots`, `failed-owner`, `minority`, `rejoin-delay` |
----| `election` | Why a replica has not replaced its primary | `no-failover`, `never-synced`, `stale-data`, `election-delay`, `awaiting-votes`, `election-lost`, `election-missed` |
----| `vote` | Why a primary last refused a vote | `epoch-too-old`, `already-voted`, `candidate-is-primary`, `primary-unknown`, `primary-not-failed`, `voted-recently`, `newer-owner`, `voter-starting` |
----| `block` | What blocks the server | `migrate`, `script`, `long-command`, `disk-wait` |
+---can have a `peer` and a `time`. The [trace reference](trace.md) lists each `id`.
 ---
 ---```lua
 ---isolate(c.n1)
