@@ -33,7 +33,7 @@ class Applications(unittest.TestCase):
 
     def run_example(self, language: str) -> "subprocess.CompletedProcess[str]":
         """Saves the block under the name in its first line, and runs the command that follows it."""
-        found = re.search(rf"^```{language}\n(\S+ (\S+)\n.*?)^```\n\n```sh\n(.*?)\n", PAGE, re.MULTILINE | re.DOTALL)
+        found = re.search(rf"^```{language}\n((?:#|//|--) (\S+)\n.*?)^```\n\n```sh\n(.*?)\n", PAGE, re.MULTILINE | re.DOTALL)
         assert found, f"the page has no example in {language}"
         (self.folder / found[2]).write_text(found[1])
         return self.run_words(0, *found[3].split())
@@ -44,6 +44,12 @@ class Applications(unittest.TestCase):
 
     def read_report(self) -> Any:
         return json.loads((self.folder / "report.json").read_text())
+
+    def test_the_examples_for_the_shell_and_for_a_scenario(self) -> None:
+        done = self.run_example("sh")
+        self.assertEqual(done.stdout.split(), ["1", "OK", "3"])
+        self.assertIn("Possible: duplicate writes.", done.stderr)
+        self.assertIn("1 of 1 expectations passed", self.run_example("lua").stderr)
 
     def test_the_example_for_pytest(self) -> None:
         done = self.run_example("python")
