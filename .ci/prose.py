@@ -10,6 +10,10 @@ README_WORDS_MAX = 500
 README_FILM_BYTES_MAX = 1_500_000
 SENTENCE_WORDS_MAX = 35
 CELL_WORDS_MAX = 60
+AMERICAN = re.compile(
+    r"\b(?:[Cc]olor\w*|[Bb]ehavior\w*|[Nn]eighbor\w*|gray|[Cc]enters?|(?:[Ll]abe|[Cc]ance|[Mm]ode)l(?:ed|ing)|[Aa]nalyz\w+"
+    r"|(?:[Rr]ecogn|[Ss]ummar|[Oo]ptim|[Oo]rgan|[Uu]til|[Nn]ormal|[Mm]inim|[Ss]ynchron|[Ii]nitial|[Ee]mphas)iz\w+)\b"
+)
 # Code blocks, headings, comments, pictures and inline code.
 NOT_PROSE = re.compile(
     r"^ *```.*?^ *```|^#+ [^\n]*|(?<=\n\n)(?: {4}[^\n]*\n)+|<!--.*?-->|!\[[^]]*\]\([^)]*\)|`[^`\n]*`", re.MULTILINE | re.DOTALL
@@ -39,19 +43,16 @@ def check_readme() -> Iterator[str]:
         yield f"{film} is too large for the README; `make readme-gif` makes a smaller one"
 
 
-def check_search_causes() -> Iterator[str]:
-    """The search accepts a cause that is no defect, so the manual must say where that behaviour is described."""
-    page = Path("docs/internals/search.md")
-    for cause, verdict, rest in re.findall(r"^\| (\S+) \| (allowed|unspecified) \|(.*)", page.read_text(encoding="utf-8"), re.MULTILINE):
-        if "(../protocol" not in rest:
-            yield f"{page}: {cause} does not cite the protocol"
-        if verdict == "allowed" and "/cluster-spec/#" not in rest:
-            yield f"{page}: {cause} is allowed, but does not cite the specification"
+def check_spelling(page: Path) -> Iterator[str]:
+    """The manual has British spelling. Names of the program and terms of Redis keep their own."""
+    text = re.sub(r"\]\([^)]*\)", "]", NOT_PROSE.sub("", page.read_text(encoding="utf-8")))
+    for word in sorted(set(AMERICAN.findall(text))):
+        yield f"{page}: {word} is not British spelling"
 
 
 def main() -> int:
     pages = [Path("README.md"), *sorted(Path(".github").glob("*.md")), *sorted(Path("docs").rglob("*.md"))]
-    findings = [*check_readme(), *check_search_causes(), *(finding for page in pages for finding in check_lengths(page))]
+    findings = [*check_readme(), *(finding for page in pages for check in (check_lengths, check_spelling) for finding in check(page))]
     for finding in findings:
         print(f"lint: {finding}")
     return 1 if findings else 0

@@ -158,12 +158,24 @@ def check_citations() -> Iterator[Check]:
                 yield resolves, f"{file.relative_to(ROOT)} names {path}#{anchor}, which does not exist"
 
 
+def check_metrics(page: Path, build: Path) -> Iterator[Check]:
+    """The page names each field that --measures writes. A duration's name ends with its unit only in that file."""
+    status, output = run_command("slotscope run crash --measures -", build, ROOT)
+    fields = set(re.findall(r'"(\w+)"\s*:', output))
+    yield status == 0 and len(fields) > 30, f"--measures writes only {len(fields)} fields"
+    named = set(re.findall(r"`(\w+)`", page.read_text(encoding="utf-8")))
+    for field in sorted(fields):
+        yield field in named or re.sub("_m?s$", "", field) in named, f"the field {field} of --measures is missing"
+
+
 def check_page(page: Path, build: Path) -> Iterator[Check]:
     yield from check_links(page)
     yield from check_paths(page)
     if page == ROOT / "docs/README.md":
         yield from check_contents()
         yield from check_citations()
+    if page == ROOT / "docs/reference/lua.md":
+        yield from check_metrics(page, build)
     if page in (ROOT / name for name in RUN_PAGES):
         with tempfile.TemporaryDirectory() as work:
             yield from check_commands(page, build, Path(work))

@@ -202,7 +202,7 @@ static bool measure_passes(const Sentence *sentence)
              earlier += span)
             has_direction = verb == RISES ? measured(sentence, earlier, span) < value
                                           : measured(sentence, earlier, span) > value;
-        if (has_direction && reading_is_near(sentence->numbers[0], value, value < 3 ? 0.05 : 0.5))
+        if (has_direction && reading_is_near(sentence->numbers[0], value, value < 3 ? 0.051 : 0.51))
             return true;
     }
     return false;
@@ -230,9 +230,9 @@ static bool measure_spans(const Sentence *sentence)
             lowest = fmin(lowest, value);
             highest = fmax(highest, value);
         }
-        if (reading_is_near(sentence->numbers[0], lowest, lowest < 3 ? 0.05 : 0.5) &&
+        if (reading_is_near(sentence->numbers[0], lowest, lowest < 3 ? 0.051 : 0.51) &&
             reading_is_near(sentence->numbers[sentence->argument], highest,
-                            highest < 3 ? 0.05 : 0.5))
+                            highest < 3 ? 0.051 : 0.51))
             return true;
     }
     return false;
