@@ -86,7 +86,7 @@ typedef struct Length {
 
 /* Plays a beat, or the end card, and adds it to *length. */
 void measure_beat(App *app, uint32_t beat, Length *length);
-/* Prints a line with the length, and the playing time and allowances of docs/guide/teaching.md. */
+/* Prints a line with the length, and the playing time and allowances of docs/guide/README.md. */
 void print_length(const char *name, Length length);
 void print_times(Checker *checker); /* of the whole lesson */
 

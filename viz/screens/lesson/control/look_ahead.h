@@ -1,5 +1,5 @@
 /* look_ahead.h -- This module keeps a learner from earning points for an answer that a later beat has shown
- * (docs/reference/grading.md#looking-ahead).
+ * (docs/howto/homework.md#looking-ahead).
  *
  * The beats between a question or task and the next one count as showing its answer. The end card shows none, because
  * the learner needs it to hand in unfinished work. */
