@@ -7,6 +7,16 @@
 
 #include <string.h>
 
+/* Returns the last record of one of two types before record `end`, or 0. */
+static uint64_t find_last(const Trace *trace, uint64_t end, TraceType type, TraceType other)
+{
+    for (TraceRecord record; end > 1;) {
+        trace_get(trace, --end, &record);
+        if (record.type == type || record.type == other) return end;
+    }
+    return 0;
+}
+
 /* The narrator needs all records, so what it prints outside the part is discarded. So are the
  * lesson's headings in a part, which has that of its chapter. */
 static void print_part(const Trace *trace, const Part *part, Printer *printer)
@@ -15,6 +25,9 @@ static void print_part(const Trace *trace, const Part *part, Printer *printer)
     LessonFigures *figures = lesson_figures_create(trace, narrator);
     narrator_leave_out_events(narrator);
     lesson_figures_update(figures, LESSON_HAS_ENDED);
+    /* A figure, whose evidence is printed, precedes the beat that it belongs to. */
+    uint64_t first_figure = find_last(trace, part->begin, TRACE_FIGURE, TRACE_FIGURE);
+    uint64_t last_beat = find_last(trace, part->end, TRACE_SAY, TRACE_PREDICT);
     for (uint64_t seq = 1; seq < part->end; seq++) {
         TraceRecord record;
         uint32_t size = printer->out.size;
@@ -23,7 +36,10 @@ static void print_part(const Trace *trace, const Part *part, Printer *printer)
         else lesson_figures_narrate_record(figures, &record);
         if (seq + 1 == part->begin) narrator_pause(narrator);
         bool is_heading = record.type == TRACE_STEP && !part_is_whole(part);
-        if (is_heading || !part_has_record(part, seq)) text_cut(&printer->out, size);
+        bool is_kept = record.type == TRACE_FIGURE && !part_is_whole(part)
+                           ? seq >= first_figure && seq < last_beat
+                           : !is_heading && part_has_record(part, seq);
+        if (!is_kept) text_cut(&printer->out, size);
     }
     (part_is_whole(part) ? narrator_finish : narrator_pause)(narrator);
     lesson_figures_destroy(figures);
@@ -35,8 +51,8 @@ static bool print_entry(const CourseFile *course, uint32_t index, uint64_t seed,
 {
     const CourseScenario *scenario = &course->scenarios.items[index];
     const char *path = text_chars(&scenario->path);
-    Script *script =
-        cli_open_narrated(path, &scenario->source, RUN_RECORDED, (ScriptOptions){.seed = seed}, err);
+    Script *script = cli_open_narrated(path, &scenario->source, RUN_RECORDED,
+                                       (ScriptOptions){.seed = seed}, err);
     RunGoal goal = {
         .until = SIM_TIME_MAX, .limit = RUN_LIMIT_LESSON, .remedy = "run it alone, with --until"};
     Part part;

@@ -34,6 +34,20 @@ one_line <out >course
 holds "the text of a course lacks the request" grep -q "$request" course
 holds "the text of a part describes a later beat" test -z "$(grep 'is down' course)"
 
+cat >replies.lua <<'END'
+local c = cluster { primaries = 3, formed = true }
+figure { "evidence", { c.n1, "ECHO first" } }
+beat "One."
+figure { "evidence", { c.n1, "ECHO second" } }
+beat "Two."
+figure { "evidence", { c.n1, "ECHO third" } }
+beat "Three."
+END
+printf 'replies.lua from "Two" to "Two"\n' >course.txt
+wants 0 run course.txt
+holds "a part lacks its own evidence" grep -q second out
+holds "a part has the evidence of another beat" test -z "$(grep 'first\|third' out)"
+
 wants 0 render cart.lua --beat 1 -o cart.svg
 python3 -c 'import xml.etree.ElementTree as tree
 root = tree.parse("cart.svg").getroot()
