@@ -208,3 +208,10 @@ uint32_t letters_before_ligature(Slice code)
     }
     return code.size;
 }
+
+uint32_t letters_count_words(const char *text)
+{
+    uint32_t words = 0;
+    for (; *text; text++) words += *text != ' ' && (text[1] == ' ' || text[1] == '\0');
+    return words;
+}

@@ -42,4 +42,6 @@ void letters_level(const char *chars, uint32_t count, bool is_leftward, uint8_t 
  * into one sign. The caller draws the pieces separately. */
 uint32_t letters_before_ligature(Slice code);
 
+uint32_t letters_count_words(const char *text); /* as separated by spaces */
+
 #endif

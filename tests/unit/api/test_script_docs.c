@@ -11,9 +11,10 @@
 
 void test_script_docs_suite(void);
 
-static const char *const pages[] = {"docs/reference/lua.md", "docs/reference/lua-lessons.md",
-                                    "docs/reference/metrics.md", "docs/howto/twin.md",
-                                    "tests/scenarios/scripts/api_cases.md"};
+static const char *const pages[] = {
+    "docs/reference/lua.md",     "docs/reference/lua-lessons.md",
+    "docs/reference/metrics.md", "docs/howto/twin.md",
+    "docs/howto/sweeps.md",      "tests/scenarios/scripts/api_cases.md"};
 #define EVENTS_PAGE "docs/reference/lua.md"
 
 /* What the pages say `c` is where an example does not make it. */

@@ -5,6 +5,7 @@
  * the shards that are grouped with its owner. */
 #include "viz/figures/cluster/bands.h"
 
+#include "viz/draw/letters.h"
 #include "viz/figures/cluster/cluster.h"
 #include "viz/figures/cluster/figure.h"
 #include "viz/figures/input/areas.h"
@@ -50,9 +51,8 @@ FigureText bands_count(uint64_t count, const char *noun)
 
 bool bands_reserve_words(Bands *self, const char *text)
 {
-    uint32_t words = 1;
-    for (const char *at = text; *at; at++) words += *at == ' ';
-    if (!text[0] || words > self->words) return false;
+    uint32_t words = letters_count_words(text);
+    if (words == 0 || words > self->words) return false;
     self->words -= words;
     return true;
 }

@@ -2,6 +2,7 @@
 #include "viz/screens/run/parts.h"
 
 #include "sim/trace/record.h"
+#include "viz/draw/letters.h"
 #include "viz/scene/choice.h"
 #include "viz/scene/markup.h"
 #include "viz/scene/panel.h"
@@ -125,18 +126,11 @@ static void read_note(RunScreen *screen)
     else if (screen->ui->is_simplified) append_next_step(screen);
 }
 
-uint32_t run_count_words(const char *text)
-{
-    uint32_t words = 0;
-    for (; *text; text++) words += *text != ' ' && (text[1] == ' ' || text[1] == '\0');
-    return words;
-}
-
 uint32_t run_caption_words(const RunScreen *screen)
 {
     const Caption *caption = &screen->step_caption.words;
-    return run_count_words(text_chars(&caption->event)) +
-           run_count_words(text_chars(&caption->effect));
+    return letters_count_words(text_chars(&caption->event)) +
+           letters_count_words(text_chars(&caption->effect));
 }
 
 uint32_t run_caption_reading_ms(const RunScreen *screen)

@@ -4,6 +4,7 @@
 
 #include "sim/analysis/branch/alternatives.h"
 #include "sim/analysis/facts/availability.h"
+#include "viz/draw/letters.h"
 
 #include <string.h>
 
@@ -353,7 +354,7 @@ int run_end_spare_words(const RunScreen *screen)
     uint32_t words = run_caption_words(screen);
     for (uint32_t i = 0; i < list->items.count; i++) {
         const DrawItem *item = &list->items.items[i];
-        if (item->kind == DRAW_TEXT) words += run_count_words(list->chars.items + item->first);
+        if (item->kind == DRAW_TEXT) words += letters_count_words(list->chars.items + item->first);
     }
     return WORDS_MAX - (int)words;
 }

@@ -56,7 +56,6 @@ void details_add_causes(const RunScreen *screen, Content *content); /* of the la
 /* Draws the map of all slots and its legend, and returns the map's rectangle. */
 Rect details_draw_slots(const RunScreen *screen, const Ui *draw, Rect rect);
 
-uint32_t run_count_words(const char *text);
 uint32_t run_caption_words(const RunScreen *screen);
 /* Returns the height of the caption below the figure: that of `room`, or more if the text needs it. */
 float run_caption_height(RunScreen *screen, Rect room);

@@ -3,6 +3,7 @@
 #include "viz/screens/run/parts.h"
 
 #include "sim/trace/record.h"
+#include "viz/draw/letters.h"
 
 #define WIDE_BAR     560.0F
 #define LABEL_HEIGHT 28.0F
@@ -118,7 +119,7 @@ static void draw_name(RunScreen *screen, ActionNames *names, const Episode *epis
     Diagram *page = &screen->surface->page;
     EpisodeKind kind = episode->kind;
     TextStyle style = {RUN_TEXT_MIN, WEIGHT_SEMIBOLD, .color = page->colors.text2};
-    int words = (int)run_count_words(episode->label);
+    int words = (int)letters_count_words(episode->label);
     if (kind != EPISODE_FAULT && kind != EPISODE_HEALING && kind != EPISODE_JOIN &&
         kind != EPISODE_MIGRATION && kind != EPISODE_HANDOVER)
         return;
