@@ -8,14 +8,20 @@ declare global {
 }
 
 const RESULTS_MAX = 10;
+const PHRASE_BOOST = 4; // for a section that has the words in the order of the query
 const EXCERPT_BEFORE = 30; // characters
 const EXCERPT_LENGTH = 110;
+const SEPARATOR = /[^\p{L}\p{N}]+/u;
+
+/** Returns the words in lower case, each after one space, so that node_timeout equals "Node timeout". */
+const phraseOf = (text: string): string => ` ${text.toLowerCase().split(SEPARATOR).join(" ").trim()}`;
+const phrases = slotscopeSections.map(({ page, heading, text }) => phraseOf(`${page} ${heading} ${text}`));
 
 const form = document.querySelector<HTMLFormElement>(".sidebar form")!,
   input = form.querySelector("input")!;
 const index = new MiniSearch({
   fields: ["page", "heading", "text"],
-  tokenize: (text) => text.split(/[^\p{L}\p{N}]+/u),
+  tokenize: (text) => text.split(SEPARATOR),
   searchOptions: {
     boost: { heading: 3, page: 2 },
     prefix: (term) => term.length > 1,
@@ -47,7 +53,9 @@ function statusText(count: number): string {
 /** Lists the sections that have all words of the query, or else those that have some. */
 function show(): void {
   const query = input.value.trim(),
-    complete = index.search(query, { combineWith: "AND" }),
+    phrase = phraseOf(query),
+    boostDocument = (id: number) => (phrases[id]!.includes(phrase) ? PHRASE_BOOST : 1),
+    complete = index.search(query, { combineWith: "AND", boostDocument }),
     found = complete.length > 0 ? complete : index.search(query);
   const items = found.slice(0, RESULTS_MAX).map(({ id, terms }) => resultItem(slotscopeSections[id]!, terms));
   form.querySelector("ol")!.replaceChildren(...items);

@@ -3,12 +3,12 @@ import { element } from "./dom";
 
 const isWide = matchMedia("(min-width: 1000px)"); // as in site.css
 
-function startContents(sidebar: HTMLElement): void {
+function startContents(nav: HTMLElement): void {
   const fit = (): void => {
-    sidebar.querySelector("details")!.open = isWide.matches;
-    const current = sidebar.querySelector<HTMLElement>("[aria-current]");
-    if (current && current.offsetTop + current.offsetHeight > sidebar.clientHeight)
-      sidebar.scrollTop = current.offsetTop - sidebar.clientHeight / 2;
+    nav.querySelector("details")!.open = isWide.matches;
+    const current = nav.querySelector<HTMLElement>("[aria-current]");
+    if (current && current.offsetTop + current.offsetHeight > nav.clientHeight)
+      nav.scrollTop = current.offsetTop - nav.clientHeight / 2;
   };
   fit();
   isWide.addEventListener("change", fit);
@@ -30,14 +30,13 @@ function loadSearchOnInput(form: HTMLFormElement): void {
 }
 
 export function startSidebar(): void {
-  const sidebar = document.querySelector<HTMLElement>(".sidebar"),
-    form = sidebar?.querySelector("form");
-  if (!sidebar || !form) return;
+  const form = document.querySelector<HTMLFormElement>(".sidebar form");
+  if (!form) return;
   form.hidden = false;
   form.addEventListener("submit", (event) => {
     event.preventDefault();
     form.querySelector("a")?.focus();
   });
   loadSearchOnInput(form);
-  startContents(sidebar);
+  startContents(document.querySelector(".sidebar nav")!);
 }
