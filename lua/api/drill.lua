@@ -1,5 +1,5 @@
--- This module runs one drill: with the setting `fault`, it injects that fault at the end of the scenario and reports the damage (docs/howto/drill.md).
--- sim/analysis/drill/drill.c parses the reported causes, such as "alone n6 n36".
+-- This module runs one drill: with the setting `fault`, it injects that fault at the end of the scenario and reports the damage
+-- (docs/howto/twin.md). sim/analysis/drill/drill.c parses the reported causes, such as "alone n6 n36".
 local core = require "core"
 local duration, errors, resp = require "base.duration", require "base.errors", require "base.resp"
 local scheduler, tables = require "base.scheduler", require "base.tables"

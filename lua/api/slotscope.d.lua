@@ -36,7 +36,7 @@ title "A primary crashes"
 
 local c = cluster { primaries = 3, replicas = 1, node_timeout = "5s" }
 c:create()                         -- like redis-cli --cluster create
-wait "10s"                         -- the replicas synchronize
+wait "10s"                         -- the replicas synchronise
 
 c.n1:kill()
 expect(c:owner(0) == nil, "slot 0 has no owner")
@@ -66,7 +66,7 @@ wait "10s"
 ---@class ClusterOptions: ServerOptions
 ---@field primaries? integer # The number of shards, from 1 to 1000 (default 3)
 ---@field replicas? integer # The number of replicas per primary, from 0 to 20 (default 0)
----@field formed? boolean # With `true`, the nodes start as a finished cluster with synchronized replicas. Use it for large clusters.
+---@field formed? boolean # With `true`, the nodes start as a finished cluster with synchronised replicas. Use it for large clusters.
 ---@field zones? integer|string[]|table<string, string|string[]> # The number of zones, or a list of their names. Each shard is spread over them, unless the list has a name for every node.
 ---@field link? NetworkOptions # The normal [`latency`, `jitter`, `loss` and `bandwidth`](#the-network) of the network. Latency and jitter default to 50 us each.
 ---@field zone_link? NetworkOptions # The same between zones, where the defaults are 500 us and 100 us
@@ -117,7 +117,7 @@ function cluster(options) end
 ---Forms the cluster like `redis-cli --cluster create`, which requires at least three primaries. It accepts `replicas` and the options of
 ---all [operations](#operations).
 ---
----When it returns, the replicas have not synchronized yet, and a replica without data cannot be elected. Before you kill a primary, wait
+---When it returns, the replicas have not synchronised yet, and a replica without data cannot be elected. Before you kill a primary, wait
 ---10 s, or until its replica's `replication()` returns `"connected"`.
 ---@param options CreateOptions?
 ---@return true|Operation|nil result
@@ -609,7 +609,7 @@ function Node:thaw() end
 ---@param options RestartOptions?
 function Node:restart(options) end
 
----Waits until the node has loaded its data, reports `cluster_state:ok` and, if it is a replica, has synchronized. Returns the elapsed
+---Waits until the node has loaded its data, reports `cluster_state:ok` and, if it is a replica, has synchronised. Returns the elapsed
 ---time, or `nil` once `limit` has passed.
 ---@param limit DurationLike?
 ---@return Duration? elapsed
@@ -951,7 +951,7 @@ function Task:stop() end
 ---| `slots_moved` | A node records a new owner of slots. | `peer`, `count`, `epoch` |
 ---| `self_state` | A node's `cluster_state` changes. | `state` |
 ---| `epoch_collision`, `epoch_bumped` | A node takes a new config epoch without an election. | `peer`, `epoch` |
----| `repl_synced`, `copy_refused` | A replica has synchronized, or cannot load the data of a newer version. | `primary` |
+---| `repl_synced`, `copy_refused` | A replica has synchronised, or cannot load the data of a newer version. | `primary` |
 ---| `redirected` | A client receives MOVED or ASK. | `by`, `ask`, `slot`, `to` |
 ---| `client_map` | A client updates its slot map. | `from`, `whole`, `slots` |
 ---| `atomic_migration` | An atomic migration begins its next step. | `importing`, `peer`, `step`, `keys` |

@@ -1,5 +1,5 @@
 /* codegen.h -- This module writes a recorded run as a scenario, whose lines of Lua submit the same commands (`slotscope
- * run TRACE --lua`, docs/howto/gateway.md).
+ * run TRACE --lua`, docs/howto/test-an-application.md).
  *
  * For a run without real clients, the scenario reproduces the run exactly, as far as the language can express it.
  * Thousands of requests of an application become one workload. A command that no line can express is named in a

@@ -1,4 +1,4 @@
-/* change.c -- This file decides what a script does once the user has changed its cluster (docs/howto/branches.md).
+/* change.c -- This file decides what a script does once the user has changed its cluster (docs/howto/sweeps.md).
  *
  * A change can make a script's statements false, so a script that then fails stops without an error. A lesson's
  * narration ends at once: on a branch the lesson continues silently, so that its reports can be compared; otherwise it

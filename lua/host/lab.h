@@ -1,5 +1,5 @@
 /* lab.h -- These functions let the window drive a lab, a scenario whose goals a learner meets in the terminal
- * (docs/howto/labs.md).
+ * (docs/howto/lessons.md).
  *
  * Goals, hints and feedback are LAB records (docs/reference/trace.md). The learner's actions are expected, so they
  * never interrupt a lab or excuse its errors. */

@@ -1,4 +1,4 @@
-/* skip_fault.c -- This file applies a ScriptVariation: it omits faults, and adds directives (docs/howto/branches.md).
+/* skip_fault.c -- This file applies a ScriptVariation: it omits faults, and adds directives (docs/howto/sweeps.md).
  *
  * The script goes on as if it had caused the fault, so the commands that undo it are omitted too. A network rule needs
  * no such care, because the removal of an unknown rule has no effect. */

@@ -1,5 +1,5 @@
 /* try.h -- This module plays a learner's try at a knob, a challenge or a card, and returns the verdict
- * (docs/reference/lua.md#your-turn).
+ * (docs/reference/lua-lessons.md#your-turn).
  *
  * A try branches from the call. The state of Lua cannot be copied, so the branch is a second run of
  * the script with ScriptOptions.attempt, which is the same run up to that call and ends with the

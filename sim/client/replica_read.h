@@ -2,7 +2,7 @@
  *
  * CLUSTER SLOTS omits a replica until gossip has reported a replication offset above 0 for it. So a client that starts
  * before the first write knows no replica. Simplified: a real library then reads from the primary until it loads the
- * map again, as a workload does; a script that asks for a replica gets one (docs/reference/clients.md). */
+ * map again, as a workload does; a script that asks for a replica gets one (docs/reference/lua.md). */
 #ifndef CLIENT_REPLICA_READ_H
 #define CLIENT_REPLICA_READ_H
 

@@ -1,5 +1,5 @@
 /* gateway.h -- The gateway puts virtual nodes behind real TCP ports, so that unmodified clients can use them
- * (docs/howto/gateway.md). This is the only folder with sockets.
+ * (docs/howto/test-an-application.md). This is the only folder with sockets.
  *
  *   Gateway *gateway = gateway_create(sim, &config, &err);
  *   while (gateway_turn(gateway, 100, &err)) ...

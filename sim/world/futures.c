@@ -1,5 +1,5 @@
 /* futures.c -- what another future of the same past may have of its own: random numbers and rules that change in the
- * middle of a run (docs/howto/branches.md).
+ * middle of a run (docs/howto/sweeps.md).
  *
  * Each part draws from its own stream (docs/internals/architecture.md). So a future that only differs by a fault draws
  * the same numbers as the first one wherever nothing else has changed. */

@@ -1,5 +1,5 @@
 /* machine.h -- A Machine describes the hardware of a node and its price, so that a scenario can compare capacities and
- * costs (docs/reference/machines.md).
+ * costs (docs/reference/lua.md).
  *
  * By default a machine has cores of the usual speed, as many as redis-server can use, and unlimited memory and
  * bandwidth. */

@@ -1,5 +1,5 @@
 /* test_weight.c -- a client with a weight gets the same figures as one that sends every request in
- * full: throughput, percentiles and redirections within 2 per cent (docs/reference/clients.md). */
+ * full: throughput, percentiles and redirections within 2 per cent (docs/reference/lua.md). */
 #include "sim/world/world.h"
 #include "tests/support/depth.h"
 #include "tests/support/fixture.h"
@@ -129,7 +129,7 @@ static void a_weight_changes_no_figure(void)
 #define SERVICE 17.55e-6 /* s, of a small SET or GET */
 #define WAY     150e-6
 
-/* docs/reference/clients.md: one loop after the other; a request finds what the others have left at a node. */
+/* docs/reference/lua.md: one loop after the other; a request finds what the others have left at a node. */
 static double carried(uint32_t nodes, uint32_t loops, double hot)
 {
     double waiting = 0, busy = 0, each = 0;

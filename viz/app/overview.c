@@ -1,4 +1,4 @@
-/* overview.c -- a folder of many runs (docs/howto/sweeps.md, docs/howto/drill.md, docs/howto/branches.md): a sweep as
+/* overview.c -- a folder of many runs (docs/howto/sweeps.md, docs/howto/twin.md): a sweep as
  * dots, a drill as weak places, odds as a curve, and the way from there to one run and back. */
 #include "viz/app/app.h"
 

@@ -1,4 +1,4 @@
-/* serve.c -- the nodes on the screen behind real ports: `slotscope serve --view` (docs/howto/gateway.md).
+/* serve.c -- the nodes on the screen behind real ports: `slotscope serve --view` (docs/howto/test-an-application.md).
  * What is shown is the present; a pause holds the nodes and their clients, too. */
 #include "viz/app/app.h"
 

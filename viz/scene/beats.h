@@ -1,5 +1,5 @@
 /* beats.h -- This module divides the trace of a lesson into beats, the steps through which a learner moves
- * (docs/reference/lua.md#lessons). A beat has a sentence, a figure, and a range of records that it animates. */
+ * (docs/reference/lua-lessons.md#lessons). A beat has a sentence, a figure, and a range of records that it animates. */
 #ifndef SCENE_BEATS_H
 #define SCENE_BEATS_H
 

@@ -1,5 +1,5 @@
 /* real.h -- These functions give the state of real clients at one moment. Real clients are programs outside the
- * simulator that connect to served nodes (docs/howto/gateway.md).
+ * simulator that connect to served nodes (docs/howto/test-an-application.md).
  *
  * A REAL_CLIENTS record describes one program at one node, and is valid until the next such record. The view shows a
  * program like a client machine. Its HostId is REAL_FIRST or higher, so it matches no host. */

@@ -1,4 +1,4 @@
--- The globals `lab` and `goal`: their arguments, and the sequence of the goals (docs/howto/labs.md).
+-- The globals `lab` and `goal`: their arguments, and the sequence of the goals (docs/howto/lessons.md).
 local core = require "core"
 local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
 local keyslot, narration, registry = require "keyslot", require "narration", require "hosts.registry"

@@ -1,5 +1,5 @@
 /* odds.h -- This module finds a run's point of no return: how likely an outcome was at each moment, and where that
- * probability jumped (docs/howto/branches.md). From each moment, many branches continue with other random numbers. This
+ * probability jumped (docs/howto/sweeps.md). From each moment, many branches continue with other random numbers. This
  * module chooses the moments and interprets the results; viz/cli/branch/odds.c runs the branches.
  *
  *     odds_begin(&odds, trace, runs);            list the moments at which something happens

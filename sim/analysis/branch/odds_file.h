@@ -1,5 +1,5 @@
 /* odds_file.h -- This module reads the odds.json that `slotscope odds -o FOLDER` writes, so that its curve can be drawn
- * (docs/howto/branches.md). */
+ * (docs/howto/sweeps.md). */
 #ifndef ANALYSIS_BRANCH_ODDS_FILE_H
 #define ANALYSIS_BRANCH_ODDS_FILE_H
 

@@ -1,5 +1,5 @@
 /* drill.h -- A drill injects one failure at a time, each with many seeds, and finds the *weak places* of the cluster
- * that explain the failures that it did not survive (docs/howto/drill.md).
+ * that explain the failures that it did not survive (docs/howto/twin.md).
  *
  * A drill is a sweep with one group for each failure, given by the setting `fault`. The runs report their causes as
  * text (lua/api/drill.lua); this module plans the failures and merges those causes into weak places. */

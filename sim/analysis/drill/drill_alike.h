@@ -2,7 +2,7 @@
  * and infers the results of the others.
  *
  * Two crashes of nodes, pairs or machines are equivalent if the shards that they hit can be matched node by node, so
- * that the following are the same (docs/howto/drill.md):
+ * that the following are the same (docs/howto/twin.md):
  *   1. the role and the traits of each node, and whether it runs and whether it crashes;
  *   2. which nodes of a shard share a machine or a zone;
  *   3. which of the crashing nodes share a machine or a zone.

@@ -16,7 +16,7 @@ typedef struct SubCommand {
     void (*execute)(AdminCall *call);
 } SubCommand;
 
-/* In the order of protocol.md §11.1. Arities are those of sim/commands/subcommands.def. */
+/* The subcommands of protocol.md §11.1. Their arities are those of sim/commands/subcommands.def. */
 static const SubCommand SUBCOMMANDS[] = {
     {"addslots", 0, admin_addslots},
     {"addslotsrange", 0, admin_addslotsrange},

@@ -1,5 +1,5 @@
 /* beat_scan.h -- A BeatScan finds the records at which the beats (the narrated steps) of a lesson begin and end, so
- * that all readers number the beats alike (docs/reference/lua.md#lessons). */
+ * that all readers number the beats alike (docs/reference/lua-lessons.md#lessons). */
 #ifndef TRACE_BEAT_SCAN_H
 #define TRACE_BEAT_SCAN_H
 

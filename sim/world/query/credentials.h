@@ -1,7 +1,7 @@
 /* credentials.h -- These functions find the user and password with which an administrator can log in to a node.
  *
  * They are read from the node as it is at this moment, so they follow CONFIG SET and ACL SETUSER. The
- * operations of a scenario use them when the scenario gives none (docs/reference/operations.md). */
+ * operations of a scenario use them when the scenario gives none (docs/reference/lua.md). */
 #ifndef WORLD_CREDENTIALS_H
 #define WORLD_CREDENTIALS_H
 

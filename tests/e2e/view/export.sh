@@ -1,5 +1,5 @@
 #!/bin/sh
-# Slides, figures and films of `slotscope render` (docs/howto/export.md).
+# Slides, figures and films of `slotscope render` (docs/howto/site.md).
 #
 # ffmpeg is too large to install for a test. A stand-in checks the pipe, the subtitles and the failures everywhere, and the
 # encoded films are checked only where the real program is installed.

@@ -1,6 +1,6 @@
 /* test_running.c -- operators of a running cluster: the drill in which thirty nodes restart under load.
  *
- * `slotscope sweep` plays it with many seeds; docs/reference/operations.md has the numbers. */
+ * `slotscope sweep` plays it with many seeds; docs/reference/lua.md has the numbers. */
 #include "sim/trace/record.h"
 #include "tests/support/depth.h"
 #include "tests/support/script_run.h"

@@ -1,6 +1,6 @@
 -- What lesson 1 says.
 local exits, roles, replies = all "process_exited", all "role_changed", all "request_ended"
-local SERVICE_TIME = 17.55e-6 -- of a small request, in seconds (docs/reference/clients.md)
+local SERVICE_TIME = 17.55e-6 -- of a small request, in seconds (docs/reference/lua.md)
 
 -- The highest throughput of each group of clients, over 50 ms.
 local peaks = {}

@@ -1,5 +1,5 @@
 -- What lesson 2 says.
-local SMALL = 1000000 / 17.55 -- requests a second of a small machine (docs/reference/clients.md)
+local SMALL = 1000000 / 17.55 -- requests a second of a small machine (docs/reference/lua.md)
 
 -- The highest throughput of each group of clients, over 50 ms.
 local peaks, last = {}, {}

@@ -1,5 +1,5 @@
 -- What lesson 19 says.
-local CAPACITY = 1000000 / 17.55 -- requests a second of one primary (docs/reference/clients.md)
+local CAPACITY = 1000000 / 17.55 -- requests a second of one primary (docs/reference/lua.md)
 
 -- The highest throughput of each group of clients, over 20 ms.
 local peaks, last = {}, {}

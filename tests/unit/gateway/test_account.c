@@ -137,7 +137,7 @@ static void ask(LoneNode *lone, Caller *caller, const char *request, const char 
     if (reply) account_answer(lone->account, caller, slice_of(reply));
 }
 
-/* docs/howto/gateway.md: told when something changes, and not again while it stays. */
+/* docs/howto/test-an-application.md: told when something changes, and not again while it stays. */
 static void what_changes_is_told(void)
 {
     LoneNode lone = open_desk();

@@ -1,5 +1,5 @@
 /* test_split.c -- requests for the gateway are found among those for servers, however the bytes are cut
- * (docs/howto/gateway.md). */
+ * (docs/howto/test-an-application.md). */
 #include "sim/gateway/split.h"
 
 #include <CUnit/CUnit.h>

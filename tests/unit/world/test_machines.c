@@ -1,4 +1,4 @@
-/* test_machines.c -- machines of nodes do what docs/reference/machines.md says: each field by a run that could
+/* test_machines.c -- machines of nodes do what docs/reference/lua.md says: each field by a run that could
  * show the contrary. */
 #include "tests/support/script_run.h"
 

@@ -1,4 +1,4 @@
-/* fork.c -- `slotscope fork`: one past and two futures (docs/howto/branches.md).
+/* fork.c -- `slotscope fork`: one past and two futures (docs/howto/sweeps.md).
  *
  * Both are whole runs of the scenario with the same seed; one of them gets a line of Lua at the moment of the fork. So
  * each can be played again by itself. */

@@ -1,4 +1,4 @@
-/* odds.c -- `slotscope odds`: the moment that decided how a run ended (docs/howto/branches.md).
+/* odds.c -- `slotscope odds`: the moment that decided how a run ended (docs/howto/sweeps.md).
  *
  * The run is played once for each look at its moments. At a moment it stands, and each future goes on from there in a
  * copy of this process. */

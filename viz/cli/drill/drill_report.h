@@ -1,5 +1,5 @@
 /* drill_report.h -- These functions write the result of a drill as JSON or JUnit XML, for continuous integration
- * (docs/howto/drill.md). */
+ * (docs/howto/twin.md). */
 #ifndef CLI_DRILL_REPORT_H
 #define CLI_DRILL_REPORT_H
 

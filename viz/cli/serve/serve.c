@@ -1,4 +1,4 @@
-/* serve.c -- `slotscope serve`: virtual nodes that real clients can reach (docs/howto/gateway.md). */
+/* serve.c -- `slotscope serve`: virtual nodes that real clients can reach (docs/howto/test-an-application.md). */
 #include "viz/cli/serve/serve.h"
 
 #include "sim/world/query/recorded_credentials.h"

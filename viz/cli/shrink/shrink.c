@@ -1,4 +1,4 @@
-/* shrink.c -- `slotscope shrink`: the smallest scenario that still fails as a run does (docs/howto/branches.md).
+/* shrink.c -- `slotscope shrink`: the smallest scenario that still fails as a run does (docs/howto/sweeps.md).
  *
  * It changes the text of the scenario: a statement less, fewer nodes, a shorter wait (lua/shrink/shrink.h). Each
  * change is played in a process of its own, and kept when the run fails in the same way. The changes come in a fixed

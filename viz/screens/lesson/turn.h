@@ -1,5 +1,5 @@
 /* turn.h -- A TurnScreen is the state of a *turn*, the beat in which the learner acts: a knob, a challenge or an
- * exercise, and the try that is shown (docs/reference/lua.md#your-turn). viz/screens/lesson/control/turn.c handles
+ * exercise, and the try that is shown (docs/reference/lua-lessons.md#your-turn). viz/screens/lesson/control/turn.c handles
  * the input. */
 #ifndef LESSON_TURN_H
 #define LESSON_TURN_H

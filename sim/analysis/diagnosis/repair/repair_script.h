@@ -1,4 +1,4 @@
-/* repair_script.h -- A RepairScript turns a plan into the shell script that an operator pastes (docs/howto/repair.md).
+/* repair_script.h -- A RepairScript turns a plan into the shell script that an operator pastes (docs/howto/explain.md).
  *
  * The diagnosis may be outdated or based on partial input when the script runs. So the script first checks the live
  * cluster, then asks one question about all that is at stake (repair_stakes.h), and checks its result at the end. */

@@ -1,5 +1,5 @@
 /* repair_stakes.h -- This module decides which steps of a repair may run on a real cluster without a question, and says
- * what is at stake in all others (docs/howto/repair.md).
+ * what is at stake in all others (docs/howto/explain.md).
  *
  * The description of a repair and the question of its script are both written from the same stakes. */
 #ifndef DIAGNOSIS_REPAIR_STAKES_H

@@ -1,4 +1,4 @@
-/* branch.c -- another future of the run that is shown, beside it (docs/howto/branches.md).
+/* branch.c -- another future of the run that is shown, beside it (docs/howto/sweeps.md).
  *
  * Both futures are runs of their own, played again from the beginning: the run of the app stays as it is, with all
  * that nobody has seen of it yet. They are played in strides, so that the window never stands still for long. */

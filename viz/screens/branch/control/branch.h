@@ -1,5 +1,5 @@
 /* branch.h -- This module simulates a second branch of the run with one change, and shows the two side by side, so that
- * the user can ask "what if?" (docs/howto/branches.md). In identifiers, a "future" is a branch. */
+ * the user can ask "what if?" (docs/howto/sweeps.md). In identifiers, a "future" is a branch. */
 #ifndef APP_BRANCH_H
 #define APP_BRANCH_H
 

@@ -1,4 +1,4 @@
-/* curve.c -- the folder of `slotscope odds` (docs/howto/branches.md) as a curve: reading it, choosing a step, and the
+/* curve.c -- the folder of `slotscope odds` (docs/howto/sweeps.md) as a curve: reading it, choosing a step, and the
  * run at that step. */
 #include "viz/app/app.h"
 

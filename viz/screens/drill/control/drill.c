@@ -1,4 +1,4 @@
-/* drill.c -- the folder of a drill (docs/howto/drill.md) as weak places: reading it, choosing a failure, and drilling
+/* drill.c -- the folder of a drill (docs/howto/twin.md) as weak places: reading it, choosing a failure, and drilling
  * the repaired twin beside it. */
 #include "viz/app/app.h"
 
