@@ -16,7 +16,7 @@ claim("Even with persistence, a restarted primary refuses requests", function()
   wait "800ms"
   return find "n1":call "DBSIZE" > 0 and find "n1":state() == "fail"
 end)
-claim("waits until the copy brings it to the same offset", function()
+claim("waits until it has caught up", function()
   wait "123ms"
   return find "n4":offset() == find "n1":offset()
 end)
@@ -24,15 +24,20 @@ claim("Only then does *%s* ask for votes.", function(node)
   wait_until(function() return node:role() == "primary" end, "5s")
   return node == elections[#elections].node and now() - elections[#elections].time < duration "500ms"
 end)
+claim("so the voters agree without FAIL", function()
+  wait_until(function() return find "n4":role() == "primary" end, "5s")
+  return find "n4":role() == "primary" and not find "n2":call "CLUSTER NODES":find "fail"
+end)
 claim("we delay that copy", function()
   wait "40ms"
   return find "n4":offset() < find "n1":offset()
 end)
+claim("in case more replicas want to share it", function() return find "n1":call "CONFIG GET repl-diskless-sync-delay"[2] == "5" end)
 claim("The copy starts after 5 s", function()
   return last_of(copies, "n4").full and last_of(copies, "n4").time > last_of(started, "n4").time + "4s" and find "n4":replication() == "connected"
 end)
 claim("Only now does *n1* restart, as a replica", function() return find "n1":conf():find "myself,slave" end)
-claim("Handovers avoid both.", function()
+claim("Repeat our steps for each shard to avoid both.", function()
   local loop, file, careful = find "loop", find "file", find "careful"
   local early = 0   -- the client wrote 30 keys before the first restart
   for _, write in ipairs(loop:ledger().writes) do early = early + (tonumber(write.key:match "%d+$") <= 30 and 1 or 0) end

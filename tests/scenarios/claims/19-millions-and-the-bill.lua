@@ -45,14 +45,12 @@ claim("Random traffic is full of bursts,", function() return find("steady99").p9
 claim("but no longer at 95", function() return find("steady90").p99 < duration "0.5ms" and find("steady95").p99 > duration "0.5ms" end)
 claim("must therefore stay below %s%% / 1.5 = %s%%.", function(peak, usual) return peak == 1.5 * usual end)
 claim("moves a quarter of the slots to it.", function() return find("n4"):slots() == 4096 and find("n1"):slots() == 4096 end)
-claim("The average stays %s, but *%s* is overloaded.", function(mean, owner)
+claim("so *%s* is overloaded. The average is %s.", function(owner, mean)
   return mean == "79%" and owner == owner_of "likes:1" and peaks.even > 175000 and find("even").p99 < duration "2ms"
 end)
 claim("the p99 misses our goal by far.", function() return find("skewed").p99 > duration "50ms" and peaks.skewed < peaks.even end)
-claim("must fit into the %s that the counter leaves", function(room)
-  local rest = 0.9 - 30000 / CAPACITY
-  return room == ("%.0f%%"):format(100 * rest) and math.ceil(150000 / CAPACITY / rest) == 8
-end)
+claim("with equal slots, we need eight.", function() return math.ceil(150000 / (0.9 * CAPACITY - 30000)) == 8 end)
+claim("then four suffice.", function() return math.max(30000, 180000 / 4) < 0.9 * peaks.crowd3 / 3 end)
 
 answer("What does the latency do?", function() return find("extra").p99 > duration "10ms" and "It keeps rising" end)
 answer("How long does its queue last?", function()
