@@ -237,7 +237,8 @@ static const char forecasts[] =
     "cluster { primaries = 3, formed = true } wait '1s' beat 'a'\n"
     "local forecast = { 'Parity?', choices = { 'Even', 'Odd' } }\n"
     "knob { 'n', 'G', start = 2, from = 0, to = 10, solution = 7, forecast = forecast,\n"
-    "  measures = { { 'Up', max = 100, at_least = 60 }, { 'Cost', max = 10, at_most = 7, rival = "
+    "  measures = { { 'Up', max = 100, at_least = 60 }, { 'Cost', 'In dollars', max = 10, at_most "
+    "= 7, rival = "
     "'a1' } },\n"
     "  run = function(n) return 'Ran.', true, { n * 10, n, forecast = n % 2 + 1 } end }\n"
     "challenge { 'c', 'G', solution = 'b', moves = { { 'A', now }, { 'B', now } },\n"
@@ -311,6 +312,7 @@ static void tries_stay_on_a_fixed_scale(void)
     description_write(&lesson_screen_still(screen)->description, " ", &description);
     CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&description),
                                   "\"Up\" for each try (goal: at least 60). With 0 it is 0,"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&description), "Its note says: In dollars. With 0"));
     CU_ASSERT_PTR_NOT_NULL(
         strstr(text_chars(&description),
                "With 2 it is 20, which misses the goal. With 8 it is 80, which meets the goal."));

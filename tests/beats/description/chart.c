@@ -100,17 +100,6 @@ static bool bar_is(const Sentence *sentence)
     return holds;
 }
 
-static bool are_extremes(const Sentence *sentence)
-{
-    double highest = value_of(sentence, sentence->texts[0]),
-           lowest = value_of(sentence, sentence->texts[1]);
-    Result result;
-    for (uint32_t i = 0; read_result(sentence, i, &result); i++) {
-        if (result.value > highest || result.value < lowest) return false;
-    }
-    return !isnan(highest);
-}
-
 static bool curve_passes(const Sentence *sentence)
 {
     enum { STARTS, RISES, FALLS, STAYS };
@@ -293,12 +282,11 @@ static bool has_mark(const Sentence *sentence)
     return false;
 }
 
-/* For each stated percentile, at most that share of the requests is faster, and at least that share is as fast. */
-static bool has_percentiles(const Sentence *sentence)
+/* At most `rank` percent of the requests are faster than `ms`, and at least that share is as fast. */
+static bool is_percentile(const Sentence *sentence, uint32_t rank, double ms)
 {
-    static const uint32_t ranks[] = {1, 50, 99, 100};
     FigureInput options = reading_options(sentence);
-    uint32_t total = 0, faster[4] = {0}, as_fast[4] = {0};
+    uint32_t total = 0, faster = 0, as_fast = 0;
     WorkloadRequest request;
     Moment since;
     if (!figure_since(&options, &since)) since = options.scene;
@@ -306,16 +294,22 @@ static bool has_percentiles(const Sentence *sentence)
          reading_take_request(sentence, &seq, &request) && seq >= since.seq;) {
         if (!request.is_ok || !figure_has_actor(&options, request.client)) continue;
         total++;
-        for (uint32_t i = 0; i < 4; i++) {
-            faster[i] += (double)request.took / SIM_MS < sentence->numbers[i] - 0.0051;
-            as_fast[i] += (double)request.took / SIM_MS < sentence->numbers[i] + 0.0051;
-        }
+        faster += (double)request.took / SIM_MS < ms - 0.0051;
+        as_fast += (double)request.took / SIM_MS < ms + 0.0051;
     }
-    for (uint32_t i = 0; i < 4; i++) {
-        if (faster[i] * 100 >= ranks[i] * total || as_fast[i] * 100 < ranks[i] * total)
-            return false;
-    }
-    return true;
+    return faster * 100 < rank * total && as_fast * 100 >= rank * total;
+}
+
+static bool has_percentiles(const Sentence *sentence)
+{
+    const double *ms = sentence->numbers;
+    return is_percentile(sentence, 1, ms[0]) && is_percentile(sentence, 50, ms[1]) &&
+           is_percentile(sentence, 99, ms[2]) && is_percentile(sentence, 100, ms[3]);
+}
+
+static bool has_percentile(const Sentence *sentence)
+{
+    return is_percentile(sentence, (uint32_t)sentence->numbers[0], sentence->numbers[1]);
 }
 
 #define MEASURE "The (throughput|error rate|redirect rate|median latency) "
@@ -327,7 +321,6 @@ const SentencePattern chart_sentences[] = {
     {"\"*\" is marked at # s.", has_mark, false},
     {"\"*\" is marked from # s to # s.", has_mark, true},
     {"\"*\" is *.", bar_is, 0},
-    {"No bar is longer than *, and none is shorter than *.", are_extremes, 0},
     {"A line marks the (goal|limit): *.", has_line, 0},
     {"This is a curve over \"*\".", is_curve, 0},
     {"It (starts with|rises to|falls to|stays at) * at *.", curve_passes, 0},
@@ -343,4 +336,5 @@ const SentencePattern chart_sentences[] = {
     {"Of 100 columns sorted by latency, the first is # ms, the median # ms, the 99th # ms and the "
      "last # ms.",
      has_percentiles, 0},
+    {"The columns stay flat up to number #, which is # ms.", has_percentile, 0},
     {0}};

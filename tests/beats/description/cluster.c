@@ -18,6 +18,15 @@ static bool claims_slots(const TraceState *state, uint32_t host)
     return state_own_entry(state, (HostId)host)->slots != SLOTS_EMPTY;
 }
 
+static bool claims_range(const Sentence *sentence)
+{
+    SlotsId slots = state_own_entry(sentence->state, sentence->hosts[0].items[0])->slots;
+    const uint64_t *words = bitpool_words(sentence->state->slots, slots);
+    uint32_t first = (uint32_t)sentence->numbers[0], end = (uint32_t)sentence->numbers[1] + 1;
+    return bitset_next(words, SLOT_COUNT, 0) == first &&
+           bitset_next_clear(words, SLOT_COUNT, first) == end;
+}
+
 static bool counts_roles(const Sentence *sentence)
 {
     const TraceState *state = sentence->state;
@@ -488,6 +497,7 @@ const SentencePattern cluster_sentences[] = {
      0},
     {"# nodes are (down|frozen).", counts_stopped, 0},
     {"@ (is a node|are nodes).", nodes_are, IS_NODE},
+    {"@ also claims slots # to #.", claims_range, 0},
     {"@ can vote.", nodes_are, CAN_VOTE},
     {"@ cannot vote.", nodes_are, CANNOT_VOTE},
     {"@ (has|have) no working replication link.", nodes_are, LACKS_LINK},

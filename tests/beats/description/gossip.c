@@ -309,14 +309,15 @@ static bool all_refuse(const Sentence *sentence)
 
 /* --- heartbeats and commands --- */
 
-typedef enum GossipPart { NAMES_NODES, COUNTS_NODES, HAS_BIT } GossipPart;
+typedef enum GossipPart { NAMES_NODES, COUNTS_NODES, HAS_BIT, LACKS_SLOTS } GossipPart;
 
 static bool has_content(const Sentence *sentence, const TraceHEARTBEAT *heartbeat)
 {
-    uint32_t count = 0, named = 0;
+    uint32_t count = 0, named = 0, roles = 0;
     for (PictureRow row; heartbeat->gossip.size > 0 && picture_row(heartbeat->gossip, count, &row);
          count++) {
         uint64_t flags = picture_number(&row, 1, UINT16_MAX);
+        roles += (flags & (FLAG_PRIMARY | FLAG_REPLICA)) != 0;
         bool is_failing =
             strstr(sentence->texts[0], "FAIL") || strstr(sentence->texts[0], "silent");
         named += sentence_names_host(
@@ -325,6 +326,8 @@ static bool has_content(const Sentence *sentence, const TraceHEARTBEAT *heartbea
                  (!is_failing || flags & (FLAG_PFAIL | FLAG_FAIL)) &&
                  (!strstr(sentence->texts[0], "new") || picture_number(&row, 2, 1) == 1);
     }
+    if (sentence->argument == LACKS_SLOTS) /* the message has room for only the sender's bitmap */
+        return count > 0 && roles == count && heartbeat->bytes < (count + 1) * SLOT_COUNT / 8;
     if (sentence->argument == HAS_BIT)
         return has_slot(sentence, heartbeat->slots, sentence->numbers[0]);
     return sentence->argument == NAMES_NODES ? named >= sentence->hosts[0].count
@@ -391,8 +394,9 @@ const SentencePattern gossip_sentences[] = {
     {"@ (lists|list) @*.", holds, LISTS},
     {"@ (has|have) forgotten @*.", holds, HAS_FORGOTTEN},
     {"@ (does|do) not know of @.", holds, IS_UNKNOWN},
-    {"@ (does|do) not know (of|the slots of|of the suspicion about) @.", holds, LACKS_FACT},
-    {"@ (has|have) learned from @ (of|the slots of|of the suspicion about|of the removal of) @*.",
+    {"@ (does|do) not know (of|all the slots of|of the suspicion about) @.", holds, LACKS_FACT},
+    {"@ (has|have) learned from @ (of|all the slots of|of the suspicion about|of the removal of) "
+     "@*.",
      holds, HAS_HEARD},
     {"@ (sends|send) \"*\" to @*.", holds, SENDS},
     {"@ (ignores|ignore) the gossip of @.", holds, IGNORES},
@@ -418,8 +422,9 @@ const SentencePattern gossip_sentences[] = {
     {"Its bit for slot # is set.", some_heartbeat_has, HAS_BIT},
     {"It has gossip about # other nodes.", some_heartbeat_has, COUNTS_NODES},
     {"Its gossip names @*.", some_heartbeat_has, NAMES_NODES},
+    {"A gossip entry has a role and an address, but no slots.", some_heartbeat_has, LACKS_SLOTS},
     {"With its slots, each gossip entry would need # more bytes.", is_bitmap_size, 0},
-    {"# of # nodes know (of|the slots of|of the suspicion about) @.", counts_informed, 0},
+    {"# of # nodes know (of|all the slots of|of the suspicion about) @.", counts_informed, 0},
     {"The # nodes form # connected (pair|pairs), with # (connection|connections).",
      counts_connections, 0},
     {"A curve of their number reaches *.", curve_is_true, 0},

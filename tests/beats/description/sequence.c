@@ -255,6 +255,22 @@ static bool has_record(const Sentence *sentence)
         sentence->hosts[0].count > 0 ? sentence->hosts[0].items[0] : HOST_NONE, HOST_NONE);
 }
 
+/* The host has had the offset, and had not passed it when another host did. */
+static bool had_lower_offset(const Sentence *sentence)
+{
+    uint64_t offset = (uint64_t)sentence->numbers[0];
+    HostId host = sentence->hosts[0].items[0];
+    for (TraceRecord other = {0};
+         find(sentence, TRACE_SELF_OFFSET, HOST_NONE, HOST_NONE, ANY_NUMBER, &other);) {
+        TraceRecord own = other;
+        if (other.host != host && other.u.SELF_OFFSET.offset > offset &&
+            find(sentence, TRACE_SELF_OFFSET, host, HOST_NONE, ANY_NUMBER, &own) &&
+            own.u.SELF_OFFSET.offset <= offset)
+            return relations_are_recorded(sentence);
+    }
+    return false;
+}
+
 static bool link_is_slow(const Sentence *sentence)
 {
     for (TraceRecord rule = {0};
@@ -366,15 +382,16 @@ const SentencePattern sequence_sentences[] = {
     {"@ waits for votes.", has_record, TRACE_ELECTION_STARTED},
     {"@ waits for the thread.", has_record, TRACE_REQUEST_SENT},
     {"@ is promoted.", has_record, TRACE_ROLE_CHANGED},
-    {"@ (loses a write that no other node has|holds a write that will never be copied).",
-     has_record, TRACE_KEY_CHANGED},
-    {"@ is at offset #.", relations_are_recorded, TRACE_SELF_OFFSET},
+    {"@ (loses a write that no other node has|holds a write that has not been copied).", has_record,
+     TRACE_KEY_CHANGED},
+    {"@ (is|are) now at offset #.", relations_are_recorded, TRACE_SELF_OFFSET},
+    {"@ is still at offset #.", had_lower_offset, TRACE_SELF_OFFSET},
     {"The write * = * is lost.", was_stored, 1},
     {"Thread (1|2) (reads|stores) * (from|in) memory.", was_stored, 0},
     {"So * ends at *, not *.", was_stored, 2},
     {"For # (ms|s|min), (neither acknowledges|both acknowledge) writes.", is_span_of_writes, 0},
-    {"The cluster is not consistent while @ acknowledges writes that @ never gets.", has_answered,
-     CLIENT_OK},
+    {"The cluster is not consistent while @ acknowledges writes that @ has not received.",
+     has_answered, CLIENT_OK},
     {"The cluster is not available while @ refuses writes.", has_answered, CLIENT_ERROR},
     {"The transaction has queued: *.", has_queued, 0},
     {"It takes # (ms|s|min) from last ACK to first refusal.", is_age_of_ack, 0},

@@ -185,12 +185,10 @@ static void draw_limit(Diagram *diagram, const Axis *axis, const Bars *bars)
     description_add_text(&diagram->description, TOPIC_RESULT, "A line marks the %s.", label->name);
 }
 
-/* States each value that has been reported, and which bars are the longest and the shortest. */
+/* States each value that has been reported. */
 static void describe_bars(Description *description, const Bars *bars, uint32_t series_count)
 {
-    char names[2][2 * OBJECT_TEXT_SIZE + 16], name[sizeof(names[0])];
-    double lowest = INFINITY, highest = -1;
-    uint32_t count = 0;
+    char name[2 * OBJECT_TEXT_SIZE + 16];
     description_add_text(description, TOPIC_OVERVIEW, "This is a bar chart.");
     for (uint32_t i = 0; i < BAR_SERIES_MAX && bars->stack[i].chars[0]; i++) {
         snprintf(name, sizeof(name), "\"%s\"", bars->stack[i].chars);
@@ -204,16 +202,7 @@ static void describe_bars(Description *description, const Bars *bars, uint32_t s
         snprintf(name, sizeof(name), bars->series_count > 0 ? "\"%s\", \"%s\"" : "\"%s\"",
                  row->label.chars, bars->series[i % series_count].chars);
         description_add_text(description, TOPIC_EVENTS, "%s is %s.", name, bar->text.chars);
-        count++;
-        if (bar->value > highest) snprintf(names[0], sizeof(names[0]), "%s", name);
-        if (bar->value < lowest) snprintf(names[1], sizeof(names[1]), "%s", name);
-        highest = fmax(highest, bar->value);
-        lowest = fmin(lowest, bar->value);
     }
-    if (count > 2 && highest > lowest)
-        description_add_text(description, TOPIC_RESULT,
-                             "No bar is longer than %s, and none is shorter than %s.", names[0],
-                             names[1]);
 }
 
 void bars_draw(Diagram *diagram, const Bars *bars, Rect area)

@@ -7,6 +7,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#define FLAT_RATIO  50U /* a column looks flat if the last one is this many times as high */
 #define PERCENTILES 100u
 
 static int compare_spans(const void *left, const void *right)
@@ -78,6 +79,13 @@ void chart_draw_percentiles(Diagram *diagram, const FigureInput *input)
                          "ms, the 99th %.2f ms and the last %.2f ms.",
                          (double)percentiles[0] / SIM_MS, (double)percentiles[49] / SIM_MS,
                          (double)percentiles[98] / SIM_MS, (double)percentiles[99] / SIM_MS);
+    uint32_t flat = 0;
+    while (flat < PERCENTILES && percentiles[flat] * FLAT_RATIO < percentiles[PERCENTILES - 1])
+        flat++;
+    if (flat > 1)
+        description_add_text(&diagram->description, TOPIC_RESULT,
+                             "The columns stay flat up to number %u, which is %.2f ms.", flat,
+                             (double)percentiles[flat - 1] / SIM_MS);
     diagram_label(diagram, (Point){area.x, rect_bottom(area) + 24}, (TextStyle){0}, "fastest");
     for (uint32_t i = 0; i < PERCENTILES; i++) draw_column(diagram, &axis, i + 1, percentiles[i]);
 }

@@ -164,8 +164,10 @@ static void draw_claim(const Cluster *self, const NodeBox *node)
     Rect rect = {
         0, 0, diagram_text_width(self->diagram, (TextStyle){.size = TEXT_SIZE_SMALL}, label) + 24,
         30};
-    if (end - first == host_model->slot_count && place_claim(self, node, &rect))
-        diagram_range(self->diagram, look, rect)->kind = OBJECT_SHAPE;
+    if (end - first != host_model->slot_count || !place_claim(self, node, &rect)) return;
+    diagram_range(self->diagram, look, rect)->kind = OBJECT_SHAPE;
+    description_add_text(&self->diagram->description, TOPIC_KEYS, "%s also claims slots %u to %u.",
+                         describe_host(self->model, node->look.host), first, end - 1);
 }
 
 void cluster_draw_nodes(const Cluster *self)

@@ -8,6 +8,7 @@
 
 void description_clear(Description *self)
 {
+    self->has_roles_last = false;
     array_clear(&self->statements);
     text_clear(&self->chars);
 }

@@ -18,6 +18,7 @@ typedef enum Topic {
     TOPIC_EVENTS, /* what happens in sequence, such as messages; only neighbours are merged */
     TOPIC_RESULT, /* counts, votes and timers */
     TOPIC_VERDICT,
+    TOPIC_BACKGROUND, /* roles and slot ranges, where they are not the figure's subject */
     TOPIC_COUNT
 } Topic;
 
@@ -54,6 +55,7 @@ typedef struct StoredStatement {
 typedef struct Description {
     ARRAY_OF(StoredStatement) statements;
     Text chars;
+    bool has_roles_last; /* roles and slot ranges are stated as TOPIC_BACKGROUND */
 } Description;
 
 void description_clear(Description *self);

@@ -108,6 +108,7 @@ void election_figure_draw(Diagram *diagram, const FigureInput *input)
 {
     Failover failover = failover_find(input);
     diagram_focus(diagram, true);
+    diagram->description.has_roles_last = true;
     if ((figure_lists(input, "show", "candidates") && candidates_draw(diagram, input, &failover)) ||
         (figure_lists(input, "show", "copies") && copies_draw(diagram, input, &failover)) ||
         (figure_lists(input, "show", "frames") && overlap_draw(diagram, input, &failover)) ||

@@ -341,7 +341,7 @@ bool fact_counts(const Fact *fact, const FigureInput *input, HostId host)
 const char *fact_words(const Fact *fact)
 {
     return fact->kind == FACT_NODE    ? "of"
-           : fact->kind == FACT_SLOTS ? "the slots of"
+           : fact->kind == FACT_SLOTS ? "all the slots of"
                                       : "of the suspicion about";
 }
 

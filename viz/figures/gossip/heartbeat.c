@@ -324,6 +324,9 @@ static void draw_gossip(Diagram *diagram, const Measures *measures, const Figure
             draw_absent_bitmap(diagram, measures, model, entries[i].host, row);
         else draw_entry(diagram, measures, model, entries[i], record->host, is_marked, row);
     }
+    if (count > 0 && !figure_lists(input, "show", "bitmaps"))
+        description_add_text(&diagram->description, TOPIC_EVENTS,
+                             "A gossip entry has a role and an address, but no slots.");
 }
 
 void heartbeat_draw(Diagram *diagram, const FigureInput *input, const Fact *fact,

@@ -10,27 +10,28 @@ const char *describe_host(const Model *model, HostId host)
     return host < model->state.hosts.count ? model->state.hosts.items[host].name : "redis-cli";
 }
 
-static void state_node(Diagram *diagram, const DiagramObject *node, const char *verb,
+static void state_node(Diagram *diagram, Topic topic, const DiagramObject *node, const char *verb,
                        const char *plural, const char *object)
 {
     description_add(&diagram->description,
-                    (Statement){TOPIC_NODES, node->name, verb, plural, .object = object});
+                    (Statement){topic, node->name, verb, plural, .object = object});
 }
 
 static void state_role(Diagram *diagram, const Model *model, const DiagramObject *node)
 {
     HostId primary = figure_host_of(model, model->hosts.items[node->host].primary);
+    Topic topic = diagram->description.has_roles_last ? TOPIC_BACKGROUND : TOPIC_NODES;
     bool has_primary = primary != HOST_NONE && diagram_find(diagram, OBJECT_NODE, primary, NULL);
     if (node->state == NODE_REPLICATES && has_primary)
-        state_node(diagram, node, "is a replica of", "are replicas of",
+        state_node(diagram, topic, node, "is a replica of", "are replicas of",
                    describe_host(model, primary));
     else if (node->state == NODE_REPLICATES)
-        state_node(diagram, node, "is a replica", "are replicas", NULL);
+        state_node(diagram, topic, node, "is a replica", "are replicas", NULL);
     else if (!state_in_cluster(&model->state.hosts.items[node->host]))
-        state_node(diagram, node, "is a server", "are servers", NULL);
+        state_node(diagram, topic, node, "is a server", "are servers", NULL);
     else if (node->state == NODE_OWNS_SLOTS)
-        state_node(diagram, node, "is a primary", "are primaries", NULL);
-    else state_node(diagram, node, "has no slots", "have no slots", NULL);
+        state_node(diagram, topic, node, "is a primary", "are primaries", NULL);
+    else state_node(diagram, topic, node, "has no slots", "have no slots", NULL);
 }
 
 void describe_nodes(Diagram *diagram, const FigureInput *input)
@@ -40,15 +41,17 @@ void describe_nodes(Diagram *diagram, const FigureInput *input)
         const DiagramObject *node = &diagram->objects.items[i];
         if (node->kind != OBJECT_NODE || node->zoom > 0 || node->host >= model->hosts.count)
             continue;
-        if (node->state & NODE_STATE_DOWN) state_node(diagram, node, "is down", "are down", NULL);
+        if (node->state & NODE_STATE_DOWN)
+            state_node(diagram, TOPIC_NODES, node, "is down", "are down", NULL);
         else if (node->state & NODE_STATE_UNKNOWN)
-            state_node(diagram, node, "is in an unknown state", "are in an unknown state", NULL);
+            state_node(diagram, TOPIC_NODES, node, "is in an unknown state",
+                       "are in an unknown state", NULL);
         else if (figure_lists(input, "hide", "roles") &&
                  state_in_cluster(&model->state.hosts.items[node->host]))
-            state_node(diagram, node, "is a node", "are nodes", NULL);
+            state_node(diagram, TOPIC_NODES, node, "is a node", "are nodes", NULL);
         else state_role(diagram, model, node);
         if (!(node->state & NODE_STATE_UNKNOWN) && figure_node_look(model, node->host).is_frozen)
-            state_node(diagram, node, "is frozen", "are frozen", NULL);
+            state_node(diagram, TOPIC_NODES, node, "is frozen", "are frozen", NULL);
     }
 }
 
@@ -92,7 +95,7 @@ void describe_ranges(Diagram *diagram, const FigureInput *input)
         bool has_owner = range->host != HOST_NONE;
         description_add(
             &diagram->description,
-            (Statement){TOPIC_SLOTS,
+            (Statement){diagram->description.has_roles_last ? TOPIC_BACKGROUND : TOPIC_SLOTS,
                         has_owner ? describe_host(input->model, range->host) : "No node", "owns",
                         .object = slots, .tail = has_owner ? tails[range->state] : NULL});
     }

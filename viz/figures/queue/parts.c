@@ -64,9 +64,9 @@ void queue_describe_node(const Queue *self, const NodeLoad *node, bool has_rate)
     Text tail = {0};
     if (has_rate && node->throughput > 0 && queue_shows(self, "throughput"))
         text_append(&tail, " at %s requests a second", rounded_text(node->throughput).chars);
-    if (node->waiting >= 1)
+    if (round(node->waiting) > 1)
         text_append(&tail, ", with a queue of about %s", rounded_text(round(node->waiting)).chars);
-    else if (node->throughput > 0) text_append(&tail, ", with no queue");
+    else if (node->waiting < 1 && node->throughput > 0) text_append(&tail, ", with no queue");
     description_add(&self->diagram->description,
                     (Statement){TOPIC_EVENTS, describe_host(self->input->model, node->host), "is",
                                 "are each", busy.chars,

@@ -250,10 +250,10 @@ void sequence_draw_cap(const Sequence *self)
         float left, right;
         if (lost && find_ends(self, &self->tracks[lost->from], CLIENT_OK, &left, &right)) {
             sequence_draw_period(self, left, right, FLAG_HARM, "not consistent");
-            description_add_text(
-                &self->diagram->description, TOPIC_RESULT,
-                "The cluster is not consistent while %s acknowledges writes that %s never gets.",
-                sequence_name(self, lost->from), sequence_name(self, i));
+            description_add_text(&self->diagram->description, TOPIC_RESULT,
+                                 "The cluster is not consistent while %s acknowledges writes that "
+                                 "%s has not received.",
+                                 sequence_name(self, lost->from), sequence_name(self, i));
         }
         if (find_ends(self, &self->tracks[i], CLIENT_ERROR, &left, &right)) {
             sequence_draw_period(self, left, right, FLAG_HARM, "not available");

@@ -94,6 +94,15 @@ bool sequence_offset(const Sequence *self, uint32_t track, uint64_t seq, uint64_
     return false;
 }
 
+static bool is_behind(const Sequence *self, uint64_t offset, uint64_t seq)
+{
+    for (uint32_t i = 0; i < self->track_count; i++) {
+        uint64_t other;
+        if (sequence_offset(self, i, seq, &other) && other > offset) return true;
+    }
+    return false;
+}
+
 /* Labels each value on a node's lane with the last replication offset at which the node had that value. */
 static void draw_offsets(const Sequence *self, uint32_t index)
 {
@@ -108,8 +117,12 @@ static void draw_offsets(const Sequence *self, uint32_t index)
         char text[OBJECT_TEXT_SIZE];
         snprintf(text, sizeof(text), "offset %" PRIu64, offset);
         if (!is_old)
-            description_add_text(&self->diagram->description, TOPIC_RESULT, "%s is at %s.",
-                                 sequence_name(self, index), text);
+            description_add(&self->diagram->description,
+                            (Statement){TOPIC_RESULT, sequence_name(self, index), "is now at",
+                                        "are now at", .object = text});
+        else if (is_behind(self, offset, seq))
+            sequence_state_event(self, track, instant_of(seq, values[i + 1].at.time - 1),
+                                 "is still at %s", text);
         TextStyle style = {.weight = WEIGHT_BOLD, .color = is_old ? colors->text2 : colors->text};
         Point at = {(i > 0 ? sequence_x(self, values[i].at) : self->plot.x) + 14, track->y};
         if (self->has_columns) {
@@ -260,7 +273,7 @@ void sequence_draw_marks(const Sequence *self, uint32_t track)
     const Transfer *lost = sequence_lost_copy(self, track, at);
     if (lost && self->detail != DETAIL_BULK && self->track_count <= 3)
         draw_mark(self, lost->from, lost->sent, colors->danger_text, "not copied",
-                  "holds a write that will never be copied");
+                  "holds a write that has not been copied");
 }
 
 /* --- transactions --- */

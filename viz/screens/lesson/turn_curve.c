@@ -229,12 +229,16 @@ static void describe_measure(const Plot *plot)
     const TurnMeasure *measure = &knob->measures[plot->measure];
     Description *description = &plot->diagram->description;
     bool has_goal = measure->relation.size > 0;
-    Text title = {0};
+    Text title = {0}, note = {0};
     markup_plain(measure->title, &title);
+    markup_plain(measure->note, &note);
     description_add_text(description, TOPIC_EVENTS, "A chart plots \"%s\" for each try%s%s%s.",
                          text_chars(&title), has_goal ? " (" : "",
                          has_goal ? goal_text(measure).chars : "", has_goal ? ")" : "");
+    if (measure->note.size > 0)
+        description_add_text(description, TOPIC_EVENTS, "Its note says: %s", text_chars(&note));
     text_deinit(&title);
+    text_deinit(&note);
     if (plot->turn->tried.count == 0)
         description_add_text(description, TOPIC_VERDICT, "There is no try yet.");
     for (uint32_t i = 0; i < plot->turn->tried.count; i++) {
