@@ -205,7 +205,7 @@ static bool pair_holds(const Sentence *sentence, HostId a, HostId b)
         }
         return false;
     case LISTENS:
-        return address_of(sentence, a)->port == number &&
+        return process->status != PROCESS_DEAD && address_of(sentence, a)->port == number &&
                address_of(sentence, a)->bus_port == (uint32_t)sentence->numbers[1];
     case STANDS_IN: return strcmp(process->zone, sentence->texts[0]) == 0;
     case BELIEVES: return has_slot(sentence, belief.slots, number);

@@ -1,4 +1,5 @@
 /* sequence.c -- the sentences that describe the sequence figure, with their predicates; see sentence.h. */
+#include "tests/beats/description/reading.h"
 #include "tests/beats/description/relations.h"
 
 #include <math.h>
@@ -218,8 +219,8 @@ static bool pair_holds(const Sentence *sentence, HostId a, HostId b)
     case WAITS: return has_message(sentence, MESSAGE_SENDS, a, b, "");
     case GETS_REPLY: return has_message(sentence, MESSAGE_SENDS, b, a, "");
     case GETS_NO_REPLY:
-        return has_message(sentence, MESSAGE_SENDS, b, a, "") &&
-               had_result(sentence, b, a, CLIENT_LOST);
+        return has_message(sentence, MESSAGE_SENDS, a, b, "") &&
+               had_result(sentence, a, b, CLIENT_LOST);
     case IS_REFUSED:
         return relations_have_record(sentence, TRACE_PROCESS_EXITED, a, HOST_NONE) &&
                has_message(sentence, MESSAGE_SENDS, b, a, "");
@@ -342,15 +343,21 @@ static bool is_age_of_ack(const Sentence *sentence)
     return false;
 }
 
+static bool is_hidden(const Sentence *sentence)
+{
+    FigureInput options = reading_options(sentence);
+    return figure_node_option(&options, "unknown") == reading_host(sentence, 0);
+}
+
 const SentencePattern sequence_sentences[] = {
     {"A timeline shows the events in order.", sentence_is_of_kind, FIGURE_SEQUENCE},
-    {"What happens at @ is hidden.", sentence_is_of_kind, FIGURE_SEQUENCE},
+    {"What happens at @ is hidden.", is_hidden, 0},
     {"@ sends \"*\" to @*.", holds, SENDS},
     {"@ replies \"*\" to @*.", holds, REPLIES},
     {"@ sends (a copy of the write|a full copy|copies of its writes) to @*.", holds, SENDS_COPY},
     {"@ sends a confirmation to @*.", holds, SENDS_CONFIRMATION},
     {"@ (sends a|gives a hidden) reply to @*.", holds, GETS_REPLY},
-    {"@ has not replied to @*.", holds, GETS_NO_REPLY},
+    {"@ has no reply from @*.", holds, GETS_NO_REPLY},
     {"@ refuses the connection of @*.", holds, IS_REFUSED},
     {"@ still waits for @*.", holds, WAITS},
     {"@ sends requests, which (succeed|are redirected|get errors|get no reply).", holds,

@@ -25,6 +25,10 @@ holds "the text lacks the request after its sentence" grep -q "stores a cart\. F
 holds "the text does not describe the crash after the answer" grep -q 'Answer: .* Figure: .*n2 is down' story
 holds "the text reveals the crash before the answer" test -z "$(sed 's/Answer:.*//' story | grep 'is down')"
 holds "the text repeats an unchanged figure" test -z "$(grep 'Nothing has changed\. Figure' story)"
+wants 0 run 23 --story
+one_line <out >retries
+holds "a lost reply is not described after its write, and as the client sees it" \
+    grep -q 'n1 now has mugs = 499\. n1 sends a reply to shop, but[^.]*\. shop has no reply from n1' retries
 wants 0 run cart.trace --story
 one_line <out >stored
 holds "the text of a stored lesson lacks the request" grep -q "$request" stored

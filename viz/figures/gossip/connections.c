@@ -151,6 +151,7 @@ static void draw_machine(Diagram *diagram, const FigureInput *input, HostId host
     draw_port(diagram, host, addr->port, "for clients", port);
     port.y = bus_y - PORT_HEIGHT / 2;
     draw_port(diagram, host, addr->bus_port, "for nodes", port);
+    if (figure_node_look(input->model, host).is_down) return;
     relation_state_with(
         diagram, input, (Relation){TOPIC_NODES, host, "listens", "listen", .object = HOST_NONE},
         "on port %u for clients and on port %u for nodes", addr->port, addr->bus_port);

@@ -342,11 +342,33 @@ static void describe_reply(const Sequence *self, const Call *call)
                  rounded_span_text(call->ended.time - call->sent.time).chars);
     Statement reply = {
         TOPIC_EVENTS, node, verb, NULL, client, tail, sequence_message(call->ended, call->client)};
-    if (!exchange->has_reply) reply.verb = "has not replied to";
+    if (!exchange->has_reply) /* the node may have replied, so only the client's side is stated */
+        reply =
+            (Statement){TOPIC_EVENTS, client, "has no reply from", NULL, node, tail, reply.message};
     else if (self->tracks[call->node].is_unknown) reply.verb = "gives a hidden reply to";
     else if (exchange->is_refused) reply.verb = "refuses the connection of";
     /* A redirect shares its record with the request that follows it, and is stated first. */
     sequence_state(self, call->ended, reply);
+}
+
+/* The request's arrival is only estimated, so the reply is stated after the write that the request has caused. */
+static void describe_lost_reply(const Sequence *self, const Call *call)
+{
+    const Track *node = &self->tracks[call->node];
+    Instant at = call->arrived;
+    for (uint32_t i = 1; i < node->values.count; i++) {
+        const ValueChange *value = &node->values.items[i];
+        if (value->change != KEY_STORED || instant_is_before(value->at, call->arrived)) continue;
+        if (trace_text_equal(call->exchange.key, node->key) &&
+            instant_is_before(value->at, call->ended))
+            at = value->at;
+        break;
+    }
+    sequence_state(self, at,
+                   (Statement){TOPIC_EVENTS, sequence_name(self, call->node), "sends a reply to",
+                               NULL, sequence_name(self, call->client),
+                               ", but a network cut stops it",
+                               sequence_message(call->arrived, call->client)});
 }
 
 static void draw_call_arrows(const Sequence *self, const Call *call)
@@ -373,7 +395,7 @@ static void draw_call_arrows(const Sequence *self, const Call *call)
         Transfer reply = {call->node, call->client, call->arrived, INSTANT_NEVER, {0}, false};
         sequence_draw_flight(self, reply, (Point){path.arrived.x + 16, path.arrived.y}, path.ended,
                              style);
-        sequence_state_flight(self, reply, "a reply", false);
+        describe_lost_reply(self, call);
     }
     if (call->confirmation.from != TRACK_NONE)
         draw_transfer(self, call->confirmation, true, "confirmation");
