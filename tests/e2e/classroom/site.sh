@@ -11,7 +11,7 @@ mkdir -p bin $player/manual class/sub scenarios
 cp "$program" bin && program=$work/bin/slotscope
 ln -s "$root/scenarios" share/slotscope
 for file in site-player.js editor.js player.css site.js site-search.js site.css notices.txt; do echo "$file" >$player/$file; done
-echo '{"pages":{"exam":{}}}' >$player/manual/pages.json
+echo '{"pages":{"exam":{},"04-hash-slots-guide":{"guideOf":"04-hash-slots"}}}' >$player/manual/pages.json
 
 has() { holds "$1 lacks $2" grep -qF -- "$2" "$1"; }
 # refused TEXT: the build fails with this one line, and changes nothing.
@@ -84,6 +84,10 @@ mistake '4\n9 from "No such beat"' ':2: no beat of the lesson begins with "No su
 echo 'beat "One." beat "Two."' | tee class/two.lua >class/two-part-2.lua
 mistake 'two-part-2.lua\ntwo.lua to "One"\ntwo.lua from "Two"' ':3: line 1 already needs the page two-part-2.html'
 mistake 'Exam.lua' ':1: the site needs the name Exam.html'
+cp class/two.lua class/04-hash-slots-guide.lua
+printf '04-hash-slots-guide.lua\n4\n' >class/course.txt
+wants 2 site class/course.txt --answers -o site
+has err 'the site needs the name 04-hash-slots-guide.html'
 mistake 'late.lua' ':1: class/late.lua:3: late'
 echo 'beat "One." exercise { "a", question = "Q?", low = 9, high = 2 }' >class/unsolvable.lua
 mistake 'unsolvable.lua' ':1: '

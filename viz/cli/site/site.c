@@ -357,6 +357,9 @@ static bool add_files(Site *site, Error *err)
         ok = page_read_asset(assets[i], site_files_add(&site->files, assets[i], ""), err);
     ok = ok && site_add_manual(site, err);
     for (uint32_t i = 0; ok && i < site->runs.count; i++) {
+        const char *name = site->runs.items[i].name;
+        /* A later entry of the course can have published a guide with this name. */
+        if (site_publishes(site, name)) return check_name(site, name, err);
         link_guide(site, &site->runs.items[i]);
         add_run_page(site, i);
     }
