@@ -256,18 +256,19 @@ static bool has_record(const Sentence *sentence)
         sentence->hosts[0].count > 0 ? sentence->hosts[0].items[0] : HOST_NONE, HOST_NONE);
 }
 
-/* The host has had the offset, and had not passed it when another host did. */
+/* When the host left the offset, another node of its shard had already passed it. */
 static bool had_lower_offset(const Sentence *sentence)
 {
-    uint64_t offset = (uint64_t)sentence->numbers[0];
+    const Model *model = sentence->checker->model;
     HostId host = sentence->hosts[0].items[0];
-    for (TraceRecord other = {0};
-         find(sentence, TRACE_SELF_OFFSET, HOST_NONE, HOST_NONE, ANY_NUMBER, &other);) {
-        TraceRecord own = other;
-        if (other.host != host && other.u.SELF_OFFSET.offset > offset &&
-            find(sentence, TRACE_SELF_OFFSET, host, HOST_NONE, ANY_NUMBER, &own) &&
-            own.u.SELF_OFFSET.offset <= offset)
-            return relations_are_recorded(sentence);
+    TraceRecord own = {0}, other = {0};
+    while (find(sentence, TRACE_SELF_OFFSET, host, HOST_NONE, ANY_NUMBER, &own) &&
+           own.u.SELF_OFFSET.offset != (uint64_t)sentence->numbers[0])
+        other = own;
+    while (own.u.SELF_OFFSET.offset == (uint64_t)sentence->numbers[0] &&
+           find(sentence, TRACE_SELF_OFFSET, HOST_NONE, HOST_NONE, ANY_NUMBER, &other)) {
+        if (other.host != host && model_shard_of(model, other.host) == model_shard_of(model, host))
+            return other.u.SELF_OFFSET.offset > own.u.SELF_OFFSET.offset;
     }
     return false;
 }
@@ -392,7 +393,7 @@ const SentencePattern sequence_sentences[] = {
     {"@ (loses a write that no other node has|holds a write that has not been copied).", has_record,
      TRACE_KEY_CHANGED},
     {"@ (is|are) now at offset #.", relations_are_recorded, TRACE_SELF_OFFSET},
-    {"@ is still at offset #.", had_lower_offset, TRACE_SELF_OFFSET},
+    {"@ is still at offset #.", had_lower_offset, 0},
     {"The write * = * is lost.", was_stored, 1},
     {"Thread (1|2) (reads|stores) * (from|in) memory.", was_stored, 0},
     {"So * ends at *, not *.", was_stored, 2},
