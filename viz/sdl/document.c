@@ -5,6 +5,7 @@
 #include "sim/base/mem.h"
 #include "sim/base/text/quote.h"
 #include "viz/os/output.h"
+#include "viz/sdl/pdf_alternatives.h"
 #include "viz/sdl/shaper.h"
 #include "viz/sdl/vector.h"
 
@@ -21,7 +22,7 @@ struct Document {
     cairo_t *cairo;
     ByteWriter bytes;
     bool is_pdf;
-    Text description; /* of an SVG */
+    Text description; /* of an SVG; a PDF has one line for each figure */
 };
 
 typedef cairo_surface_t *SurfaceCreator(cairo_write_func_t write, void *state, double width,
@@ -50,6 +51,8 @@ Document *document_create_pdf(Painter *painter)
 {
     Document *document = create(painter, cairo_pdf_surface_create_for_stream, POINTS_PER_PX);
     document->is_pdf = true;
+    /* Later versions let cairo compress the objects that pdf_alternatives_append reads. */
+    cairo_pdf_surface_restrict_to_version(document->surface, CAIRO_PDF_VERSION_1_4);
     cairo_tag_begin(document->cairo, "Document", "");
     return document;
 }
@@ -82,11 +85,17 @@ void document_add_page(Document *document, const DrawList *list, Color backgroun
                        const char *description)
 {
     PageTags tags = {document->cairo, painter_metrics(document->painter),
-                     .background = background | 0xFF, .description = description};
+                     .background = background | 0xFF,
+                     .has_figure = description[0] && list->figure_first < list->figure_end};
     painter_paint_vector(document->painter, list, background, document->cairo,
                          document->is_pdf ? &tags : NULL);
     cairo_show_page(document->cairo);
     if (!document->is_pdf) text_append(&document->description, "%s", description);
+    else if (tags.has_figure) {
+        char *line = g_strdelimit(g_strdup(description), "\n", ' ');
+        text_append(&document->description, "%s\n", line);
+        g_free(line);
+    }
 }
 
 /* Makes the root element of the finished SVG an image with a text alternative, which cairo cannot do. */
@@ -115,6 +124,8 @@ bool document_save(Document *document, const char *path, Error *err)
     if (status == CAIRO_STATUS_SUCCESS) status = cairo_surface_status(document->surface);
     if (status != CAIRO_STATUS_SUCCESS)
         return error_set(err, "%s cannot be written: %s", path, cairo_status_to_string(status));
-    if (document->description.size > 0) insert_description(document);
+    if (document->is_pdf)
+        pdf_alternatives_append(&document->bytes, text_chars(&document->description));
+    else if (document->description.size > 0) insert_description(document);
     return file_write(path, document->bytes.bytes, document->bytes.size, err);
 }

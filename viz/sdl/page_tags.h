@@ -1,7 +1,7 @@
 /* page_tags.h -- PageTags gives the texts of a PDF page the structure that screen readers follow.
  *
- * The first text is the heading, and the others form paragraphs. The labels of the figure are left out, and its
- * description takes their place. Because cairo cannot attach alternative text, that is a paragraph of invisible text. */
+ * The first text is the heading, and the others form paragraphs. A figure with a description is one element, whose
+ * alternative text (pdf_alternatives.h) is read instead of its labels. */
 #ifndef SDL_PAGE_TAGS_H
 #define SDL_PAGE_TAGS_H
 
@@ -12,9 +12,8 @@
 typedef struct PageTags {
     cairo_t *cairo;
     TextMetrics metrics;
-    float width; /* of the page; the painter sets it */
     Color background;
-    const char *description; /* of the figure; "" if there is none */
+    bool has_figure; /* the list has a figure with a description */
 
     const char *open; /* the tag of the text being painted; NULL if there is none */
     Point end;        /* where the last text has ended, on its baseline */
@@ -22,7 +21,7 @@ typedef struct PageTags {
 } PageTags;
 
 /* Opens and closes tags as item `index` needs. Call it before painting each item, and last with the count of items.
- * It appends to `invisible` what must be painted first: the description, or a space between two texts. */
+ * It appends to `invisible` what must be painted first: a space between two texts. */
 void page_tags_advance(PageTags *self, const DrawList *list, uint32_t index, DrawList *invisible);
 
 #endif

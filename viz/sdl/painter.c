@@ -240,7 +240,6 @@ void painter_paint_vector(Painter *painter, const DrawList *list, Color backgrou
                                .height = pixels.height * VECTOR_PARTS,
                                .scale = pixels.scale * VECTOR_PARTS,
                                .cairo = cairo};
-    if (tags) tags->width = (float)pixels.width / pixels.scale;
     cairo_save(cairo);
     cairo_scale(cairo, 1.0 / VECTOR_PARTS, 1.0 / VECTOR_PARTS);
     paint_list(painter, list, background, tags);
