@@ -65,6 +65,21 @@ static void append_new_sentences(const Text *description, const Text *earlier, T
     text_deinit(&line);
 }
 
+/* Returns true if the new sentences alone describe a figure of the same kind as the last one. */
+static bool continues_last(const LessonFigures *self, const Text *description)
+{
+    /* Two outcomes side by side share sentences, and each needs all of its own. */
+    if (self->kind == FIGURE_BRANCHES)
+        return strcmp(description->chars, text_chars(&self->described)) == 0;
+    if (self->kind != FIGURE_SEQUENCE || self->described.size == 0) return true;
+    /* A timeline that lacks an earlier event is another one, although it may repeat some requests. */
+    Text removed = {0};
+    append_new_sentences(&self->described, description, &removed);
+    bool has_grown = removed.size == 0;
+    text_deinit(&removed);
+    return has_grown;
+}
+
 static FigureKind kind_of(const LessonFigures *self, const Beat *beat)
 {
     TraceRecord record = {.u.FIGURE.kind = FIGURE_CLUSTER};
@@ -84,11 +99,7 @@ static void print_description(LessonFigures *self, Shot shot)
     motion_still(&self->still, &source, shot, shot.is_open ? beat->begin : beat->end);
     description_write(&self->still.description, "\n", &sentences);
     text_append(&description, "\n%s\n", text_chars(&sentences));
-    /* Two outcomes side by side share sentences, and each needs all of its own. */
-    bool is_same =
-        kind == self->kind &&
-        (kind != FIGURE_BRANCHES || strcmp(description.chars, text_chars(&self->described)) == 0);
-    if (!is_same) text_clear(&self->described);
+    if (kind != self->kind || !continues_last(self, &description)) text_clear(&self->described);
     append_new_sentences(&description, &self->described, &added);
     if (added.size > 0) narrator_print_figure(self->narrator, added.chars);
     text_deinit(&self->described);

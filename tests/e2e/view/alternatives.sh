@@ -29,6 +29,8 @@ wants 0 run 23 --story
 one_line <out >retries
 holds "a lost reply is not described after its write, and as the client sees it" \
     grep -q 'n1 now has mugs = 499\. n1 sends a reply to shop, but[^.]*\. shop has no reply from n1' retries
+holds "a new timeline lacks a request that the last one also had" \
+    grep -q 'The sale is never counted\. Figure: .\{0,150\}shop sends "SET {mugs}:17 1 NX" to n1\. n1 now has' retries
 wants 0 run cart.trace --story
 one_line <out >stored
 holds "the text of a stored lesson lacks the request" grep -q "$request" stored
@@ -62,11 +64,20 @@ holds "the title of the SVG lacks the request" grep -q "$request" title
 wants 0 render cart.lua -o cart.pdf
 if command -v pdfinfo >/dev/null; then
     pdfinfo -struct-text cart.pdf | one_line >structure
-    holds "a slide lacks its heading, description and sentence" grep -q "H1 .*A cart.*$request.*The shop stores a cart" structure
-    holds "the labels of the figure are in the structure" test -z "$(grep '0.5460' structure)"
+    holds "a slide lacks its heading, figure and sentence" grep -q "H1 .*A cart.*Figure .*0.5460.*P .*The shop stores a cart" structure
+    holds "the description is in the text of a slide" test -z "$(pdftotext cart.pdf - | grep 'shop sends')"
     holds "the number of a choice runs into its text" grep -q '1 80 ms 2 None' structure
 else
     skip "pdfinfo is not installed"
+fi
+if command -v qpdf >/dev/null; then
+    holds "the PDF is damaged" qpdf --no-warn cart.pdf copy.pdf
+    qpdf --json cart.pdf | sed -n 's/\\"/"/g; /"\/Alt"/p' >figures
+    holds "not each of the four slides has an alternative text" test "$(wc -l <figures)" = 4
+    holds "the first alternative text lacks the request" test -n "$(head -1 figures | grep "Tea & <cups>.*$request")"
+    holds "the crash is not described from the answer on" test "$(grep -n 'n2 is down' figures | cut -c1 | one_line)" = "3 4 "
+else
+    skip "qpdf is not installed"
 fi
 
 # Prints the height of a word on the first page.

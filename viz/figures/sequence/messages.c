@@ -355,6 +355,9 @@ static void describe_reply(const Sequence *self, const Call *call)
 static void describe_lost_reply(const Sequence *self, const Call *call)
 {
     const Track *node = &self->tracks[call->node];
+    if (call->node + 1 < self->track_count && node[1].is_second &&
+        trace_text_equal(call->exchange.key, node[1].key))
+        node++;
     Instant at = call->arrived;
     for (uint32_t i = 1; i < node->values.count; i++) {
         const ValueChange *value = &node->values.items[i];
