@@ -1,9 +1,11 @@
 // work_test.ts -- the learner's work in single pages: reloads, two tabs, a full or blocked storage, and links.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFile, execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import type { Page } from "playwright-core";
+import { chromiumArguments, chromiumPath } from "./chromium";
 import { press, shows, write } from "./playground_test";
 import { type Setup, Tab } from "./tab";
 import { enter, row } from "./terminal_steps";
@@ -155,6 +157,14 @@ async function checkPolicy(setup: Setup): Promise<void> {
   await tab.close();
 }
 
+/** With a budget of virtual time, headless Chromium saves a page as soon as its main thread is idle. */
+async function checkHeadlessCopy({ pages }: Setup): Promise<void> {
+  const options = ["--headless", "--no-sandbox", `--user-data-dir=${pages}/profile`, "--virtual-time-budget=5000"],
+    command = [...chromiumArguments, ...options, "--dump-dom", `file://${pages}/beats.html`],
+    { stdout } = await promisify(execFile)(chromiumPath(), command, { maxBuffer: 2 ** 26 });
+  assert.ok(stdout.includes("<canvas "), "the saved page is empty");
+}
+
 async function checkSharedLesson(setup: Setup): Promise<void> {
   const teacher = await Tab.create(setup),
     student = await Tab.create(setup),
@@ -228,6 +238,7 @@ export async function testWork(setup: Setup): Promise<void> {
     checkFullStorage,
     checkSandbox,
     checkPolicy,
+    checkHeadlessCopy,
     checkSharedLesson,
     checkFreePlay,
   ])

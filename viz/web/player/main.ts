@@ -3,7 +3,7 @@ import { readAddress } from "./address";
 import { element } from "./dom";
 import { Exam } from "./exam";
 import { createMeasure, loadFonts } from "./fonts";
-import { readModule, type Slotscope } from "./module";
+import { type Slotscope, startModule } from "./module";
 import { Player } from "./player";
 import { type RunData, Session } from "./session";
 import { StartCluster } from "./start_cluster";
@@ -23,10 +23,7 @@ async function loadModule(): Promise<Slotscope> {
   const measure = createMeasure(document.createElement("canvas").getContext("2d")!);
   const textWidth = (face: number, size: number, chars: number, count: number): number =>
     measure(slotscope, face, size, chars, count);
-  const [slotscope]: [Slotscope, unknown] = await Promise.all([
-    readModule().then((wasmBinary) => createSlotscope({ textWidth, wasmBinary })),
-    loadFonts(),
-  ]);
+  const [slotscope]: [Slotscope, unknown] = await Promise.all([startModule({ textWidth }), loadFonts()]);
   return slotscope;
 }
 

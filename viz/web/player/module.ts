@@ -119,10 +119,11 @@ export interface Slotscope {
   ): number;
 }
 
-/** What the module gets when it is created: a callback that measures text, and its WebAssembly code. */
+/** What the module gets when it is created: a callback that measures text, and its WebAssembly code in either form. */
 export interface Host {
   textWidth(face: number, size: number, chars: number, count: number): number;
-  wasmBinary: ArrayBuffer;
+  wasmBinary?: ArrayBuffer;
+  instantiateWasm?(imports: WebAssembly.Imports, receive: (instance: WebAssembly.Instance) => void): void;
 }
 
 declare global {
@@ -139,9 +140,27 @@ export function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-export async function readModule(): Promise<ArrayBuffer> {
-  const stream = new Blob([bytesOf(slotscopeWasm)]).stream().pipeThrough(new DecompressionStream("gzip"));
-  return new Response(stream).arrayBuffer();
+/** Compiles synchronously if the browser allows that for code of this size. Headless Chromium does not wait for a
+ * compilation in the background, so it would print or save an empty page. */
+async function compileModule(): Promise<WebAssembly.Module> {
+  const stream = new Blob([bytesOf(slotscopeWasm)]).stream().pipeThrough(new DecompressionStream("gzip")),
+    code = await new Response(stream).arrayBuffer();
+  try {
+    return new WebAssembly.Module(code);
+  } catch {
+    return WebAssembly.compile(code);
+  }
+}
+
+let compiled: WebAssembly.Module | undefined;
+
+export async function startModule(host: Host): Promise<Slotscope> {
+  compiled ??= await compileModule();
+  const code = compiled;
+  return new Promise((resolve, reject) => {
+    host.instantiateWasm = (imports, receive) => WebAssembly.instantiate(code, imports).then(receive, reject);
+    createSlotscope(host).then(resolve, reject);
+  });
 }
 
 /** Calls `use` with a pointer to a temporary, NUL-terminated UTF-8 copy of the text. */
@@ -181,7 +200,7 @@ export function isModuleFailure(error: unknown): boolean {
 
 /** Restarts the module. Emscripten builds it into the object that it is given, so all references to it stay valid. */
 export async function restartModule(slotscope: Slotscope): Promise<void> {
-  await createSlotscope(slotscope as Slotscope & Host);
+  await startModule(slotscope as Slotscope & Host);
 }
 
 /** What is shown: a scenario's text, or the bytes of a trace. */
