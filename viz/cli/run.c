@@ -39,7 +39,7 @@ typedef struct Run {
     Script *script;
     Printer printer;
     Narrator *narrator;
-    StoryPrinter *story; /* printed at the end, because episodes merge until then; NULL: none */
+    StoryPrinter *story;    /* printed at the end, because episodes merge until then; NULL: none */
     LessonFigures *figures; /* NULL unless the text is that of a lesson */
     Summary summary;
     Metrics *metrics;

@@ -96,7 +96,7 @@ static void draw_contents(Diagram *diagram, const Boxes *boxes, const Tally *tal
 static void describe_contents(Diagram *diagram, const Boxes *boxes, const Tally *tally,
                               uint32_t server, float progress)
 {
-    char missed[64] = "";
+    char missed[80] = "";
     if (progress < 1 && boxes->filled == boxes->names.count) return;
     if (progress >= 1 && tally->missed[server] > 0)
         snprintf(missed, sizeof(missed), ", and clients no longer find %s of those",

@@ -102,7 +102,7 @@ static void warn(App *app, uint32_t question)
                  "If you go on, what is still open here counts as skipped.");
     else
         snprintf(text, sizeof(screen->warning.chars),
-                 "If you go there, the open question of beat %u counts as skipped.", question + 1);
+                 "If you go there, the question of beat %u counts as skipped.", question + 1);
 }
 
 static bool is_warned(const App *app, uint32_t question)
