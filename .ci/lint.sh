@@ -45,7 +45,7 @@ done
 
 # --- comments ---
 documents=$(find . \( -path ./build -o -path ./node_modules -o -path ./.git \) -prune -o -name '*.md' -print | sed 's|.*/||')
-for cited in $(grep -rohE --include='*.[ch]' --include='*.def' --include='*.lua' --include='*.sh' '[a-z][a-z-]*\.md' sim viz lua tests | sort -u | grep -vxF "$documents"); do
+for cited in $(grep -rohE --include='*.[ch]' --include='*.def' --include='*.lua' --include='*.sh' '[a-z0-9][a-z0-9_-]*\.md' sim viz lua tests | sort -u | grep -vxF "$documents"); do
     say "a comment cites $cited, which is not there: $(grep -rlF --include='*.[ch]' --include='*.def' --include='*.lua' --include='*.sh' "$cited" sim viz lua tests | head -1)"
 done
 # A header with a list of the files beside it ( *   name.c  what it does) names each that has no header of its own.

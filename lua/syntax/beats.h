@@ -1,5 +1,5 @@
-/* beats.h -- These functions recognise a lesson, a lab or an assignment from its source, because lua/host must know the kind of a
- * script before it runs. */
+/* beats.h -- These functions recognise a lesson, a lab or an assignment from its source, because lua/host must know the
+ * kind of a script before it runs. */
 #ifndef SYNTAX_BEATS_H
 #define SYNTAX_BEATS_H
 

@@ -153,8 +153,6 @@ def check_citations() -> Iterator[Check]:
         for file in sorted((ROOT / folder).rglob("*")):
             if file.suffix not in (".c", ".h", ".def", ".lua", ".ts", ".py", ".sh", ".mk") or "released" in file.parts:
                 continue
-            if file == ROOT / "tests/e2e/ci/words.sh":  # It writes a manual of its own.
-                continue
             for path, anchor in set(MANUAL_PATH.findall(file.read_text(encoding="utf-8", errors="replace"))):
                 resolves = (ROOT / path).exists() and (not anchor or anchor in anchors(ROOT / path))
                 yield resolves, f"{file.relative_to(ROOT)} names {path}#{anchor}, which does not exist"

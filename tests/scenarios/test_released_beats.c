@@ -1,4 +1,5 @@
-/* test_released_beats.c -- course files and hand-in files of release 1.2 still fit the lessons (tests/released/beats.txt). */
+/* test_released_beats.c -- course files and hand-in files of release 1.2 still fit the lessons
+ * (tests/released/beats.txt). */
 #include "lua/classroom/work/score.h"
 #include "tests/support/depth.h"
 #include "tests/support/script_run.h"

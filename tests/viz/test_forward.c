@@ -1,4 +1,5 @@
-/* test_forward.c -- a reader who only presses the forward key gives up no point unwarned, in any lesson of the course. */
+/* test_forward.c -- a reader who only presses the forward key gives up no point unwarned, in any lesson of the
+ * course. */
 #include "tests/viz/live_bench.h"
 
 #include "tests/support/depth.h"

@@ -21,7 +21,8 @@ typedef struct Serving {
 /* This screen is never shown. It lies below the run screen, and serves the clients between its frames. */
 extern const ScreenKind serve_screen_kind;
 
-/* Completes the options of the run, and forks the program that is to be graded, if any. Call it before the run opens. */
+/* Completes the options of the run, and forks the program that is to be graded, if any. Call it before the run
+ * opens. */
 bool serve_prepare(Serving *serving, Options *options, Error *err);
 bool serve_open(Serving *serving, App *app, const Options *options, Error *err);
 /* Ends the program and the gateway, and returns the exit status. */

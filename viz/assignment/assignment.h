@@ -1,5 +1,5 @@
-/* assignment.h -- An Assignment grades a program with a scenario that calls `ask` (docs/guide/client-assignment.md). It serves
- * `slotscope serve` with and without a window: the caller runs the scenario and the gateway. */
+/* assignment.h -- An Assignment grades a program with a scenario that calls `ask` (docs/guide/client-assignment.md). It
+ * serves `slotscope serve` with and without a window: the caller runs the scenario and the gateway. */
 #ifndef ASSIGNMENT_ASSIGNMENT_H
 #define ASSIGNMENT_ASSIGNMENT_H
 

@@ -1,6 +1,7 @@
 /* document.h -- A Document exports frames as vector graphics: as the pages of a PDF, or one frame as an SVG.
  *
- * A PDF has tagged text with embedded fonts. An SVG has the outlines of its letters, so neither needs installed fonts. */
+ * A PDF has tagged text with embedded fonts. An SVG has the outlines of its letters, so neither needs installed
+ * fonts. */
 #ifndef SDL_DOCUMENT_H
 #define SDL_DOCUMENT_H
 

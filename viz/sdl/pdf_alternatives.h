@@ -1,4 +1,5 @@
-/* pdf_alternatives.h -- This file gives the figures of a finished PDF their alternative texts, which cairo cannot do. */
+/* pdf_alternatives.h -- This file gives the figures of a finished PDF their alternative texts, which cairo cannot
+ * do. */
 #ifndef SDL_PDF_ALTERNATIVES_H
 #define SDL_PDF_ALTERNATIVES_H
 

@@ -30,7 +30,8 @@ static int l_ask(lua_State *L)
     return 0;
 }
 
-/* core.answer() -> nothing while the program works; then the answer or why there is none, and whether it is an answer */
+/* core.answer() -> nothing while the program works; then the answer or why there is none, and whether it is an
+ * answer */
 static int l_answer(lua_State *L)
 {
     ProgramExchange *exchange = &host_of(L)->exchange;

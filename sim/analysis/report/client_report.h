@@ -211,7 +211,8 @@ void report_verdict_deinit(ReportVerdict *verdict);
 
 /* --- report_fail_on.c --- */
 
-/* Returns the first finding that fails the run, among those of the kind with this index in report_list_kinds, or NULL. */
+/* Returns the first finding that fails the run, among those of the kind with this index in report_list_kinds, or
+ * NULL. */
 const ClientFinding *report_failing_finding(const ClientReport *report, uint32_t kind);
 /* Returns whether any finding fails the run. If so, sets *problem to a sentence that names their kinds. */
 bool report_fails_run(const ClientReport *report, Error *problem);

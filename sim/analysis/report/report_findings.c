@@ -223,8 +223,8 @@ static void find_abandoned(ClientReport *report, const ReportedClient *client, K
     end_sentence(out, requests->count, requests->certain);
 }
 
-/* Reports that the client program may have given up too early, if it exited with an error during its longest outage. If it has
- * survived a longer outage, it has probably failed for another reason. */
+/* Reports that the client program may have given up too early, if it exited with an error during its longest outage. If
+ * it has survived a longer outage, it has probably failed for another reason. */
 static void find_early_exit(ClientReport *report, const ReportedClient *client)
 {
     const ClientOutage *longest = NULL;

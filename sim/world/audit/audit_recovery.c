@@ -56,7 +56,8 @@ static StallReason reason_of(const Outage *outage)
     return outage->stale_for > outage->served_for / 2 ? STALL_STALE_MAP : STALL_UNKNOWN;
 }
 
-/* Whether `stall` is the worse of two late recoveries of a client: by certainty, never recovering, a known reason, then length. */
+/* Whether `stall` is the worse of two late recoveries of a client: by certainty, never recovering, a known reason, then
+ * length. */
 static bool is_worse(const Stall *stall, const Stall *other)
 {
     bool has_reason = stall->reason != STALL_UNKNOWN;

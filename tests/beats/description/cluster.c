@@ -304,7 +304,8 @@ static bool sends_copy(const Sentence *sentence)
     return has_copied(sentence, sentence->hosts[1].items[0], sentence->hosts[0].items[0], 0);
 }
 
-/* The node has been down, so that it has refused connections, or been started again. The argument is the record's type. */
+/* The node has been down, so that it has refused connections, or been started again. The argument is the record's
+ * type. */
 static bool has_record(const Sentence *sentence)
 {
     const NamedHosts *nodes = &sentence->hosts[sentence->argument == TRACE_PROCESS_STARTED];

@@ -134,7 +134,8 @@ bool has_more_sides(const Sentence *sentence)
     return count > sentence->numbers[0] && count <= sentence->numbers[0] + 2;
 }
 
-/* Some node of the side has this many primaries in its table, and the side has at least as many as it is said to reach. */
+/* Some node of the side has this many primaries in its table, and the side has at least as many as it is said to
+ * reach. */
 bool reaches_primaries(const Sentence *sentence)
 {
     const TraceState *state = sentence->state;
@@ -182,7 +183,8 @@ static bool rule_has_fault(const Sentence *sentence, const NetRuleState *rule, c
     return !rule->cut && rule->port == PORT_ANY;
 }
 
-/* A rule with this fault applies to packets from one group to the other. A cut in one direction leaves the other open. */
+/* A rule with this fault applies to packets from one group to the other. A cut in one direction leaves the other
+ * open. */
 bool has_faulty_link(const Sentence *sentence)
 {
     const TraceState *state = sentence->state;

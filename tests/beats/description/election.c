@@ -176,7 +176,8 @@ static bool has_counted_reports(const Sentence *sentence)
            count_agrees(sentence, record.u.FAILED.reports);
 }
 
-/* The argument is the type of record that counts: the votes that the candidate has received, or those that were sent. */
+/* The argument is the type of record that counts: the votes that the candidate has received, or those that were
+ * sent. */
 static bool has_votes(const Sentence *sentence, HostId candidate, HostId unused)
 {
     TraceRecord election, vote = {0};

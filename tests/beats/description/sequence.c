@@ -284,7 +284,8 @@ static bool link_is_slow(const Sentence *sentence)
     return false;
 }
 
-/* The span lies between writes that two different nodes have stored, or two of one node while the other takes writes. */
+/* The span lies between writes that two different nodes have stored, or two of one node while the other takes
+ * writes. */
 static bool is_span_of_writes(const Sentence *sentence)
 {
     for (TraceRecord last = {0};

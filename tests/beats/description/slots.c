@@ -28,7 +28,8 @@ static uint32_t list_servers(const Sentence *sentence, HostId servers[HOSTS_MAX]
     return count;
 }
 
-/* `argument` is the text field with the key. A tag may precede it, and a divisor and a remainder may follow the hash. */
+/* `argument` is the text field with the key. A tag may precede it, and a divisor and a remainder may follow the
+ * hash. */
 static bool has_hash(const Sentence *sentence)
 {
     HostId servers[HOSTS_MAX];

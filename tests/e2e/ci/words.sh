@@ -16,18 +16,18 @@ prints() {
 }
 
 mkdir -p plain origin/docs/howto && cd origin && git init -q && git symbolic-ref HEAD refs/heads/main || exit 1
-echo 'one two' >docs/howto/grows.md && echo 'one two three' >docs/goes.md && commit first
-echo 'three four' >>docs/howto/grows.md && rm docs/goes.md && commit second
+echo 'one two' >docs/howto/site.md && echo 'one two three' >docs/tutorial.md && commit first
+echo 'three four' >>docs/howto/site.md && rm docs/tutorial.md && commit second
 cd .. || exit 1
 for depth in 1 2; do git clone -q --depth $depth "file://$work/origin" depth$depth; done
 git clone -q origin branch
-(cd branch && for word in five six; do echo $word >>docs/howto/grows.md && commit $word; done && echo new >docs/new.md)
+(cd branch && for word in five six; do echo $word >>docs/howto/site.md && commit $word; done && echo new >docs/protocol.md)
 
-prints depth2 '+2  docs/howto/grows.md (2 to 4)'
-prints depth2 '-3  docs/goes.md (3 to 0)'
+prints depth2 '+2  docs/howto/site.md (2 to 4)'
+prints depth2 '-3  docs/tutorial.md (3 to 0)'
 prints depth2 '-1  in all'
-prints branch '+2  docs/howto/grows.md (4 to 6)'
-prints branch '+1  docs/new.md (0 to 1)'
+prints branch '+2  docs/howto/site.md (4 to 6)'
+prints branch '+1  docs/protocol.md (0 to 1)'
 prints depth1 'no earlier commit'
 prints plain 'no earlier commit'
 verdict "the counts of words"

@@ -141,7 +141,8 @@ static double seconds_at(const Chart *self, SimTime time)
     return (double)clock_since(time, self->from) / (double)SIM_SEC;
 }
 
-/* Finds the columns at which a measure has come to rest, or turns, more than `least` away from the previous such column. */
+/* Finds the columns at which a measure has come to rest, or turns, more than `least` away from the previous such
+ * column. */
 static uint32_t find_changes(const Chart *self, Measure measure, double least,
                              uint32_t changes[COLUMNS_MAX])
 {

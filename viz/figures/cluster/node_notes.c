@@ -110,7 +110,8 @@ static bool has_room(const Cluster *self, Rect room, float width, float height)
     return width <= room.w && height <= room.h + 2 && !cluster_mark_covers(self, letters);
 }
 
-/* Adds a line of text below a node, followed by its full form for the description. Returns false if there is no room for it. */
+/* Adds a line of text below a node, followed by its full form for the description. Returns false if there is no room
+ * for it. */
 static bool add_note(const Cluster *self, Notes *notes, Rect room, Remark note)
 {
     Diagram *diagram = self->diagram;

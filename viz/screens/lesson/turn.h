@@ -1,6 +1,6 @@
 /* turn.h -- A TurnScreen is the state of a *turn*, the beat in which the learner acts: a knob, a challenge or an
- * exercise, and the try that is shown (docs/reference/lua-lessons.md#your-turn). viz/screens/lesson/control/turn.c handles
- * the input. */
+ * exercise, and the try that is shown (docs/reference/lua-lessons.md#your-turn). viz/screens/lesson/control/turn.c
+ * handles the input. */
 #ifndef LESSON_TURN_H
 #define LESSON_TURN_H
 

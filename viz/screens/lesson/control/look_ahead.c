@@ -61,7 +61,8 @@ static bool is_revealed(const App *app, uint32_t question)
     return work_find(&app->learner->record, entry.kind, entry.number, 0) != NULL;
 }
 
-/* Returns whether the question can still earn a point. A recording cannot be handed in, so nothing is at stake there. */
+/* Returns whether the question can still earn a point. A recording cannot be handed in, so nothing is at stake
+ * there. */
 static bool is_open(const App *app, uint32_t question)
 {
     return question != NO_QUESTION && app->source.script && !app->learner->is_other_run &&
