@@ -82,7 +82,8 @@ class Reference:
         asked: Address | None = None
         deadline = time.monotonic() + self.patience
         while time.monotonic() < deadline:
-            address, is_sent = asked or self.owners.get(slot, self.seeds[0]), False
+            address: Address = asked or self.owners.get(slot, self.seeds[0])
+            is_sent = False
             try:
                 connection = self.connect(address)
                 if asked:
@@ -96,8 +97,8 @@ class Reference:
                 if kind == "MOVED":
                     self.on_moved(int(rest[0]), STARTER["parse_address"](rest[1]))
                 elif kind == "ASK":
-                    asked = STARTER["parse_address"](rest[1])
-                    self.on_ask(int(rest[0]), asked)
+                    asked = target = STARTER["parse_address"](rest[1])
+                    self.on_ask(int(rest[0]), target)
                 else:
                     time.sleep(self.pause)
             except OSError:
