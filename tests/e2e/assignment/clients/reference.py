@@ -82,8 +82,8 @@ class Reference:
         asked: Address | None = None
         deadline = time.monotonic() + self.patience
         while time.monotonic() < deadline:
-            address: Address = asked or self.owners.get(slot, self.seeds[0])
-            is_sent = False
+            owner = self.owners.get(slot, self.seeds[0])
+            address, is_sent = asked or owner, False
             try:
                 connection = self.connect(address)
                 if asked:
