@@ -103,8 +103,9 @@ static void insert_description(Document *svg)
 {
     Text file = {0};
     text_append_bytes(&file, svg->bytes.bytes, (uint32_t)svg->bytes.size);
-    const char *root = strstr(file.chars, "<svg"), *end = root ? strchr(root, '>') : NULL;
-    SIM_ASSERT(end);
+    const char *root = strstr(file.chars, "<svg");
+    SIM_ASSERT(root);
+    const char *end = root + strcspn(root, ">");
     Text added = {0};
     text_append(&added, " role=\"img\">\n<title>");
     quote_xml(&added, slice_of(svg->description.chars));

@@ -67,7 +67,9 @@ def stage_alone(client: list[str], stage: int, reason: str | None) -> None:
 
 
 def main() -> None:
-    checks: dict[str, Callable[[], None]] = {f"{name} fails stage {stage}": partial(fails_stage, stage, name, reason) for stage, name, reason in WRONG}
+    checks: dict[str, Callable[[], None]] = {
+        f"{name} fails stage {stage}": partial(fails_stage, stage, name, reason) for stage, name, reason in WRONG
+    }
     has_node = shutil.which("node")
     for seed in range(1, 21 if IS_THOROUGH else 2):
         checks[f"reference.py, seed {seed}"] = partial(passes_all, python("reference.py"), seed)
