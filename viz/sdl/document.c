@@ -51,8 +51,10 @@ Document *document_create_pdf(Painter *painter)
 {
     Document *document = create(painter, cairo_pdf_surface_create_for_stream, POINTS_PER_PX);
     document->is_pdf = true;
-    /* Later versions let cairo compress the objects that pdf_alternatives_append reads. */
-    cairo_pdf_surface_restrict_to_version(document->surface, CAIRO_PDF_VERSION_1_4);
+    /* From PDF 1.5 on, a newer cairo compresses the objects that pdf_alternatives_append reads. PDF 1.4 has a cost:
+     * a ligature that is a character of its own, such as an arrow, is copied as that character. */
+    if (cairo_version() >= CAIRO_VERSION_ENCODE(1, 17, 6))
+        cairo_pdf_surface_restrict_to_version(document->surface, CAIRO_PDF_VERSION_1_4);
     cairo_tag_begin(document->cairo, "Document", "");
     return document;
 }

@@ -5,7 +5,7 @@
 
 #include "sim/base/bytes.h"
 
-/* Appends an incremental update (ISO 32000-1, 7.5.6) to a PDF 1.4 that cairo has written.
+/* Appends an incremental update (ISO 32000-1, 7.5.6) to a PDF that cairo has written without object streams.
  * `descriptions` has one line of UTF-8 for each Figure tag, in their order. */
 void pdf_alternatives_append(ByteWriter *pdf, const char *descriptions);
 

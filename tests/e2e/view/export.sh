@@ -46,7 +46,9 @@ page short.PDF 1
 says page "A short lesson"
 lacks page "n1"
 page short.PDF 2
-says page "n1 says: a < b --> c & d, 中文."
+# PDF 1.4, which is written with cairo 1.18, cannot give a ligature its original text.
+if grep -q 'PDF version: *1\.4' about; then arrow='⟶'; else arrow='-->'; fi
+says page "n1 says: a < b $arrow c & d, 中文."
 page short.PDF 3
 says page "Is the write accepted?"
 lacks page "owns the slot"
