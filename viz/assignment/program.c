@@ -2,8 +2,8 @@
 #include "viz/assignment/program.h"
 
 #include "sim/base/text/quote.h"
+#include "sim/base/text/scan.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -36,13 +36,8 @@ typedef struct OutputLines {
 /* Removes the spaces around a line, which include the CR of CRLF, and a byte order mark. */
 static Slice trimmed(Slice line)
 {
-    const uint32_t mark = sizeof(UTF8_BOM) - 1;
-    if (line.size >= mark && memcmp(line.chars, UTF8_BOM, mark) == 0)
-        line = (Slice){line.chars + mark, line.size - mark};
-    while (line.size > 0 && isspace((unsigned char)line.chars[line.size - 1])) line.size--;
-    while (line.size > 0 && isspace((unsigned char)line.chars[0]))
-        line = (Slice){line.chars + 1, line.size - 1};
-    return line;
+    return scan_trim(scan_from(line, scan_starts(line, UTF8_BOM) ? sizeof(UTF8_BOM) - 1 : 0),
+                     SCAN_SPACES);
 }
 
 static OutputLines read_output(Program *self)

@@ -10,6 +10,7 @@
 #define SCAN_LOWER  "abcdefghijklmnopqrstuvwxyz"
 #define SCAN_UPPER  "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define SCAN_ALNUM  SCAN_LOWER SCAN_UPPER SCAN_DIGITS
+#define SCAN_SPACES " \t\r\n"
 
 static inline bool scan_is_in(char c, const char *set)
 {
@@ -45,6 +46,14 @@ static inline bool scan_is_all(Slice text, const char *set)
 static inline Slice scan_from(Slice text, uint32_t at)
 {
     return at < text.size ? (Slice){text.chars + at, text.size - at} : (Slice){"", 0};
+}
+
+/* Returns the text without the characters of the set at both of its ends. */
+static inline Slice scan_trim(Slice text, const char *set)
+{
+    text = scan_from(text, scan_over(text, 0, set));
+    while (text.size > 0 && scan_at(text, text.size - 1, set)) text.size--;
+    return text;
 }
 
 static inline bool scan_starts(Slice text, const char *start)
