@@ -24,14 +24,17 @@
 
 /* --- entries --- */
 
-/* Writes the slots as "0-5460" if they form one range, and otherwise writes their number. */
-static void write_slots(const Lists *self, SlotsId slots, char *out, size_t size)
+typedef enum NoteForm { NOTE_DRAWN, NOTE_DESCRIBED } NoteForm;
+
+/* Writes the first and the last slot if the slots form one range, and otherwise writes their number. */
+static void write_slots(const Lists *self, SlotsId slots, NoteForm form, char *out, size_t size)
 {
     const uint64_t *words = bitpool_words(self->state->slots, slots);
     uint32_t count = bitpool_members(self->state->slots, slots);
     uint32_t first = bitset_next(words, SLOT_COUNT, 0);
     if (count > 1 && bitset_next_clear(words, SLOT_COUNT, first) == first + count)
-        snprintf(out, size, "%u\xE2\x80\x93%u", first, first + count - 1);
+        snprintf(out, size, form == NOTE_DRAWN ? "%u\xE2\x80\x93%u" : "slots %u to %u", first,
+                 first + count - 1);
     else if (count == 0) snprintf(out, size, "no slots");
     else snprintf(out, size, "%s slot%s", count_text(count).chars, count == 1 ? "" : "s");
 }
@@ -44,7 +47,7 @@ typedef struct EntryNote {
 } EntryNote;
 
 /* Returns the remark at the right of an entry in a node's table of known nodes; it may be empty. */
-static EntryNote note_of(const Lists *self, uint32_t list, uint32_t row, float width)
+static EntryNote note_of(const Lists *self, uint32_t list, uint32_t row, NoteForm form, float width)
 {
     const Entry *entry = &self->entries[list][row];
     Belief belief = lists_belief_at(self, list, row);
@@ -77,7 +80,7 @@ static EntryNote note_of(const Lists *self, uint32_t list, uint32_t row, float w
     } else if (figure_lists(self->input, "show", "slots")) {
         note.preposition = belief.flags & FLAG_REPLICA ? "as a" : "with";
         if (belief.flags & FLAG_REPLICA) snprintf(note.chars, size, "replica");
-        else write_slots(self, belief.slots, note.chars, size);
+        else write_slots(self, belief.slots, form, note.chars, size);
     } else if (list == row) {
         snprintf(note.chars, size, "myself");
     }
@@ -101,7 +104,7 @@ static void draw_entry_back(Diagram *diagram, const Entry *entry, Rect rect)
 static Paragraph wrap_note(const Lists *self, uint32_t list, uint32_t row, TextStyle style,
                            float width)
 {
-    EntryNote note = note_of(self, list, row, width);
+    EntryNote note = note_of(self, list, row, NOTE_DRAWN, width);
     style.size = width > 340 ? 24 : TEXT_SIZE_SMALL;
     style.align = ALIGN_RIGHT;
     style.weight = note.is_harm || self->entries[list][row].left > 0 ? WEIGHT_BOLD : WEIGHT_MEDIUM;
@@ -116,7 +119,7 @@ static void describe_entry(const Lists *self, uint32_t list, uint32_t row)
     const Entry *entry = &self->entries[list][row];
     Relation relation = {TOPIC_KEYS, self->hosts[list], "lists", "list",
                          .object = self->hosts[row]};
-    EntryNote note = note_of(self, list, row, 0);
+    EntryNote note = note_of(self, list, row, NOTE_DESCRIBED, 0);
     if (entry->state == ENTRY_FORGOTTEN) {
         relation = (Relation){TOPIC_KEYS, relation.subject, "has forgotten", "have forgotten",
                               .object = relation.object};
@@ -127,11 +130,8 @@ static void describe_entry(const Lists *self, uint32_t list, uint32_t row)
     } else if (lists_shows_disk(self, relation.subject)) {
         relation_state_with(self->diagram, self->input, relation, "on disk");
     } else if (note.preposition) {
-        char *dash = strstr(note.chars, "\xE2\x80\x93");
-        if (dash) *dash = '\0';
-        relation_state_with(self->diagram, self->input, relation, "%s %s%s%s%s", note.preposition,
-                            dash ? "slots " : "", note.chars, dash ? " to " : "",
-                            dash ? dash + 3 : "");
+        relation_state_with(self->diagram, self->input, relation, "%s %s", note.preposition,
+                            note.chars);
     } else {
         relation_state(self->diagram, self->input, relation);
     }
