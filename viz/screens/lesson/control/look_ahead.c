@@ -73,7 +73,8 @@ static bool has_begun_to_answer(const WorkRecord *record)
 {
     for (uint32_t i = 0; i < record->entries.count; i++) {
         WorkEntryKind kind = record->entries.items[i].kind;
-        if (kind <= WORK_TRY && kind != WORK_OUTCOME) return true;
+        if (kind == WORK_PREDICTION || kind == WORK_ANSWER || kind == WORK_CARD || kind == WORK_TRY)
+            return true;
     }
     return false;
 }
@@ -151,12 +152,15 @@ void look_ahead_follow_link(App *app, uint32_t beat)
 {
     const LessonPlayer *player = &app->lesson;
     beat = lesson_find_beat(app, beat);
-    uint32_t question = app->learner->store.save ? question_at_stake(app, beat) : NO_QUESTION;
+    if (!app->learner->store.save) {
+        lesson_go_to(app, beat);
+        return;
+    }
+    uint32_t question = question_at_stake(app, beat);
     bool is_at_question = player->has_shown_beat && question == player->screen.beat;
     if (question == NO_QUESTION ||
         (!is_at_question && !has_begun_to_answer(&app->learner->record))) {
-        if (app->learner->store.save) arrive(app, beat);
-        else lesson_go_to(app, beat);
+        arrive(app, beat);
         return;
     }
     if (!is_at_question) lesson_go_to(app, question);
