@@ -78,7 +78,7 @@ static void add_directives(Trials *self, uint32_t most)
         {has.writes_alone && loses_writes &&
              (obstacles & (OBSTACLE(SPLIT_BRAIN) | OBSTACLE(UNREPLICATED))),
          "writes need a replica", "min-replicas-to-write 1"},
-        {has.node_timeout_ms / 2 >= NODE_TIMEOUT_MIN_MS && (obstacles & OBSTACLE(UNSUSPECTED)),
+        {has.node_timeout_ms / 2 >= NODE_TIMEOUT_MIN_MS && (obstacles & OBSTACLE(DETECTING)),
          "failures are detected sooner", timeout},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows) && self->results.count < most; i++) {

@@ -6,12 +6,12 @@
 
 #include <inttypes.h>
 
-void run_command_line(Text *out, const char *command, const char *path, uint64_t seed,
+void run_command_line(Text *out, const char *command, const char *path, const uint64_t *seed,
                       const RunSetting *settings, uint32_t count)
 {
     text_append(out, "slotscope %s ", command);
     quote_shell_path(out, path);
-    text_append(out, " --seed %" PRIu64, seed);
+    if (seed) text_append(out, " --seed %" PRIu64, *seed);
     for (uint32_t i = 0; i < count; i++) {
         Text shown = {0};
         run_setting_redact(&shown, settings[i]);

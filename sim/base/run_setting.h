@@ -11,8 +11,8 @@ typedef struct RunSetting {
     const char *name, *value;
 } RunSetting;
 
-/* Appends "slotscope run my.lua --seed 7 --set T=5s", quoted for a shell and without passwords. */
-void run_command_line(Text *out, const char *command, const char *path, uint64_t seed,
+/* Appends "slotscope run my.lua --seed 7 --set T=5s", quoted for a shell and without passwords. `seed` may be NULL. */
+void run_command_line(Text *out, const char *command, const char *path, const uint64_t *seed,
                       const RunSetting *settings, uint32_t count);
 /* Appends "name=value" with passwords redacted, and returns whether the setting contained a password. */
 bool run_setting_redact(Text *out, RunSetting setting);

@@ -104,7 +104,7 @@ static void a_crash_in_the_past_changes_the_run_and_is_undone(void)
     work();
     CU_ASSERT_PTR_NOT_NULL(strstr(said(&bench), "15.000  c.n2:kill()"));
     CU_ASSERT(kind() == EPISODE_FAULT && app->time == 15 * SIM_SEC);
-    CU_ASSERT_EQUAL(episodes_result(screen->episodes).failovers, 2);
+    CU_ASSERT_EQUAL(app->index.facts->failovers.promotions.count, 2);
     bench_undo(&bench);
     work();
     CU_ASSERT_EQUAL(trace_count(app->source.trace), records);
@@ -133,14 +133,14 @@ static void a_stored_trace_is_replayed_for_a_crash(void)
     run_open(app);
     app_resize(app, 1280, 720, 1);
     work();
-    CU_ASSERT_EQUAL(episodes_result(screen->episodes).failovers, 1);
+    CU_ASSERT_EQUAL(app->index.facts->failovers.promotions.count, 1);
 
     run_seek(app, 15 * SIM_SEC);
     click_on(&bench, RUN_SELECT, 1);
     click_on(&bench, RUN_CRASH, 0);
     work();
 
-    CU_ASSERT_EQUAL(episodes_result(screen->episodes).failovers, 2);
+    CU_ASSERT_EQUAL(app->index.facts->failovers.promotions.count, 2);
     bytes_deinit(&file);
     bench_close(&bench);
 }

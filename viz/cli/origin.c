@@ -72,7 +72,7 @@ void origin_set_seed(Origin *origin, uint64_t seed)
 {
     origin->seed = seed;
     text_clear(&origin->reproduce);
-    run_command_line(&origin->reproduce, "run", text_chars(&origin->path), seed, origin->settings,
+    run_command_line(&origin->reproduce, "run", text_chars(&origin->path), &seed, origin->settings,
                      origin->setting_count);
 }
 

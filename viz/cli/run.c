@@ -114,18 +114,17 @@ static bool start(Run *run, const CommandLine *line, Error *err)
     ScriptOptions options = cli_run_options(line);
     bool is_read = file_read_scenario(run->path, &source, err);
     options.seed = cli_seed(line, &source);
-    run_command_line(&run->reproduce, "run", run->path, options.seed, options.settings,
+    run_command_line(&run->reproduce, "run", run->path, &options.seed, options.settings,
                      options.setting_count);
     for (uint32_t i = 0; i < line->files.count; i++) {
         text_append(&run->reproduce, " --rdb ");
         quote_shell_path(&run->reproduce, line->files.items[i]);
     }
+    bool needs_seed = options.setting_count > 0 || line->values[OPTION_SEED].given;
     if (line->files.count == 0 && strcmp(run->path, "-") != 0 && !line->values[OPTION_UNTIL].given)
-        run_command_line(&run->explain, "explain", line->operands.items[0], options.seed,
-                         options.settings, options.setting_count);
-    if (run->explain.size > 0 && options.setting_count == 0 && !line->values[OPTION_SEED].given)
-        text_cut(&run->explain, (uint32_t)(strrchr(run->explain.chars, '-') - run->explain.chars) -
-                                    2); /* before " --seed N" */
+        run_command_line(&run->explain, "explain", line->operands.items[0],
+                         needs_seed ? &options.seed : NULL, options.settings,
+                         options.setting_count);
     options.reproduce = text_chars(&run->reproduce);
     RunUse use = run->trace.stream ? RUN_RECORDED : RUN_STREAMED;
     if (is_read && run->tells_story && !run->quiet)

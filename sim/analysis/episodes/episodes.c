@@ -322,8 +322,7 @@ uint64_t episodes_obstacles(const Episodes *self)
 RunResult episodes_result(Episodes *self)
 {
     RunResult result = {.impact = impact_so_far(self),
-                        .knows_owners = trace_header(self->trace)->level > 0,
-                        .failovers = self->facts->failovers.promotions.count};
+                        .knows_owners = trace_header(self->trace)->level > 0};
     for (uint32_t i = 0; i < self->facts->migrations.list.count; i++)
         result.migrated_slots += self->facts->migrations.list.items[i].moves.count;
     return result;

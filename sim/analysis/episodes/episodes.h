@@ -60,8 +60,8 @@ typedef struct Caption {
 /* A summary of the run so far. */
 typedef struct RunResult {
     ClientImpact impact;
-    uint32_t failovers, migrated_slots;
-    bool knows_owners; /* false for a trace of level 0, which records no failovers or owners */
+    uint32_t migrated_slots;
+    bool knows_owners; /* false for a trace of level 0, which records no owners */
 } RunResult;
 
 static inline bool moment_is_after(Moment a, Moment b)

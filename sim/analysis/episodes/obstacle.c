@@ -207,7 +207,6 @@ RecordedCause obstacle_find(Assessment *self)
     Diagnosed *last = &episodes->diagnosed;
     RecordedCause found = find_recorded_obstacle(self);
     bool is_served = self->slots.slots[SERVICE_REFUSED] + self->slots.slots[SERVICE_WAITING] == 0;
-    if (found.form == RECORDED_DETECTING) episodes->forms |= UINT64_C(1) << RECORDED_UNSUSPECTED;
     if (!may_have_deeper_cause(found.form)) return found;
     /* A diagnosed cause is checked at every change, because its sentence must stay true. */
     bool has_cause = last->cause.form != RECORDED_NONE;

@@ -101,7 +101,7 @@ void plan_command(const SweepPlan *plan, uint32_t group, const char *verb, const
 {
     RunSetting settings[RUN_SETTINGS_MAX];
     uint32_t count = plan_settings(plan, &plan->groups.items[group], settings);
-    run_command_line(out, verb, path, seed, settings, count);
+    run_command_line(out, verb, path, &seed, settings, count);
     if (plan->until == PLAN_LONGEST) return;
     if (plan->until % SIM_MS == 0) text_append(out, " --until %" PRIu64 "ms", plan->until / SIM_MS);
     else if (plan->until != SIM_TIME_MAX) text_append(out, " --until %" PRIu64 "ns", plan->until);

@@ -92,6 +92,6 @@ void drill_subject_command(const DrillSubject *subject, const SweepPlan *plan, c
     const char *path = text_chars(&subject->path);
     text_append(out, "%s", text_chars(&subject->pipe));
     if (fault == DRILL_NONE)
-        run_command_line(out, "explain", path, plan->first, plan->fixed.items, plan->fixed.count);
+        run_command_line(out, "explain", path, &plan->first, plan->fixed.items, plan->fixed.count);
     else plan_command(plan, fault, "view", path, drill->faults.items[fault].seed, out);
 }

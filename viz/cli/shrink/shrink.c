@@ -450,7 +450,7 @@ static void append_command(const Shrink *shrink, const Script *script, const cha
     uint32_t count = 0;
     for (uint32_t i = 0; i < shrink->origin.setting_count; i++)
         if (script_uses_setting(script, i)) used[count++] = shrink->origin.settings[i];
-    run_command_line(out, "run", path, shrink->seed, used, count);
+    run_command_line(out, "run", path, &shrink->seed, used, count);
 }
 
 /* The scenario, with what it shows in comments: so it can be run as it is. */
