@@ -2,7 +2,9 @@
 #include "lua/run/trials.h"
 
 #include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/analysis/episodes/fault_name.h"
 #include "sim/analysis/facts/run_facts.h"
+#include "sim/base/text/emphasis.h"
 #include "sim/trace/record.h"
 
 #include <ctype.h>
@@ -93,88 +95,79 @@ static void add_directives(Trials *self, uint32_t most)
 /* --- the names of faults --- */
 
 typedef struct FaultWords {
-    const char *noun; /* precedes the hosts; NULL for an exit that no command has asked for */
     const char *one, *several; /* the titles for one and for several hosts */
+    const char *noun; /* precedes the hosts; NULL if the fault has its name from the verdict */
 } FaultWords;
 
-static ExitReason exit_reason(const Trace *trace, const Fault *fault)
+static FaultWords words_of(const Fault *fault)
 {
-    TraceRecord record;
-    if (fault->kind != FAULT_EXIT) return EXIT_COUNT;
-    trace_get(trace, fault->seq, &record);
-    return record.u.PROCESS_EXITED.reason;
-}
-
-static FaultWords words_of(const Trace *trace, const Fault *fault)
-{
-    static const char *const exits[EXIT_COUNT + 1] = {[EXIT_KILLED] = "crash of",
-                                                      [EXIT_POWER] = "power loss of",
-                                                      [EXIT_SHUTDOWN] = "shutdown of"};
     static const FaultWords kinds[] = {
-        [FAULT_EXIT] = {"restart of", "@ is not restarted", "@ are not restarted"},
-        [FAULT_FREEZE] = {"freeze of", "@ does not freeze", "@ do not freeze"},
-        [FAULT_SLOW] = {"slowdown of", "@ keeps its speed", "@ keep their speed"},
-        [FAULT_DISK_FULL] = {"full disk on", "@ has disk space", "@ have disk space"},
-        [FAULT_DISK_SLOW] = {"slow disk on", "the disk of @ stays fast", "the disks stay fast"},
-        [FAULT_CLOCK] = {"clock jump on", "the clock of @ is right", "the clocks are right"},
-        [FAULT_NETWORK] = {"cut between", "@ stays connected", "the network is not cut"},
-        [FAULT_MESSAGE] = {"lost or late message of", "the message arrives in time",
-                           "the messages arrive in time"}};
+        [FAULT_NONE] = {"", "", NULL},
+        [FAULT_EXIT] = {"@ keeps running", "@ keep running", NULL},
+        [FAULT_FREEZE] = {"@ does not freeze", "@ do not freeze", NULL},
+        [FAULT_SLOW] = {"@ keeps its speed", "@ keep their speed", NULL},
+        [FAULT_DISK_FULL] = {"@ has disk space", "@ have disk space", NULL},
+        [FAULT_DISK_SLOW] = {"the disk of @ stays fast", "the disks stay fast", NULL},
+        [FAULT_CLOCK] = {"the clock of @ is right", "the clocks are right", "clock jump on"},
+        [FAULT_NETWORK] = {"@ stays connected", "the network is not cut", NULL},
+        [FAULT_MESSAGE] = {"the message arrives in time", "the messages arrive in time",
+                           "lost or late message of"}};
     if (fault->rule && fault->rule->port != PORT_ANY)
-        return (FaultWords){"firewall for", "the port of @ stays open", "the ports stay open"};
-    if (fault->rule && !fault->rule->cut)
-        return (FaultWords){"bad link between", "the link of @ stays good", "the links stay good"};
-    FaultWords words = kinds[fault->kind];
-    ExitReason reason = exit_reason(trace, fault);
-    if (fault->kind == FAULT_EXIT &&
-        (reason != EXIT_KILLED || fault->to - fault->from > RESTART_SPAN))
-        words = (FaultWords){exits[reason], "@ keeps running", "@ keep running"};
-    return words;
+        return (FaultWords){"the port of @ stays open", "the ports stay open", NULL};
+    if (fault->rule && !rule_cuts(fault->rule))
+        return (FaultWords){"the link of @ stays good", "the links stay good", NULL};
+    if (fault->reason == EXIT_KILLED && fault->to - fault->from <= RESTART_SPAN)
+        return (FaultWords){"@ is not restarted", "@ are not restarted", "restart of"};
+    return kinds[fault->kind];
 }
 
 /* A fault of the run, and the time of the command that caused it. */
 typedef struct Injection {
     const Fault *fault;
-    FaultWords words;
     SimTime time;
+    bool is_named;
 } Injection;
 typedef ARRAY_OF(Injection) Injections;
 
-/* Names the faults of `first`'s kind and moment, as in "crash of n1 n2", and marks them as named. */
-static void name_similar(const TraceState *state, Injection *first, const Injection *end,
+/* Returns whether one name can stand for both. A cut has two sides, so it needs its own. */
+static bool is_similar(const Injection *a, const Injection *b)
+{
+    const NetRuleState *rule = a->fault->rule;
+    if (rule && rule->port == PORT_ANY && rule_cuts(rule)) return a == b;
+    return a->time == b->time && a->fault->reason == b->fault->reason &&
+           words_of(a->fault).one == words_of(b->fault).one;
+}
+
+/* Names the faults that are similar to `first`, as in "crash of n1 and n2", and marks them as named. */
+static void name_similar(const RunFacts *facts, Injection *first, const Injection *end,
                          Alternative *change, Text *out)
 {
-    uint64_t hosts[BITSET_WORDS_HOSTS] = {0}, others[BITSET_WORDS_HOSTS] = {0};
-    FaultWords words = first->words;
+    const TraceState *state = &facts->outline;
+    FaultWords words = words_of(first->fault);
+    HostBits hosts = {{0}};
     for (Injection *each = first; each < end; each++) {
-        const NetRuleState *rule = each->fault->rule;
-        if (each->time != first->time || strcmp(each->words.noun, words.noun) != 0) continue;
-        each->words.one = NULL;
-        if (!rule) bitset_add(hosts, each->fault->host);
-        for (uint32_t i = 0; rule && i < BITSET_WORDS_HOSTS; i++) {
-            hosts[i] |= rule->port == PORT_ANY ? rule->from[i] : rule->to[i];
-            others[i] |= rule->port == PORT_ANY ? rule->to[i] : 0;
-        }
+        if (!is_similar(first, each)) continue;
+        HostBits own = fault_name_hosts(each->fault, state);
+        hosts_add_all(&hosts, own.words);
+        each->is_named = true;
     }
-    uint32_t count = bitset_count(hosts, BITSET_WORDS_HOSTS);
-    uint32_t other_count = bitset_count(others, BITSET_WORDS_HOSTS);
-    bool is_isolation = first->fault->rule && count + other_count == state->hosts.count &&
-                        first->fault->rule->cut && !first->fault->rule->oneway && other_count > 0;
+    uint8_t roles[HOSTS_MAX] = {HOST_ABSENT}; /* a name only depends on which hosts were nodes */
+    for (uint32_t i = 0; i < facts->faults.nodes.count; i++) {
+        FaultNode node = facts->faults.nodes.items[i];
+        if (node.host != HOST_NONE && node.seq < first->fault->seq) roles[node.host] = HOST_EMPTY;
+    }
+    uint32_t count = hosts_count(&hosts);
     bool is_first = out->size == 0;
     Text names = {0};
-    names_of_hosts(state, hosts,
-                   count <= 3 && (is_isolation || other_count == 0) ? NAMES_SENTENCE : NAMES_LABEL,
-                   &names);
-    text_append(out, "%s %s %s", is_first ? "no" : " or",
-                is_isolation ? "isolation of" : words.noun, text_chars(&names));
-    if (other_count > 0 && !is_isolation) {
-        text_append(out, " and ");
-        names_of_hosts(state, others, NAMES_LABEL, out);
+    text_append(out, is_first ? "no " : " or ");
+    if (words.noun) {
+        text_append(out, "%s ", words.noun);
+        clause_fill(&(Clause){.who = hosts, .noun = "nodes"}, "{who}", state, roles, out);
+    } else {
+        fault_name(first->fault, &hosts, state, roles, out);
     }
-    if (count > 2) {
-        text_clear(&names);
-        text_append(&names, "%u nodes", count);
-    }
+    if (count > 2) text_append(&names, "%u nodes", count);
+    else names_of_hosts(state, hosts.words, NAMES_SENTENCE, &names);
     set_title(change,
               !is_first    ? "these faults do not happen"
               : count == 1 ? words.one
@@ -186,14 +179,13 @@ static void name_similar(const TraceState *state, Injection *first, const Inject
 /* --- faults --- */
 
 /* Returns the exit that this fault is or causes, or NULL. */
-static const Fault *resulting_exit(const Trace *trace, const FaultList *faults, const Fault *fault)
+static const Fault *resulting_exit(const FaultList *faults, const Fault *fault)
 {
-    const Fault *end = faults->all.items + faults->all.count;
-    for (const Fault *later = fault + 1;
-         fault->kind == FAULT_DISK_FULL && later < end && later->seq < fault->end_seq; later++) {
-        if (later->host == fault->host && exit_reason(trace, later) == EXIT_FAILED) return later;
-    }
-    return fault->kind == FAULT_EXIT ? fault : NULL;
+    for (const Fault *later = fault;
+         later < faults->all.items + faults->all.count && later->seq < fault->end_seq; later++)
+        if (later == fault ? fault->kind == FAULT_EXIT : faults_full_disk(faults, later) == fault)
+            return later;
+    return NULL;
 }
 
 /* Returns the time halfway between `restarted` and the next exit of one of the hosts, or 0 if none follows. The margin
@@ -211,21 +203,23 @@ static SimTime expiry_time(const FaultList *faults, const uint64_t *hosts, SimTi
 static void describe_omission(const Trials *self, const Injections *all, Alternative *change)
 {
     const RunFacts *facts = metrics_facts(self->subject.metrics);
-    const Trace *trace = sim_trace(script_sim(self->subject.script));
     Text text = {0};
-    SimTime restarted = 0;
+    SimTime restarted = 0, began = SIM_TIME_NEVER;
     for (uint32_t i = 0; i < all->count; i++) {
         Injection *each = &all->items[i];
         if (each->time != change->time) continue;
-        const Fault *stop = resulting_exit(trace, &facts->faults, each->fault);
+        const Fault *stop = resulting_exit(&facts->faults, each->fault);
         if (stop) bitset_add(change->stopped, stop->host);
         if (stop && stop->to != SIM_TIME_NEVER && stop->to > restarted) restarted = stop->to;
-        if (each->words.one)
-            name_similar(&facts->outline, each, all->items + all->count, change, &text);
+        /* As in the story, a shutdown has the time of its exit. Only their commands tell faults of messages apart. */
+        SimTime from = each->fault->kind == FAULT_MESSAGE ? each->time : each->fault->from;
+        if (from < began) began = from;
+        if (!each->is_named) name_similar(facts, each, all->items + all->count, change, &text);
     }
     if (restarted > 0) change->expires = expiry_time(&facts->faults, change->stopped, restarted);
+    emphasis_strip(&text);
     snprintf(change->change, sizeof(change->change), "%.120s at %s s", text_chars(&text),
-             impact_seconds(change->time).chars);
+             impact_seconds(began).chars);
     text_deinit(&text);
 }
 
@@ -256,7 +250,7 @@ static void date_delayed(const Trace *trace, const Injections *all)
             if (command.time <= fault->from &&
                 (command.host == fault->host || command.host == HOST_NONE) &&
                 (is_message ? matches_message(trace, fault, &command.u.message)
-                            : exit_reason(trace, fault) == EXIT_SHUTDOWN))
+                            : fault->reason == EXIT_SHUTDOWN))
                 all->items[k].time = command.time;
         }
     }
@@ -271,10 +265,12 @@ static Injections list_injections(const Trials *self)
     bool has_delayed = false;
     for (uint32_t i = 0; i < faults->all.count; i++) {
         const Fault *fault = &faults->all.items[i];
-        Injection injection = {fault, words_of(trace, fault), fault->from};
-        if (fault->planned != PLANNED_NONE || !injection.words.noun) continue;
-        has_delayed |= fault->kind == FAULT_MESSAGE || exit_reason(trace, fault) == EXIT_SHUTDOWN;
-        array_push(NULL, &all, injection);
+        /* No command has asked for an exit with an error. */
+        if (fault->planned != PLANNED_NONE || fault->reason == EXIT_FAILED ||
+            fault->reason == EXIT_REFUSED)
+            continue;
+        has_delayed |= fault->kind == FAULT_MESSAGE || fault->reason == EXIT_SHUTDOWN;
+        array_push(NULL, &all, ((Injection){fault, fault->from, false}));
     }
     if (has_delayed) date_delayed(trace, &all);
     return all;

@@ -137,6 +137,7 @@ void faults_read(FaultList *faults, const TraceRecord *record)
                    .kind = fault_started_by(record),
                    .host = record->host};
     if (fault.kind == FAULT_NONE) return;
+    fault.reason = fault.kind == FAULT_EXIT ? record->u.PROCESS_EXITED.reason : EXIT_COUNT;
     if (fault.kind == FAULT_EXIT) fault.planned = find_plan(faults, record);
     if (fault.kind == FAULT_NETWORK) {
         fault.host = HOST_NONE;
@@ -150,6 +151,16 @@ void faults_read(FaultList *faults, const TraceRecord *record)
         array_push(NULL, &faults->active, faults->all.count);
     }
     array_push(NULL, &faults->all, fault);
+}
+
+const Fault *faults_full_disk(const FaultList *faults, const Fault *exit)
+{
+    if (exit->reason != EXIT_FAILED && exit->reason != EXIT_REFUSED) return NULL;
+    for (const Fault *disk = exit; disk > faults->all.items;)
+        if ((--disk)->kind == FAULT_DISK_FULL && disk->host == exit->host &&
+            fault_is_active(disk, exit->seq))
+            return disk;
+    return NULL;
 }
 
 bool faults_is_forgotten(const FaultList *faults, const TraceState *state, HostId host)

@@ -36,6 +36,7 @@ typedef struct Fault {
     uint64_t seq, end_seq; /* the records that start and end the fault; UINT64_MAX if not ended */
     SimTime from, to;      /* the fault's start and end; `to` is SIM_TIME_NEVER until it ends */
     FaultKind kind;
+    ExitReason reason; /* of a FAULT_EXIT, otherwise EXIT_COUNT */
     PlannedStop planned;
     HostId host;        /* HOST_NONE for FAULT_NETWORK */
     bool is_final;      /* after this exit, the host restarted as a different node */
@@ -73,6 +74,9 @@ PlannedStop faults_planned(const FaultList *faults, uint64_t seq);
 /* These return the label ("removed") and the sentence ("is switched off after its removal") for a planned exit. */
 const char *planned_stop_label(PlannedStop stop);
 const char *planned_stop_sentence(PlannedStop stop, uint32_t host_count);
+
+/* Returns the full disk that has made a process exit with an error, or NULL. `exit` may be any fault of the list. */
+const Fault *faults_full_disk(const FaultList *faults, const Fault *exit);
 
 /* Returns the fault that explains why a node flagged a peer PFAIL (a SUSPECTED record), or NULL. That is the first
  * fault that blocked all of the peer's replies while the node waited, or else the last fault that could delay them. */

@@ -116,6 +116,19 @@ VERB_HOLDS(COVERAGE)
            claim_select(&claim->text.who, owners);
 }
 
+SENTENCE_HOLDS(COVERAGE_PLAIN)
+{
+    return verb_holds_COVERAGE(claim);
+}
+
+/* Every version has this default, and the rule has just made a primary refuse requests. */
+SENTENCE_HOLDS(RULE_COVERAGE)
+{
+    for (uint32_t version = 0; version < PROFILE_COUNT; version++)
+        if (!config_default_of((Profile)version).require_full_coverage) return false;
+    return claim_find(claim, is_refusal_for_coverage).hosts != 0;
+}
+
 static bool is_refusal_in_minority(const HostSample *before, const HostSample *after)
 {
     return is_refusal(before, after) && !sample_counts_majority(after);

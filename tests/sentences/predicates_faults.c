@@ -504,18 +504,9 @@ FORM_HOLDS(DEGRADED)
 
 /* --- the faults that a verdict names --- */
 
-/* Narrows the period to the times that round to the printed one. */
-static Claim *at_printed_time(Claim *claim)
-{
-    claim->first =
-        cluster_at(claim->log, (Moment){UINT64_MAX, clock_since(claim->text.t.least, 1)}, true);
-    claim->now = cluster_at(claim->log, (Moment){UINT64_MAX, claim->text.t.most}, true);
-    return claim;
-}
-
 static bool has_happened(Claim *claim, ChangeTest *test)
 {
-    return who_is_among(claim, claim_find(at_printed_time(claim), test).hosts);
+    return who_is_among(claim, claim_find(claim, test).hosts);
 }
 
 static bool is_any_slowdown(const HostSample *before, const HostSample *after)
@@ -526,13 +517,13 @@ static bool is_any_slowdown(const HostSample *before, const HostSample *after)
 /* {who} is at one end of a rule of this kind, and {other} at the other. An isolation leaves out no node. */
 static bool has_rule(Claim *claim, RuleKind kind, bool is_isolation)
 {
-    HostMask members =
-        cluster_members(&at_printed_time(claim)->now) & ~cluster_removed(&claim->now);
     for (EACH_FAULT(fault, claim)) {
         HostMask from = fault->rule.from[0], to = fault->rule.to[0];
         if ((kind_of(fault) == KIND_ONE_WAY ? KIND_CUT : kind_of(fault)) != kind ||
-            !time_is(claim->text.t, fault->added.last.time, 0) ||
-            (is_isolation && members & ~from & ~to))
+            fault->added.last.time < claim->begin.time || fault->added.last.time > claim->end.time)
+            continue;
+        ClusterSample then = cluster_at(claim->log, fault->added.last, true);
+        if (is_isolation && cluster_members(&then) & ~cluster_removed(&then) & ~from & ~to)
             continue;
         if ((who_is_among(claim, to) && other_is_among(claim, from)) ||
             (kind != KIND_FIREWALL && who_is_among(claim, from) && other_is_among(claim, to)))

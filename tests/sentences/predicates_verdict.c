@@ -14,6 +14,16 @@ static bool has_faults(const Claim *claim)
     return holds;
 }
 
+/* The name of a fault must fit one that began within these times. */
+static bool has_fault_within(Claim *claim, SimTime least, SimTime most)
+{
+    claim->begin = (Moment){0, least};
+    claim->end = (Moment){UINT64_MAX, most};
+    claim->first = cluster_at(claim->log, (Moment){UINT64_MAX, clock_since(least, 1)}, true);
+    claim->now = cluster_at(claim->log, claim->end, true);
+    return has_faults(claim);
+}
+
 static bool has_obstacle(const Claim *claim)
 {
     for (uint32_t form = 0; form < RECORDED_COUNT; form++)
@@ -31,6 +41,8 @@ static bool has_lost_data(const HostSample *host)
 /* clang-format off */
 SENTENCE_HOLDS(CAUSED)         { return has_faults(claim) && has_obstacle(claim); }
 SENTENCE_HOLDS(CAUSED_SOMEHOW) { return has_faults(claim); }
+SENTENCE_HOLDS(FAULT_DATED)    { return has_fault_within(claim, claim->text.t.least, claim->text.t.most); }
+SENTENCE_HOLDS(FAULT_UNDATED)  { return has_fault_within(claim, 0, claim->end.time); }
 SENTENCE_HOLDS(BECAUSE)        { return has_obstacle(claim); }
 SENTENCE_HOLDS(LOSS_CAUSED)    { return has_faults(claim) && cluster_select(&claim->now, has_lost_data); }
 /* clang-format on */

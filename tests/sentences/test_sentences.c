@@ -29,7 +29,7 @@ typedef struct Shown {
     Moment at, begin;
     Moment events_end;             /* the end of the period of the first sentence */
     const RecordedCause *obstacle; /* for USE_OBSTACLE */
-    bool is_narration;
+    bool is_narration, has_picture;
     HostMask subjects;
     Text event, effect;
     Text reasons; /* what a diagnosis reads from the records about the subjects */
@@ -79,7 +79,7 @@ static void add_obstacles(const Episodes *episodes, ShownList *list)
     }
 }
 
-/* A dense plan has each episode in the story, and live at its ends and middle. Others have a sample. */
+/* A dense plan has each episode in the story, beside a picture, and live at its ends and middle. Others are samples. */
 static void plan_captions(const Trace *trace, const Episodes *episodes, bool is_dense, Rng *rng,
                           ShownList *list)
 {
@@ -98,6 +98,8 @@ static void plan_captions(const Trace *trace, const Episodes *episodes, bool is_
                                          ? episode->end
                                          : episode->shown};
         array_push(NULL, list, shown);
+        shown.has_picture = true;
+        if (is_dense) array_push(NULL, list, shown);
         if (episode->kind == EPISODE_END) break;
         for (uint32_t half = 0; half <= 2 && is_dense; half++)
             add_live(trace, episodes,
@@ -162,6 +164,7 @@ static void write_captions(const Trace *trace, Episodes *episodes, ShownList *li
             append_cause(shown->obstacle, &state, &shown->effect);
             continue;
         }
+        caption.has_picture = shown->has_picture;
         if (shown->use == USE_LIVE) episodes_caption_at(episodes, &state, shown->at.time, &caption);
         else episodes_caption_of(episodes, shown->episode, &state, &caption);
         shown->is_narration = is_narration(episodes, shown->begin);

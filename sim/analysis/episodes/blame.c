@@ -1,26 +1,15 @@
 /* blame.c -- This file finds the faults behind an obstacle or a loss, from which the verdict selects. */
 #include "sim/analysis/episodes/harm.h"
 
+#include "sim/analysis/episodes/fault_name.h"
 #include "sim/base/bitset_compare.h"
 
 #define RECENT_FAULTS 256U /* how many of the latest faults are searched for one that has ended */
 
-HostBits blame_hosts(const Episodes *self, const Fault *fault)
-{
-    const NetRuleState *rule = fault->rule;
-    HostBits sides[2] = {{{0}}};
-    if (!rule) return hosts_one(fault->host);
-    for (uint32_t i = 0; i < self->hosts.count; i++) {
-        if (bitset_has(rule->from, i)) bitset_add(sides[0].words, i);
-        if (bitset_has(rule->to, i)) bitset_add(sides[1].words, i);
-    }
-    return sides[rule->port != PORT_ANY || hosts_count(&sides[1]) < hosts_count(&sides[0])];
-}
-
 /* A partition concerns its smaller side, and a fault between two sides of similar size concerns both. */
 static bool concerns(const Episodes *self, const Fault *fault, const HostBits *hosts)
 {
-    HostBits own = blame_hosts(self, fault), both = own;
+    HostBits own = fault_name_hosts(fault, &self->facts->outline), both = own;
     if (fault->rule && fault->rule->port == PORT_ANY) {
         hosts_add_all(&both, fault->rule->from);
         hosts_add_all(&both, fault->rule->to);
@@ -36,22 +25,13 @@ static bool is_severe(const Fault *fault)
            (fault_is_cut(fault) && fault->rule->port != PORT_CLIENTS);
 }
 
-const Fault *blame_full_disk(const Episodes *self, const Fault *exit)
-{
-    for (const Fault *disk = exit; disk > self->facts->faults.all.items;)
-        if ((--disk)->kind == FAULT_DISK_FULL && disk->host == exit->host &&
-            fault_is_active(disk, exit->seq))
-            return disk;
-    return NULL;
-}
-
 /* Returns the fault that stands for this one: the full disk that made a server exit, or the first of its kind that
  * began in the same instant. */
 static const Fault *origin_of(const Episodes *self, const Fault *fault)
 {
     const Fault *all = self->facts->faults.all.items;
     const RunEvent *event = groups_event_at(self, fault->seq);
-    const Fault *disk = event && event->verb == VERB_ABORT ? blame_full_disk(self, fault) : NULL;
+    const Fault *disk = faults_full_disk(&self->facts->faults, fault);
     if (disk) return disk;
     while (event && !fault->rule && fault > all && fault[-1].from == fault->from &&
            event[-1].verb == event->verb && event[-1].at.seq == fault[-1].seq)

@@ -107,19 +107,6 @@ static void say_second(const Captioning *self, const Harm *harm)
     else if (!rule_text(self) && has_risk) say_cause(self, risk, out);
 }
 
-/* Beside a picture, the rule of full coverage is given in plain words, without its directive (protocol.md §5.6). */
-static void reword_coverage(Caption *out)
-{
-    static const char directive[] = " (`cluster-require-full-coverage yes`)";
-    char *at = strstr(out->event.chars, directive);
-    SIM_ASSERT(at != NULL);
-    memmove(at, at + strlen(directive), strlen(at + strlen(directive)) + 1);
-    text_cut(&out->event, (uint32_t)strlen(out->event.chars));
-    if (out->effect.size == 0)
-        text_append(&out->effect,
-                    "By default, one shard without a primary **stops the whole cluster**.");
-}
-
 void effect_text(const Captioning *self)
 {
     const Episodes *episodes = self->episodes;
@@ -134,7 +121,8 @@ void effect_text(const Captioning *self)
     if ((moment_is_after(last->at, harm->at) || has_handed_over) && opener->verb != VERB_SAY)
         harm = episodes->harms.items;
     say_second(self, harm);
-    if (out->has_picture && self->verbs & VERB_BIT(VERB_COVERAGE)) reword_coverage(out);
+    if (out->has_picture && out->effect.size == 0 && self->verbs & VERB_BIT(VERB_COVERAGE))
+        captioning_say(self, SENTENCE_RULE_COVERAGE, (Clause){0}, &out->effect);
     /* A picture is seen without the captions before it, so it repeats an obstacle rather than giving none. */
     if (out->has_picture && out->effect.size == 0 && harm->share != SENTENCE_NONE &&
         !is_stated(self, &harm->obstacle))

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "sim/base/text/emphasis.h"
 #include "sim/base/text/utf8.h"
 
 #define CAPTION_VERBS_MAX 4U /* the first sentence names at most this many kinds of event */
@@ -112,17 +113,12 @@ void event_text_label(const Episodes *self, IndexRange groups, Episode *episode)
 {
     EventClause clause = {.values.names_max = 1};
     Text text = {0};
-    uint32_t size = 0;
     clause_of(self, event_text_verb(self, groups), groups_events(self, groups, episode->end),
               episode->end, &clause);
     template_sentence(self, clause.seq, clause.label, &clause.values, &text);
-    for (uint32_t i = 0; i < text.size; i++) {
-        if (text.chars[i] == '*') continue;
-        if (text.chars[i] == '\\') i++;
-        text.chars[size++] = text.chars[i];
-    }
+    emphasis_strip(&text);
     memcpy(episode->label, text_chars(&text),
-           utf8_prefix((Slice){text.chars, size}, EPISODE_LABEL_SIZE - 1));
+           utf8_prefix((Slice){text.chars, text.size}, EPISODE_LABEL_SIZE - 1));
     text_deinit(&text);
     text_deinit(&clause.buffer);
 }
@@ -155,6 +151,8 @@ static void write_verbs(Captioning *self, const VerbList *list, IndexRange event
         add_subjects(self, values);
         self->verbs |= VERB_BIT(list->items[i]);
         const char *text = list->count == 1 ? clause.full : clause.brief;
+        if (list->items[i] == VERB_COVERAGE && self->out->has_picture)
+            text = template_text(SENTENCE_COVERAGE_PLAIN);
         bool has_subject = strncmp(text, SUBJECT, strlen(SUBJECT)) == 0;
         /* An empty restart is recorded only once the node has loaded, so it can precede an earlier record. */
         if (i > 0 && list->items[i] == VERB_EMPTY && list->items[i - 1] > VERB_ABORT)

@@ -26,7 +26,7 @@ static Verb verb_of_rule(const NetRuleState *rule)
     return rule->oneway ? VERB_ONE_WAY : VERB_CUT;
 }
 
-static Verb verb_of_fault(const Fault *fault, const TraceRecord *record)
+static Verb verb_of_fault(const Fault *fault)
 {
     static const Verb exits[EXIT_COUNT] = {[EXIT_KILLED] = VERB_CRASH,
                                            [EXIT_POWER] = VERB_POWER,
@@ -40,7 +40,7 @@ static Verb verb_of_fault(const Fault *fault, const TraceRecord *record)
     if (fault->rule) return verb_of_rule(fault->rule);
     if (fault->planned != PLANNED_NONE)
         return fault->planned == PLANNED_RESTART ? VERB_ROLL : VERB_LEAVE;
-    return fault->kind == FAULT_EXIT ? exits[record->u.PROCESS_EXITED.reason] : others[fault->kind];
+    return fault->kind == FAULT_EXIT ? exits[fault->reason] : others[fault->kind];
 }
 
 /* Returns whether the record only repeats a fault that its host had already, such as the same slowdown. */
@@ -79,10 +79,10 @@ static void begin_fault(Episodes *self, const TraceRecord *record)
     } else if (fault->kind < FAULT_NETWORK && repeats_fault(self, record)) {
         return;
     }
-    RunEvent *event = groups_add(self, verb_of_fault(fault, record), fault->host,
+    RunEvent *event = groups_add(self, verb_of_fault(fault), fault->host,
                                  fault->kind == FAULT_MESSAGE ? record->u.MSG_FAULT.to : HOST_NONE,
                                  faults->all.count - 1);
-    if (event->verb == VERB_ABORT && blame_full_disk(self, fault))
+    if (event->verb == VERB_ABORT && faults_full_disk(faults, fault))
         event->wording =
             self->hosts.items[fault->host].cannot_save ? SENTENCE_ABORT_CONF : SENTENCE_ABORT_DISK;
     if (fault->kind == FAULT_EXIT) self->hosts.items[fault->host].cannot_save = false;

@@ -52,9 +52,5 @@ const HostBits *obstacle_culprits(const RecordedCause *obstacle);
 Blame blame_outage(const Assessment *self, const RecordedCause *obstacle);
 /* Returns the fault behind an event that reports a loss, or NULL. */
 const Fault *blame_loss(const Episodes *self, const RunEvent *loss);
-/* Returns the fault that had filled the disk of a host when its process exited, or NULL. */
-const Fault *blame_full_disk(const Episodes *self, const Fault *exit);
-/* Returns the hosts after which a fault is named: of a partition, the smaller side. */
-HostBits blame_hosts(const Episodes *self, const Fault *fault);
 
 #endif

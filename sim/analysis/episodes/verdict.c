@@ -4,6 +4,8 @@
  * It reads only this run, so it can name a fault without which the harm would be the same (see lua/run/trials.h). */
 #include "sim/analysis/episodes/caption.h"
 
+#include "sim/analysis/episodes/fault_name.h"
+
 /* A second fault is named if it has a part in this percentage of the time for which the first is blamed. */
 #define SECOND_PERCENT 45U
 
@@ -83,47 +85,25 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
 
 /* --- wording --- */
 
-static Sentence name_of_network_fault(const Episodes *self, const Fault *fault, Clause *clause)
-{
-    const NetRuleState *rule = fault->rule;
-    if (rule->port != PORT_ANY) return SENTENCE_THE_FIREWALL;
-    if (!rule_cuts(rule)) return SENTENCE_THE_BAD_LINK;
-    hosts_add_all(&clause->other, rule->from);
-    hosts_add_all(&clause->other, rule->to);
-    uint8_t roles[HOSTS_MAX];
-    bool is_complete = true;
-    roles_at(self, fault->seq, roles);
-    for (uint32_t i = 0; i < self->hosts.count; i++)
-        is_complete &=
-            roles[i] == HOST_ABSENT || roles[i] >= HOST_IDLE || hosts_has(&clause->other, i);
-    hosts_remove_all(&clause->other, clause->who.words);
-    return is_complete ? SENTENCE_THE_ISOLATION : SENTENCE_THE_CUT;
-}
-
-/* Appends a phrase such as "the crash of n1 at 13.0 s". Beside a picture, the time bar has the time. */
+/* Appends a phrase such as "the crash of n1 at 13.0 s", which includes the same faults of other hosts at that time. */
 static void append_fault(const Captioning *captioning, const Fault *fault, Text *out)
 {
     const Episodes *self = captioning->episodes;
-    static const Sentence names[VERB_COUNT] = {
-        [VERB_CRASH] = SENTENCE_THE_CRASH,         [VERB_POWER] = SENTENCE_THE_POWER_LOSS,
-        [VERB_SHUTDOWN] = SENTENCE_THE_SHUTDOWN,   [VERB_FREEZE] = SENTENCE_THE_FREEZE,
-        [VERB_DISK_FULL] = SENTENCE_THE_FULL_DISK, [VERB_DISK_SLOW] = SENTENCE_THE_SLOWDOWN,
-        [VERB_SLOW] = SENTENCE_THE_SLOWDOWN};
     const RunEvent *event = groups_event_at(self, fault->seq);
-    Clause clause = {
-        .who = blame_hosts(self, fault), .t = fault->from, .noun = "nodes", .names_zones = true};
-    Sentence name = event && names[event->verb] ? names[event->verb] : SENTENCE_THE_FAULT;
-    if (fault->rule) name = name_of_network_fault(self, fault, &clause);
+    HostBits who = fault_name_hosts(fault, &self->facts->outline);
     for (const RunEvent *next = event;
          next && !fault->rule && next < self->events.items + self->events.count &&
          next->at.time == fault->from;
          next++)
-        if (next->verb == event->verb) bitset_add(clause.who.words, next->host);
-    Text text = {0};
-    text_append(&text, "%s", template_text(name));
-    if (captioning->out->has_picture) text_cut(&text, text.size - (uint32_t)strlen(" at {t}"));
-    template_fill(self, fault->seq, text.chars, &clause, out);
-    text_deinit(&text);
+        if (next->verb == event->verb) bitset_add(who.words, next->host);
+    uint8_t roles[HOSTS_MAX];
+    Text name = {0};
+    roles_at(self, fault->seq, roles);
+    fault_name(fault, &who, &self->facts->outline, roles, &name);
+    Sentence phrase = captioning->out->has_picture ? SENTENCE_FAULT_UNDATED : SENTENCE_FAULT_DATED;
+    clause_fill(&(Clause){.text = name.chars, .t = fault->from}, template_text(phrase),
+                captioning->state, roles, out);
+    text_deinit(&name);
 }
 
 static void say_causes(const Captioning *self, const Verdict *verdict, bool has_outage)

@@ -77,3 +77,14 @@ uint32_t emphasis_read_mark(EmphasisReader *reader, const char *at)
     reader->close = find_close(at, reader->size);
     return reader->close ? reader->size : 0;
 }
+
+void emphasis_strip(Text *text)
+{
+    uint32_t size = 0;
+    for (uint32_t i = 0; i < text->size; i++) {
+        if (text->chars[i] == '*') continue;
+        if (text->chars[i] == '\\') i++;
+        text->chars[size++] = text->chars[i];
+    }
+    text_cut(text, size);
+}

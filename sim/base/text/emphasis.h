@@ -10,6 +10,8 @@
 
 /* Appends plain text with its asterisks, backticks and backslashes escaped, so that they are not read as markup. */
 void emphasis_escape(Slice plain, Text *out);
+/* Removes the marks of emphasis from a text in which all other asterisks are escaped, and then the escapes. */
+void emphasis_strip(Text *text);
 
 /* The state of a reader of markup. Set `start` to the text, which must end with a NUL, and leave the rest zero. */
 typedef struct EmphasisReader {

@@ -94,9 +94,9 @@ class Changes(unittest.TestCase):
             ("restart of n1", "c.n1:restart { delete_data = true }", ""),
             ("power loss of n1 and n2", "c.n1:power_off() c.n2:power_off()", "c.n1:restart() c.n2:restart()"),
             ("freeze of n1 or isolation of n2", "c.n1:freeze() isolate(c.n2)", "c.n1:thaw() heal()"),
-            ("full disk on n1", "c.n1:fill_disk() c.n1:call 'CLUSTER BUMPEPOCH'", "c.n1:free_disk() c.n1:restart()"),
+            ("full disk of n1", "c.n1:fill_disk() c.n1:call 'CLUSTER BUMPEPOCH'", "c.n1:free_disk() c.n1:restart()"),
             (
-                "full disk on n1 and n2",
+                "full disk of n1 and n2",
                 "c.n1:fill_disk() c.n2:fill_disk() c.n1:call 'CLUSTER BUMPEPOCH' c.n2:call 'CLUSTER BUMPEPOCH'",
                 "c.n1:free_disk() c.n2:free_disk() c.n1:restart() c.n2:restart()",
             ),
@@ -105,9 +105,18 @@ class Changes(unittest.TestCase):
         for name, fault, undo in cases:
             with self.subTest(fault):
                 changes = self.changes(head + f"{fault} wait '4s' {undo} wait '3s' c.n4:slow(2) wait '1s'")
-                change = changes[f"no {name} at 1.0 s"]
+                change = changes[f"no {name} at {1.1 if 'shutdown' in name else 1.0} s"]
                 self.assertEqual((change["outage_s"], change["operations_failed"], change["lost_keys"]), (0, 0, 0))
                 self.assertEqual(sum("omitted" in each for each in changes.values()), 2)
+
+    def test_a_fault_has_the_name_and_time_of_the_verdict(self) -> None:
+        faults = ["c.n1:terminate()", "one_way(c.n1)", "isolate { c.n2, c.n6 }", "isolate(c.n1) c:add_node()", "isolate 'a'"]
+        for fault in faults:
+            with self.subTest(fault):
+                actions = f"spawn(function() {fault} end) wait '4s' c.n4:slow(2) wait '1s'"
+                changes = self.changes(cluster("zones = { 'a', 'b', 'c' }") + actions)
+                named = re.findall(r"main cause was the (.*? at [\d.]+ s)", self.slotscope("run", "s.lua", "--story"))
+                self.assertIn(f"no {named[0]}", changes)
 
     def test_an_unrelated_restart_stays(self) -> None:
         rest = "wait '3s' if c.n1:status() == 'dead' then c.n1:restart() end wait '3s' c.n1:restart() wait '4s'"
