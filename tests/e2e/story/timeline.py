@@ -107,7 +107,7 @@ class Timeline:
         self.outages = self.find_outages(1)
         self.keys: dict[str, set[str]] = defaultdict(set)  # at the end, in memory or on disk
         for node, *keys in self.probed("keys"):
-            self.keys[node].update(keys)
+            self.keys[node].update(set(keys) - self.written_by_probe(node))
 
     def take(self, record: Record) -> None:
         time = record["time"] = record["time"] / 1e9
@@ -135,6 +135,17 @@ class Timeline:
             begin, end = outages.pop() if outages and request.begin < outages[-1][1] + gap else (request.begin, 0)
             outages.append((begin, min(max(end, request.end), self.end)))
         return outages
+
+    def written_by_probe(self, node: str) -> set[str]:
+        """Returns keys that a frozen primary cannot have had, because their requests began after its freeze.
+
+        The probe must thaw it, and it then executes the abandoned attempts that still wait in its sockets.
+        """
+        state = self.at(node, self.end)
+        if state.status != "frozen" or not state.own.slots:
+            return set()
+        frozen = self.last("PROCESS_FROZEN", self.end, host=node)["time"]
+        return {request.key for request in self.requests if request.begin > frozen}
 
     def probed(self, tag: str) -> list[list[str]]:
         return [record["text"].split()[1:-1] for record in self.records["SAY"] if record["text"].startswith(f"@{tag} ")]

@@ -27,6 +27,8 @@ REQUIRED = {
     "omitting a named fault changes the harm by over 5%": 0.85 if os.environ.get("THOROUGH") else 0.75,
     "tables match the nodes": 1,
 }
+# These runs are always checked. 20193 ends with a frozen primary that has requests in its sockets.
+RARE_SEEDS = [20193]
 CORRUPTIONS = [
     ("n1 crashes", "n2 crashes"),
     ("n1 crashes", "n1 explodes"),
@@ -76,7 +78,8 @@ def main() -> int:
                 print(f'{source}: against "{finding.measure}": {finding.detail}', flush=True)
 
     tally("a crash", check_corruptions(simulator))
-    for scenario in islice((each for each in map(generate, count(options.first)) if len(each.faults) > 1), options.runs):
+    sample = islice((each for each in map(generate, count(options.first)) if len(each.faults) > 1), options.runs)
+    for scenario in [*map(generate, RARE_SEEDS), *sample]:
         command = (scenario.script(), "--story", "--level", "1")
         run, output = Timeline(simulator, scenario), simulator.run(*command)
         # An operation that hangs prolongs the run beyond the probes.
