@@ -77,6 +77,18 @@ SENTENCE_HOLDS(NONE_SERVED)
     return sentence_holds_UNSERVED(claim);
 }
 
+/* The slots fail with the clients' maps, but the owners serve every slot to them. */
+SENTENCE_HOLDS(MISROUTED_FEW)
+{
+    if (!has_share(claim, ACCESS_WRITE)) return false;
+    for (EACH_HOST(client, working_clients(claim)))
+        for (uint32_t slot = 0; slot < SLOT_COUNT; slot++)
+            if (cluster_best_request(&claim->now, client, (uint16_t)slot, ACCESS_WRITE) !=
+                RESULT_SERVED)
+                return false;
+    return working_clients(claim) != 0;
+}
+
 FORM_HOLDS(UNREACHED)
 {
     HostId from = claim->text.who.order[0];

@@ -113,7 +113,8 @@ void effect_text(const Captioning *self)
     const RunEvent *opener = groups_opener(episodes, self->groups.first);
     const Harm *harm = harm_at(episodes, self->at), *before = captioning_before(self);
     Caption *out = self->out;
-    out->is_harmful = harm->share != SENTENCE_NONE || harm->is_felt ||
+    out->is_harmful = (harm->share != SENTENCE_NONE && harm->share != SENTENCE_MISROUTED_FEW) ||
+                      harm->is_felt ||
                       (harm->risk.form != RECORDED_NONE && harm->risk.form != RECORDED_EXPOSED);
     /* The last event may have outdated an assessment from before it. */
     const RunEvent *last = &episodes->events.items[self->events.end - 1];

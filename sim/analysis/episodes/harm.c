@@ -26,6 +26,14 @@ static HostId majority_place(const CauseQuery *query)
     return query->witness;
 }
 
+/* Counts the slots that a sender cannot write to even if it knows every owner. */
+static uint32_t count_unserved_by_owners(const TraceState *state, HostId from)
+{
+    uint64_t served[BITSET_WORDS(SLOT_COUNT)] = {0};
+    service_served_slots(state, from, served);
+    return SLOT_COUNT - bitset_count(served, BITSET_WORDS(SLOT_COUNT));
+}
+
 /* Fills in self->slots for a sender, and counts those that it cannot write to. A node stands for a client that knows
  * every owner. The pause of a planned operation is no harm by itself. */
 static uint32_t count_unserved(Assessment *self, HostId from)
@@ -47,9 +55,20 @@ static uint32_t count_unserved(Assessment *self, HostId from)
     }
     if (is_planned) return 0;
     if (from == HOST_NONE || state->hosts.items[from].status == PROCESS_NEVER) return count;
-    uint64_t served[BITSET_WORDS(SLOT_COUNT)] = {0};
-    service_served_slots(state, from, served);
-    return SLOT_COUNT - bitset_count(served, BITSET_WORDS(SLOT_COUNT));
+    return count_unserved_by_owners(state, from);
+}
+
+/* A few slots can fail only because a client has not used them since they moved. The cluster serves those. */
+static Sentence share_of_few(const Assessment *self)
+{
+    const Episodes *episodes = self->episodes;
+    if (self->from == HOST_NONE || episodes->hosts.items[self->from].role != HOST_CLIENT)
+        return SENTENCE_UNSERVED_FEW;
+    for (uint32_t i = 0; i < episodes->hosts.count; i++)
+        if (episodes->hosts.items[i].role == HOST_CLIENT &&
+            count_unserved_by_owners(self->query.state, (HostId)i) > 0)
+            return SENTENCE_UNSERVED_FEW;
+    return SENTENCE_MISROUTED_FEW;
 }
 
 /* The share covers only one cluster. This finds the owners in the run's other clusters that do not accept writes. */
@@ -90,7 +109,7 @@ static void assess_share(Assessment *self, Harm *harm)
         harm->slots = count_unserved(self, clients > 0 ? worst : majority_place(&self->query));
     if (hosts_count(&harm->hosts) == clients) harm->hosts = (HostBits){{0}};
     if (harm->slots == 0) assess_other_clusters(self, harm);
-    else if (harm->slots <= FEW_SLOTS) harm->share = SENTENCE_UNSERVED_FEW;
+    else if (harm->slots <= FEW_SLOTS) harm->share = share_of_few(self);
     else if (self->slots.slots[SERVICE_DEGRADED] > 0) /* requests to these may fail too */
         harm->share = SENTENCE_UNSERVED_LEAST;
     else if (has_reads || self->slots.serves_more_reads) harm->share = SENTENCE_UNWRITABLE;
