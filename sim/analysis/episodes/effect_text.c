@@ -2,11 +2,23 @@
  * first if that has changed. */
 #include "sim/analysis/episodes/caption.h"
 
+#include "sim/base/bitset_compare.h"
+
 /* Rounds a share that is not 0. Only the whole is 100%. */
 static uint64_t percent_of(uint64_t slots)
 {
     uint64_t percent = (100 * slots + SLOT_COUNT / 2) / SLOT_COUNT;
     return percent - (percent == 100 && slots < SLOT_COUNT);
+}
+
+/* Does the first sentence call a client served again, although some slots still fail for it? */
+static bool limits_recovery(const Captioning *self, const Harm *harm)
+{
+    bool is_named =
+        hosts_count(&harm->hosts) == 0 ||
+        bitset_intersects(harm->hosts.words, self->out->named.words, BITSET_WORDS_HOSTS);
+    return self->verbs & VERB_BIT(VERB_SERVED) && harm->slots > 0 && is_named &&
+           harm_has_same_share(captioning_before(self), harm);
 }
 
 static void say_share(const Captioning *self, const Harm *harm, Text *out)
@@ -16,7 +28,7 @@ static void say_share(const Captioning *self, const Harm *harm, Text *out)
     if (harm->slots > 0 && hosts_count(&harm->hosts) > 0)
         clause_fill(&clause, template_text(SENTENCE_FOR_CLIENTS), self->state, self->roles, &whose);
     clause.text = text_chars(&whose);
-    if (harm->slots < captioning_before(self)->slots)
+    if (harm->slots < captioning_before(self)->slots || limits_recovery(self, harm))
         template_join(self->episodes, self->at.seq, ", but ", template_text(harm->share), &clause,
                       out);
     else captioning_join(self, harm->share, clause, out);
@@ -131,6 +143,7 @@ void effect_text(const Captioning *self)
     if (opener->verb == VERB_CAUSE) before = &episodes->harms.items[opener->number];
     bool is_stopped = harm->share == SENTENCE_NONE_SERVED && self->verbs & VERB_BIT(VERB_COVERAGE);
     if (harm->share == SENTENCE_NONE || is_stopped) return;
+    if (limits_recovery(self, harm)) say_share(self, harm, &out->event);
     if (opener->verb != VERB_SAY && harm_has_same_share(before, harm)) return;
     if (out->effect.size == 0) say_share(self, harm, &out->effect);
     else if (opener->verb != VERB_SAY && opener->verb != VERB_CAUSE && !out->has_picture)
