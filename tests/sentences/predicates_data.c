@@ -290,7 +290,19 @@ static bool is_emptied(const Claim *claim, const HostSample *after)
     return is_lost_by_sync(claim, after) && loaded;
 }
 
+/* Acknowledged writes were discarded before, and the node has not begun another synchronization since. */
+static bool is_lost_again(const Claim *claim, const HostSample *after)
+{
+    const HostSample *sync =
+        claim_find_last(claim, after->host, after->at.last.time, change_is_full_sync);
+    while (sync && sync->before && sync->before->at.last.time == sync->at.last.time)
+        sync = sync->before;
+    return is_lost_by_sync(claim, after) && sync && sync->before &&
+           after->before->discarded > sync->before->discarded;
+}
+
 /* clang-format off */
+SENTENCE_HOLDS(SAME_LOSS)   { return has_loss(claim, is_lost_again); }
 SENTENCE_HOLDS(LOST_BY_CUT) { return has_loss(claim, is_lost_by_cut); }
 SENTENCE_HOLDS(LOST_BY_FREEZE) { return has_loss(claim, is_lost_by_freeze); }
 SENTENCE_HOLDS(EMPTIED)     { return has_loss(claim, is_emptied); }

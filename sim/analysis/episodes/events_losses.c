@@ -46,7 +46,7 @@ static Sentence why_unreplicated(const Episodes *self, HostId writer, HostId suc
 /* Adds an event for lost acknowledged writes. If a full synchronization erased them, it also names the new primary. */
 static void take_discard(Episodes *self, const TraceRecord *record)
 {
-    const HostTrack *track = &self->hosts.items[record->host];
+    HostTrack *track = &self->hosts.items[record->host];
     bool has_synced =
         track->role == HOST_REPLICA && track->syncs &&
         holders_source(&self->facts->sources, record->host, self->instant) == record->host &&
@@ -61,6 +61,7 @@ static void take_discard(Episodes *self, const TraceRecord *record)
     groups_add(self, VERB_DISCARD, record->host, has_synced ? track->primary : HOST_NONE,
                record->u.WRITES_DISCARDED.count)
         ->rule = rule;
+    if (has_synced) track->discard = self->events.items[self->events.count - 1];
 }
 
 static void take_lost_keys(Episodes *self, const TraceRecord *record)
@@ -77,6 +78,11 @@ static void take_lost_keys(Episodes *self, const TraceRecord *record)
         !failovers_last(&self->facts->failovers, record->seq, lost->peer) &&
         empty_restarts_last(&self->facts->empty_restarts, lost->peer, record->seq))
         rule = SENTENCE_EMPTIED;
+    /* Writes are lost with the copy in memory, but their keys only with the file, which is rewritten later. */
+    const RunEvent *discard = &self->hosts.items[record->host].discard;
+    if (lost->reason_id == REASON_FULL_SYNC && lost->peer == discard->other &&
+        lost->count <= discard->number && discard->at.time < record->time)
+        rule = SENTENCE_SAME_LOSS;
     /* A lagging replica can delete the last copies of keys that have migrated to a node that has just crashed. */
     for (uint32_t i = groups_last(self)->first; i < self->events.count && rule == SENTENCE_DROPPED;
          i++)
@@ -89,6 +95,8 @@ void loss_events_take(Episodes *self, const TraceRecord *record)
     HostTrack *track = &self->hosts.items[record->host];
     if (record->type == TRACE_KEYS_LOST) take_lost_keys(self, record);
     if (record->type == TRACE_WRITES_DISCARDED) take_discard(self, record);
+    if (record->type == TRACE_SELF_REPL && record->u.SELF_REPL.link == REPL_SYNC)
+        track->discard.number = 0;
     if (record->type != TRACE_WRITES_AT_RISK) return;
     if (!track->has_risk) track->risk_at = record->time;
     track->has_risk = record->u.WRITES_AT_RISK.count > 0;

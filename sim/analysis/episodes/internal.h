@@ -117,6 +117,8 @@ typedef struct HostTrack {
     uint64_t call_seq;
     SimTime risk_at; /* since when writes that it has acknowledged are at risk */
     bool has_risk;
+    RunEvent
+        discard; /* the writes that its last full synchronization has erased; `number` is 0 if none */
     /* The remaining fields are only for a client. */
     ClientMap map;
     /* is_affected: a request failed or was overdue, and no recovery has followed. rests: the workload is idle. */

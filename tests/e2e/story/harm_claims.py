@@ -89,6 +89,15 @@ def has_copied(c: Clause) -> bool:
     return any(c.run.last("SELF_REPL", time, host=c["who"], link="sync").get("primary") == c["other"] for time in c.moments)
 
 
+def is_same_loss(c: Clause) -> bool:
+    """The synchronization that has erased the keys has discarded at least as many writes before."""
+    for lost in c.find("KEYS_LOST", host=c["who"], peer=c["other"]):
+        began = c.run.last("SELF_REPL", lost["time"], host=c["who"], link="sync").get("time", lost["time"])
+        if any(int(each["count"]) >= int(lost["count"]) for each in c.run.find("WRITES_DISCARDED", began, lost["time"], host=c["who"])):
+            return True
+    return False
+
+
 def lost_writes(c: Clause) -> list[Request]:
     """Returns the writes that the subject has acknowledged so far, and that its successor lacks at the end."""
     if c["who"] not in c.run.replaced_by(c["other"], 0, c.end):
@@ -133,6 +142,7 @@ def add_forms() -> None:
     )
     event("{who} has copied its new primary {other}, which had not received these writes", has_copied)
     event("{who} has replaced its data with that of its primary {other}, which lacked these keys", has_copied)
+    event("this is the same loss: after copying {other}, {who} has also overwritten its disk", is_same_loss)
     event(
         "{who} had the last copy, and has overwritten it because its primary {other} restarted empty",
         lambda c: c.find("KEYS_LOST", host=c["who"], peer=c["other"]) and c.run.last("RESTARTED_EMPTY", c.end, host=c["other"]),
