@@ -248,6 +248,13 @@ static bool ignores_claim(const Claim *claim, const HostSample *host)
            owners[slot] != listed;
 }
 
+static bool refuses_for_slot(const Claim *claim, const HostSample *host)
+{
+    HostId listed = sample_listed_owner(&claim->now, host, (uint16_t)claim->text.slot.value);
+    return !host->is_ok && host->config.require_full_coverage &&
+           (listed == HOST_NONE || host->table.failed & mask_of(listed));
+}
+
 static bool announces_wrong_address(const Claim *claim, const HostSample *host)
 {
     (void)claim;
@@ -277,6 +284,7 @@ static bool has_wrong_password(const Claim *claim, const HostSample *host)
 FORM_HOLDS(SPLIT_BRAIN)      { return who_is_among(claim, select_running(claim, accepts_stale_writes)); }
 FORM_HOLDS(OPEN_SLOT)        { return who_is_among(claim, select_running(claim, redirects_by_ask)); }
 FORM_HOLDS(IMPORT_BLOCKED)   { return who_is_among(claim, select_running(claim, ignores_claim)); }
+SENTENCE_HOLDS(IMPORTER_STOPS) { return who_is_among(claim, select_running(claim, refuses_for_slot)); }
 FORM_HOLDS(WRONG_ADDRESS)    { return who_is_among(claim, select_running(claim, announces_wrong_address)); }
 FORM_HOLDS(STALE_ADDRESS)    { return who_is_among(claim, select_running(claim, has_old_address)); }
 FORM_HOLDS(NEW_IDENTITY)     { return who_is_among(claim, select_running(claim, has_old_id)); }

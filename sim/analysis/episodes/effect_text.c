@@ -134,6 +134,8 @@ void effect_text(const Captioning *self)
     if ((moment_is_after(last->at, harm->at) || has_handed_over) && opener->verb != VERB_SAY)
         harm = episodes->harms.items;
     say_second(self, harm);
+    if (!out->has_picture && out->cause.form == RECORDED_IMPORT_BLOCKED && harm->stops_importer)
+        captioning_say(self, SENTENCE_IMPORTER_STOPS, harm->obstacle.data, &out->effect);
     if (out->has_picture && out->effect.size == 0 && self->verbs & VERB_BIT(VERB_COVERAGE))
         captioning_say(self, SENTENCE_RULE_COVERAGE, (Clause){0}, &out->effect);
     /* A picture is seen without the captions before it, so it repeats an obstacle rather than giving none. */

@@ -233,7 +233,7 @@ static bool is_same_cause(const RecordedCause *a, const RecordedCause *b)
 static bool is_same(const Harm *a, const Harm *b)
 {
     return a->slots == b->slots && a->share == b->share && hosts_equal(&a->hosts, &b->hosts) &&
-           (a->slots > 0 || a->is_felt == b->is_felt) &&
+           (a->slots > 0 || a->is_felt == b->is_felt) && a->stops_importer == b->stops_importer &&
            is_same_cause(&a->obstacle, &b->obstacle) && is_same_cause(&a->risk, &b->risk) &&
            memcmp(&a->blame, &b->blame, sizeof(a->blame)) == 0;
 }
@@ -258,6 +258,7 @@ static Harm assess(Episodes *self, bool has_lasted)
     harm.risk = obstacle_find_risk(&assessment, harm.slots > 0);
     if (harm.slots > 0 || harm.is_felt) {
         harm.obstacle = obstacle_find(&assessment);
+        harm.stops_importer = obstacle_stops_importer(&self->state, &harm.obstacle);
         harm.blame = blame_outage(&assessment, &harm.obstacle);
     }
     if (harm.risk.form != RECORDED_NONE) self->forms |= UINT64_C(1) << harm.risk.form;

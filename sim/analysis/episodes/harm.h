@@ -46,6 +46,9 @@ static inline bool harm_is_unexplained(const Harm *harm)
 RecordedCause obstacle_find(Assessment *self);
 /* Returns why writes are at risk, or else the primaries that have lost their replicas. */
 RecordedCause obstacle_find_risk(const Assessment *self, bool has_outage);
+/* Returns whether the obstacle is an open import whose slot has no working owner in the importer's table, so that the
+ * importer refuses all requests (protocol.md §9.8). */
+bool obstacle_stops_importer(const TraceState *state, const RecordedCause *obstacle);
 const char *obstacle_reason(CauseForm form); /* its clause for a verdict, or "" */
 const HostBits *obstacle_culprits(const RecordedCause *obstacle);
 

@@ -79,6 +79,8 @@ typedef struct Harm {
     Sentence share; /* the sentence on those slots; SENTENCE_NONE if all are served */
     HostBits hosts; /* those clients, unless they are all; or the subject of SENTENCE_NO_WRITES */
     bool is_felt;   /* a client has had a failed or overdue request, and has not recovered */
+    bool
+        stops_importer; /* the slot of RECORDED_IMPORT_BLOCKED makes its importer refuse all requests */
     RecordedCause obstacle, risk;
     Blame blame;
 } Harm;

@@ -218,6 +218,20 @@ RecordedCause obstacle_find(Assessment *self)
     return last->cause.form != RECORDED_NONE ? last->cause : found;
 }
 
+bool obstacle_stops_importer(const TraceState *state, const RecordedCause *obstacle)
+{
+    if (obstacle->form != RECORDED_IMPORT_BLOCKED) return false;
+    HostId importer = (HostId)bitset_next(obstacle->data.who.words, HOSTS_MAX, 0);
+    Reason reason = state->hosts.items[importer].observed.reasons[DECISION_STATE];
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        const Belief *belief = state_belief(state, importer, (NodeId)node);
+        if (bitpool_has(state->slots, belief->slots, obstacle->data.slot) &&
+            !(belief->flags & FLAG_FAIL))
+            return false;
+    }
+    return reason.id == REASON_FAILED_OWNER || reason.id == REASON_UNCOVERED;
+}
+
 /* --- data at risk --- */
 
 /* Finds the running owners of slots whose replicas are all down or cut off. */

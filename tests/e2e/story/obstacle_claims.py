@@ -115,6 +115,11 @@ def add_refusals() -> None:
         lambda c, node, time: c.run.reaches(node, c["other"], time),
     )
     obstacle(
+        "without a working owner of slot {n}, {who} refuses all requests",
+        nodes.refuses,
+        lambda c, node, time: all(",fail" in peer.flags for peer in c.run.at(node, time).table.values() if peer.slots >> c.number() & 1),
+    )
+    obstacle(
         "{who} knows? no owner of {n} slots?, so {it} refuses? all requests" + COVERAGE,
         nodes.refuses,
         lambda c, node, time: nodes.uncovered_slots(c.run, node, time) == c.number(),
