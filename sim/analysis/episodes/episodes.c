@@ -144,11 +144,13 @@ static Moment late_moment(const Episodes *self, IndexRange groups, const Episode
     const Harm *harm = harm_longest(self, last->at, episode->end);
     if (last->verb == VERB_QUESTION) return last->at;
     SimTime begin = harm ? harm->at.time : last->at.time, end = episode->end.time;
+    bool is_last = groups.end == self->groups.count;
     if (harm && harm_period(self, harm).to < end) end = harm_period(self, harm).to;
-    else if (groups.end == self->groups.count) return episode->end;
+    else if (is_last && harm && self->timers[TIMER_ASSESS] != SIM_TIME_NEVER)
+        end = self->changed_at; /* the harm is unknown after a change that has not been assessed */
+    else if (is_last) return episode->end;
     SimSpan lead = clock_since(end, begin) / 2;
-    bool recovers =
-        groups.end < self->groups.count && groups_kind(self, groups.end) == EPISODE_RECOVERY;
+    bool recovers = !is_last && groups_kind(self, groups.end) == EPISODE_RECOVERY;
     return end_of_instant(
         self, end > begin ? end - (recovers || lead < SHOWN_LEAD ? lead : SHOWN_LEAD) : begin,
         episode);
