@@ -449,11 +449,12 @@ int cmd_run(const CommandLine *line)
     int status = EXIT_BAD_INPUT;
     bool is_over = file_holds_trace(run.path);
     bool prints_lua = line->values[OPTION_LUA].given;
-    if (prints_lua && !(is_over ? allow_trace(&run, line, &err) : refuse_no_trace(run.path, &err)))
-        cli_refuse("%s", err.text);
+    bool is_ready;
+    if (is_over) is_ready = !prints_lua || allow_trace(&run, line, &err);
+    else is_ready = prints_lua ? refuse_no_trace(run.path, &err) : open_files(&run, line, &err);
+    if (!is_ready) cli_refuse("%s", err.text);
     else if (prints_lua) status = print_as_scenario(run.path);
     else if (is_over) status = read_trace(&run, line, &err);
-    else if (!open_files(&run, line, &err)) cli_refuse("%s", err.text);
     else status = run_opened(&run, line, &err);
     outfile_abandon(&run.trace);
     outfile_abandon(&run.json);
