@@ -63,6 +63,7 @@ static void draw_ballot(Diagram *diagram, const char *name, Tally tally, const c
     DiagramObject *object = diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, name);
     object->bounds = box;
     snprintf(object->value, sizeof(object->value), "%s", text);
+    if (diagram_text_width(diagram, style, text) > box.w - 4) style.size = TEXT_SIZE_SMALL;
     if (tally.running > 0) {
         draw_rect(&diagram->list, box, 8, colors->text, stroke_solid(colors->text, 2));
         style.color = colors->ink;

@@ -150,9 +150,11 @@ static Notes collect_notes(const Cluster *self, const NodeBox *node, unsigned om
     if (self->is_overview) return notes;
     FigureText epoch = {""};
     if (!node->is_open) epoch = node_notes_epoch(self, node);
-    float ballot = diagram_text_width(self->diagram, note_style,
-                                      node->look.role == NODE_OWNS_SLOTS ? "votes" : "no vote");
-    notes.has_ballot = cluster_has_ballot(self, node) && has_room(self, room, ballot, BOX_HEIGHT);
+    float ballot =
+        diagram_text_width(self->diagram, (TextStyle){TEXT_SIZE_SMALL, .weight = WEIGHT_BOLD},
+                           node->look.role == NODE_OWNS_SLOTS ? "votes" : "no vote");
+    notes.has_ballot =
+        cluster_has_ballot(self, node) && has_room(self, room, ballot + 2, BOX_HEIGHT);
     if (notes.has_ballot) notes.height = BOX_HEIGHT;
     if (is_one_of_two_owners(self->model, host)) add_two_owners(self, &notes, room, &epoch);
     add_note(self, &notes, room, (Remark){TONE_PLAIN, {epoch}});
