@@ -12,7 +12,8 @@
  *   build/beats FILE --labels FIRST         the labels of a walkthrough instead, from seed FIRST on
  *   build/beats FILE --screen FIRST         the whole run screen instead, from seed FIRST on. With --damaged as
  *                                           the last option, one frame breaks each rule.
- *   build/beats FILE --pictures PREFIX      also writes the last frame of each beat, and prints its description
+ *   build/beats FILE --pictures PREFIX      also writes the last frame of each beat, and prints its description.
+ *                                           Of a lab, it only draws the goals: the checks are those of lessons.
  *   build/beats FILE --times                measures the lesson for the teaching plan instead
  *   build/beats COURSE.txt                  checks the terms of its parts, and measures it for the teaching plan
  *   build/beats FILE --strip BEAT PREFIX    writes PREFIX-1.png to PREFIX-9.png: the motion of a beat,
@@ -429,6 +430,8 @@ int main(int argc, char **argv)
             app_close(&app);
             continue;
         }
+        if (app.lab && (!faults.prefix || faults.one_in > 0) && !prefix && !measures)
+            return refuse("a lab has no beats to check; --pictures draws its goals");
         lesson_complete(&app);
         if (prefix && !write_strip(&checker, painter, strip, prefix))
             return refuse("a picture cannot be written");
@@ -436,7 +439,7 @@ int main(int argc, char **argv)
             return refuse("a picture cannot be written");
         if (faults.one_in > 0) check_faults(&checker, &faults);
         else if (measures) print_times(&checker);
-        else if (!prefix) check_lesson(&checker);
+        else if (!prefix && !app.lab) check_lesson(&checker);
         app_close(&app);
     }
     if (labels > 0) printf("%u labels\n", checker.labels);

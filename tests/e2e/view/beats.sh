@@ -27,6 +27,10 @@ for nodes in 1 6 12 60; do passes "$root/tests/beats/sizes.lua" --set nodes=$nod
 # One call of reveal postpones all other answers of a scenario to its end.
 holds "a lesson answers a question after its beat" test -z "$(grep -l "Back to the question" "$root"/tests/scenarios/golden/*.txt)"
 
+lab=$root/scenarios/labs/25-create-and-use.lua
+"$beats" "$lab" --pictures lab >out || fail "a lab gets the checks of a lesson: $(cat out)"
+holds "build/beats does not draw a lab" test -s lab-01.png
+
 # The checks themselves can fail.
 cat >flawed.lua <<'END'
 local c = cluster { primaries = 3, formed = true }
