@@ -522,7 +522,7 @@ static void marks_change_in_place_and_only_the_affected_turn_orange(void)
     static const char *const labels[] = {"12 primaries are cut off",
                                          "12 replicas wait",
                                          "12 primaries are suspected",
-                                         "not yet elected",
+                                         "10 replicas are not yet elected",
                                          "12 new primaries",
                                          "12 old primaries",
                                          "70% refused"};
@@ -548,6 +548,14 @@ static void marks_change_in_place_and_only_the_affected_turn_orange(void)
                       rect.w == places[host].w);
             CU_ASSERT(model_shard_of(&bench.app.model, host) < 12 || !is_orange(still, host));
         }
+        /* Two replicas are elected before the last primary is marked FAIL, so this count starts at 10. */
+        uint32_t unreplaced = 12;
+        for (HostId host = 40; host < 80; host++)
+            unreplaced -= bench.app.model.hosts.items[host].is_primary;
+        char count[32];
+        snprintf(count, sizeof(count), "%u replica%s not", unreplaced,
+                 unreplaced == 1 ? " is" : "s are");
+        if (still_has_text(still, "not yet elected")) expect_text(still, count);
         CU_ASSERT_EQUAL(is_orange(still, 0), bench.app.model.holder_host[0] == 0);
     }
     for (size_t i = 0; i < ARRAY_LENGTH(labels); i++)
