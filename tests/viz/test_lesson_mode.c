@@ -152,7 +152,7 @@ static void the_strip_has_what_differs_from_the_defaults(void)
     static const char source[] =
         "profile 'valkey-9.1'\n" CLUSTER "title 'Premises of a lesson' beat 'One.'\n"
         "predict { 'Two?', choices = { 'a', 'b' }, answer = 1 }\n"
-        "  c.n1:call 'CONFIG SET min-replicas-max-lag 1'\n"
+        "  c.n1:call 'CONFIG SET min-replicas-max-lag 1 repl-diskless-load swapdb'\n"
         "beat 'Three.' c.n2:call 'CONFIG SET masterauth secret'\n"
         "figure { 'cluster', c.n3, c.n6 }\n"
         "beat 'Four.' link(c.n3, c.n6, { latency = '80ms' })\n"

@@ -101,6 +101,8 @@ static void add_setting(Reader *reader, const PictureRow *row, Group group)
     Text text = {0};
     if (group.count == 0) return;
     FigureText name = figure_text(row->cells[0]), value = figure_text(row->cells[1]);
+    /* Lessons set this only to keep a replica's full copy off its disk. Its label would be an unexplained term. */
+    if (strcmp(name.chars, "repl-diskless-load") == 0) return;
     char *dash = strchr(value.chars, '-');
     bool is_version = dash && strcmp(name.chars, "version") == 0;
     SimSpan span = (SimSpan)picture_number(row, 1, UINT32_MAX) * SIM_MS;
