@@ -345,10 +345,29 @@ static void no_key_travels_after_a_fault_has_stopped_its_migration(void)
     }
 }
 
+static void a_redirect_in_a_reshard_is_never_a_bare_mark(void)
+{
+    bench_open(&bench, "local c = cluster { primaries = 12, keys = 50000, formed = true } "
+                       "c:client { rate = 200, keys = 'key:{1..50000}' } "
+                       "c:reshard { slots = 1300, from = c.n1, to = c.n3 }");
+    run_complete(app);
+    CU_ASSERT(app->index.redirects.count > 0);
+    for (uint32_t i = 0; i < app->index.redirects.count; i++) {
+        for (SimSpan gap = SIM_MS; gap < SIM_SEC; gap *= 3) {
+            run_seek(app, app->index.redirects.items[i].time + gap);
+            frame(&bench);
+            for (uint32_t k = 0; k < layer->diagram.objects.count; k++)
+                CU_ASSERT_STRING_NOT_EQUAL(layer->diagram.objects.items[k].name, "redirect");
+        }
+    }
+    bench_close(&bench);
+}
+
 void test_protocol_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the protocol on the stage", NULL, NULL);
     CU_ADD_TEST(suite, the_picture_of_random_runs_is_true);
     CU_ADD_TEST(suite, no_key_leaves_a_source_that_has_finished);
     CU_ADD_TEST(suite, no_key_travels_after_a_fault_has_stopped_its_migration);
+    CU_ADD_TEST(suite, a_redirect_in_a_reshard_is_never_a_bare_mark);
 }

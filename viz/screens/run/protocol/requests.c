@@ -79,7 +79,8 @@ static void draw_results(ProtocolLayer *layer, SimTime from)
     }
 }
 
-/* A redirect returns from the node that has sent it to the client, and then goes on to the node that it names. */
+/* A redirect returns from the node that has sent it to the client, and then goes on to the node that it names. It
+ * is drawn only where its label fits, because the legend has no mark for it. */
 static void draw_redirects(ProtocolLayer *layer, SimTime from)
 {
     Diagram *diagram = &layer->diagram;
@@ -100,12 +101,9 @@ static void draw_redirects(ProtocolLayer *layer, SimTime from)
             continue;
         float width = diagram_pill_width(diagram, look);
         Rect bounds = {at.x - width / 2, at.y - look.height / 2, width, look.height};
-        if (protocol_is_free(layer, bounds)) {
-            diagram_pill(diagram, look, at);
-            array_push(NULL, &layer->obstacles, bounds);
-        } else {
-            draw_mark(diagram, &drawn, at);
-        }
+        if (!protocol_is_free(layer, bounds)) continue;
+        diagram_pill(diagram, look, at);
+        array_push(NULL, &layer->obstacles, bounds);
         array_push(NULL, &layer->requests, drawn);
     }
 }
