@@ -20,7 +20,7 @@ static void draw_dump_names_every_kind(void)
     draw_line(&list, (Point){0, 1}, (Point){2, 3}, stroke_solid(0xFF, 1));
     draw_curve(&list, (Point){0, 0}, (Point){5, -0.5f}, (Point){9, 0}, dashed);
     draw_polygon(&list, (const Point[]){{0, 0}, {4, 0}, {2, 3}}, 3, 0xC84E00FF, STROKE_NONE);
-    draw_pattern(&list, (Rect){0, 0, 8, 8}, 3, PATTERN_DOTS_SHIFTED, 0xFF, 12, 1.5f);
+    draw_pattern(&list, (Rect){0, 0, 8, 8}, 3, PATTERN_CROSS_HATCH, 0xFF, 12, 1.5f);
     draw_clip(&list, (Rect){1, 2, 3, 4});
     draw_unclip(&list);
 
@@ -32,7 +32,7 @@ static void draw_dump_names_every_kind(void)
                            "line 0 1 2 3 line 000000FF 1\n"
                            "curve 0 0 5 -0.5 9 0 line FFFFFFFF 2 dash 1 6 round\n"
                            "polygon 0 0 4 0 2 3 fill C84E00FF\n"
-                           "pattern 0 0 8 8 dots-shifted 12 1.5 radius 3 fill 000000FF\n"
+                           "pattern 0 0 8 8 cross-hatch 12 1.5 radius 3 fill 000000FF\n"
                            "clip 1 2 3 4\n"
                            "unclip\n"));
     draw_deinit(&list);

@@ -55,11 +55,8 @@ typedef struct Stroke {
 /* Fill patterns in screen space. DrawItem.period is their spacing, .weight their thickness, in px. */
 typedef enum Pattern {
     PATTERN_NONE,
-    PATTERN_HATCH,        /* lines at 45 degrees */
-    PATTERN_CROSS_HATCH,  /* crossing lines at 45 and 135 degrees */
-    PATTERN_DOTS,         /* square grid of dots; weight is the radius */
-    PATTERN_DOTS_SHIFTED, /* dots, with every second row shifted by half a period */
-    PATTERN_CROSSES       /* a grid of x marks, half a period wide; weight is the line width */
+    PATTERN_HATCH,      /* lines at 45 degrees */
+    PATTERN_CROSS_HATCH /* crossing lines at 45 and 135 degrees */
 } Pattern;
 
 typedef enum DrawKind {

@@ -82,37 +82,6 @@ static void tile_lines(cairo_t *cairo, Grid grid, double width, int direction)
     cairo_stroke(cairo);
 }
 
-/* Dots in the middle of the squares; every second row shifted by half a step if asked for. */
-static void tile_dots(cairo_t *cairo, Grid grid, double radius, bool is_shifted)
-{
-    double step = grid.step;
-    for (int row = 0; row < grid.rows; row++) {
-        double shift = is_shifted && row % 2 == 1 ? step / 2 : 0;
-        for (int column = -1; column <= grid.columns; column++) {
-            cairo_new_sub_path(cairo);
-            cairo_arc(cairo, (column + 0.5) * step + shift, (row + 0.5) * step, radius, 0, 2 * PI);
-        }
-    }
-    cairo_fill(cairo);
-}
-
-/* An x in the middle of each square, half as wide as it. */
-static void tile_crosses(cairo_t *cairo, Grid grid, double width)
-{
-    double step = grid.step;
-    cairo_set_line_width(cairo, width);
-    for (int row = 0; row < grid.rows; row++) {
-        for (int column = 0; column < grid.columns; column++) {
-            double x = (column + 0.5) * step, y = (row + 0.5) * step, arm = step / 4;
-            cairo_move_to(cairo, x - arm, y - arm);
-            cairo_line_to(cairo, x + arm, y + arm);
-            cairo_move_to(cairo, x - arm, y + arm);
-            cairo_line_to(cairo, x + arm, y - arm);
-        }
-    }
-    cairo_stroke(cairo);
-}
-
 static void tile_render(cairo_t *cairo, const Tile *tile, Grid grid)
 {
     double weight = (double)tile->weight;
@@ -124,32 +93,19 @@ static void tile_render(cairo_t *cairo, const Tile *tile, Grid grid)
         tile_lines(cairo, grid, weight, -1);
         tile_lines(cairo, grid, weight, 1);
         break;
-    case PATTERN_DOTS: tile_dots(cairo, grid, weight, false); break;
-    case PATTERN_DOTS_SHIFTED: tile_dots(cairo, grid, weight, true); break;
-    case PATTERN_CROSSES: tile_crosses(cairo, grid, weight); break;
     }
 }
 
 /* The period of a hatch is across its lines; along x it is longer. */
 static double tile_step(const Tile *tile)
 {
-    bool has_lines = tile->pattern == PATTERN_HATCH || tile->pattern == PATTERN_CROSS_HATCH;
-    return (double)tile->period * (has_lines ? sqrt(2.0) : 1.0);
+    return (double)tile->period * sqrt(2.0);
 }
 
 static cairo_surface_t *tile_create(const Tile *tile)
 {
-    double step = tile_step(tile);
     int count = 1;
-    int size = 0;
-    if (tile->pattern ==
-        PATTERN_DOTS_SHIFTED) { /* an even number of rows, or the shift does not join */
-        size = tile_size(2 * step, &count);
-        count *= 2;
-    } else {
-        size = tile_size(step, &count);
-    }
-
+    int size = tile_size(tile_step(tile), &count);
     cairo_surface_t *surface = cairo_image_surface_create(CAIRO_FORMAT_ARGB32, size, size);
     cairo_t *cairo = cairo_create(surface);
     tile_render(cairo, tile, (Grid){count, count, (double)size / count});
@@ -177,7 +133,7 @@ static void fill_with_marks(cairo_t *cairo, const Tile *tile, Box box)
 {
     double step = tile_step(tile);
     double left = floor(box.left / step) * step;
-    double top = floor(box.top / (2 * step)) * 2 * step; /* an even row, which is not shifted */
+    double top = floor(box.top / step) * step;
     cairo_save(cairo);
     cairo_clip(cairo);
     cairo_translate(cairo, left, top);

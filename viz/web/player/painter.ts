@@ -21,9 +21,6 @@ enum Pattern {
   None,
   Hatch,
   CrossHatch,
-  Dots,
-  DotsShifted,
-  Crosses,
 }
 
 // The offsets of a DrawItem's fields, in words of four bytes. viz/web/page.c asserts them.
@@ -384,45 +381,23 @@ export class Painter {
     const key = `${pattern} ${period} ${weight} ${color}`;
     const known = this.tiles.get(key);
     if (known) return known;
-    const isLines = pattern === Pattern.Hatch || pattern === Pattern.CrossHatch;
     const periods = 8,
-      size = Math.max(1, Math.round(period * (isLines ? Math.SQRT2 : 1) * periods)),
+      size = Math.max(1, Math.round(period * Math.SQRT2 * periods)),
       step = size / periods;
     const canvas = document.createElement("canvas");
     canvas.width = canvas.height = size;
     const context = canvas.getContext("2d")!;
-    context.fillStyle = context.strokeStyle = cssOf(color);
+    context.strokeStyle = cssOf(color);
     context.lineWidth = weight;
     context.beginPath();
-    if (isLines) {
-      for (let x = -size - 2 * step; x <= 2 * size + 2 * step; x += step) {
-        context.moveTo(x + size, -size);
-        context.lineTo(x - 2 * size, 2 * size);
-        if (pattern !== Pattern.CrossHatch) continue;
-        context.moveTo(x - size, -size);
-        context.lineTo(x + 2 * size, 2 * size);
-      }
-      context.stroke();
-    } else {
-      for (let row = 0; row < periods; row++) {
-        for (let column = -1; column <= periods; column++) {
-          const x = (column + 0.5 + (pattern === Pattern.DotsShifted && row % 2 === 1 ? 0.5 : 0)) * step,
-            y = (row + 0.5) * step;
-          if (pattern === Pattern.Crosses) {
-            const arm = step / 4;
-            context.moveTo(x - arm, y - arm);
-            context.lineTo(x + arm, y + arm);
-            context.moveTo(x - arm, y + arm);
-            context.lineTo(x + arm, y - arm);
-          } else {
-            context.moveTo(x + weight, y);
-            context.arc(x, y, weight, 0, 2 * Math.PI);
-          }
-        }
-      }
-      if (pattern === Pattern.Crosses) context.stroke();
-      else context.fill();
+    for (let x = -size - 2 * step; x <= 2 * size + 2 * step; x += step) {
+      context.moveTo(x + size, -size);
+      context.lineTo(x - 2 * size, 2 * size);
+      if (pattern !== Pattern.CrossHatch) continue;
+      context.moveTo(x - size, -size);
+      context.lineTo(x + 2 * size, 2 * size);
     }
+    context.stroke();
     const made = this.context.createPattern(canvas, "repeat")!;
     if (this.tiles.size >= 64) this.tiles.clear();
     this.tiles.set(key, made);
