@@ -27,6 +27,18 @@ uint16_t model_shard_at(const Model *model, HostId host, uint64_t seq)
     return SHARD_NONE;
 }
 
+void model_shards_at(const Model *model, uint64_t from, uint64_t seq, uint16_t shards[HOSTS_MAX])
+{
+    const History *history = &model->cache->history;
+    const Marks *marks = &history->marks[MARK_CARRIES];
+    for (uint32_t host = 0; from == 0 && host < HOSTS_MAX; host++) shards[host] = SHARD_NONE;
+    for (uint32_t i = from > 0 ? array_until(marks, from) : 0, end = array_until(marks, seq);
+         i < end; i++) {
+        HostId host = history->nodes.items[marks->items[i].other].host;
+        if (host != HOST_NONE) shards[host] = (uint16_t)marks->items[i].value;
+    }
+}
+
 static void list_shards(Model *model)
 {
     const Marks *marks = &model->cache->history.marks[MARK_FOUNDED];

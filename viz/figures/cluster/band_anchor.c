@@ -43,15 +43,19 @@ static void rewind_roles(Bands *self)
 {
     const Model *model = self->model;
     NodeId primaries[HOSTS_MAX];
+    uint16_t shards[HOSTS_MAX];
+    uint64_t read = 0; /* the record at which the hosts had `shards` */
     Records roles = figure_records(self->input, TRACE_ROLE_CHANGED, self->anchor.seq);
     model_primaries_at(model, self->anchor.seq, primaries);
     for (TraceRecord record; records_take_first(&roles, &record);) {
         Member *member = bands_member(self, record.host);
         const Member *primary = bands_member(self, figure_host_of(model, primaries[record.host]));
         if (!member) continue;
+        model_shards_at(model, read, record.seq, shards);
+        read = record.seq;
         /* A primary that a migration has drained joins another shard, as an ordinary replica. */
         if (!primary && record.u.ROLE_CHANGED.reason == ROLE_LOST_SLOTS &&
-            model_shard_at(model, record.host, record.seq) != member->look.shard)
+            shards[record.host] != member->look.shard)
             continue;
         member->was_replica = primaries[record.host] != NODE_NONE;
         if (primary && record.u.ROLE_CHANGED.reason == ROLE_MIGRATION)

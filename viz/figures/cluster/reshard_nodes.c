@@ -61,13 +61,12 @@ static void find_heads(const Reshard *self, HostId *heads)
 static void find_columns(const Reshard *self, ShardGrid *grid)
 {
     const Model *model = self->input->model;
-    uint16_t replicas[HOSTS_MAX] = {0};
+    uint16_t replicas[HOSTS_MAX] = {0}, shards[HOSTS_MAX];
+    model_shards_at(model, 0, self->first->begin.seq, shards);
     find_heads(self, grid->heads);
     for (uint32_t host = 0; host < model->hosts.count; host++) {
         HostId head = grid->heads[host];
-        if (head == host)
-            grid->order[grid->count++] =
-                (uint32_t)model_shard_at(model, head, self->first->begin.seq) * HOSTS_MAX + host;
+        if (head == host) grid->order[grid->count++] = (uint32_t)shards[head] * HOSTS_MAX + host;
         else if (head != HOST_NONE) grid->ranks[host] = ++replicas[head];
         if (grid->ranks[host] > grid->replicas) grid->replicas = grid->ranks[host];
     }

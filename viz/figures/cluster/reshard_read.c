@@ -125,6 +125,8 @@ static void read_owners(Reshard *self)
 static void read_hues(Reshard *self)
 {
     const Model *model = self->input->model;
+    uint16_t before[HOSTS_MAX];
+    model_shards_at(model, 0, self->first->begin.seq, before);
     for (uint32_t host = 0; host < model->hosts.count; host++)
         self->shards[host] = model_shard_of(model, host);
     for (uint32_t i = 0; i < self->targets.host_count; i++) {
@@ -133,8 +135,7 @@ static void read_hues(Reshard *self)
     }
     for (uint32_t i = 0; i < self->sources.host_count; i++) {
         HostId host = self->sources.hosts[i];
-        if (model->hosts.items[host].slot_count == 0)
-            self->shards[host] = model_shard_at(model, host, self->first->begin.seq);
+        if (model->hosts.items[host].slot_count == 0) self->shards[host] = before[host];
     }
     figure_color_targets(self->diagram, model, &self->progress);
 }
