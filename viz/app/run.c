@@ -505,7 +505,7 @@ static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
     screen->speed = screen->speed > 0 ? 0.9 * screen->speed + 0.1 * speed : speed;
     screen->is_slide = false;
     settle(app);
-    if (screen->step == step) run_caption_read(screen);
+    if (screen->step == step) run_caption_follow_step(screen);
     /* The picture stays one frame behind the simulation if that frame has something that must be shown slowly. */
     if ((screen->step > step && run_must_hold(app, step + 1)) || awaits_reader(app) ||
         run_slowed_span(app, before, app->time - before, wall_ms) < app->time - before)

@@ -85,7 +85,7 @@ void run_time_caption(App *app, uint32_t wall_ms)
     if (wall_ms == 0) return;
     StepCaption *caption = &run->screen.step_caption;
     caption->shown_ms += wall_ms;
-    run_caption_read(&run->screen);
+    run_caption_follow_step(&run->screen);
     /* A user who starts playback in the middle of a step does not wait for its caption. */
     if (!caption->is_playing && app->time > caption->begin.time + EPISODES_DELAY)
         caption->shown_ms = run_caption_reading_ms(&run->screen);

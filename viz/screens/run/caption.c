@@ -140,7 +140,7 @@ uint32_t run_caption_reading_ms(const RunScreen *screen)
 
 /* A step that has ended has one caption. While it is still being simulated, its second sentence may follow the
  * first, but other words replace them only after they have been read. */
-static void read_step(RunScreen *screen)
+void run_caption_follow_step(RunScreen *screen)
 {
     const Model *model = screen->source->model;
     const SlotWalk *slot = run_screen_slot(screen);
@@ -197,7 +197,7 @@ void run_caption_read(RunScreen *screen)
     const Caption *words = &screen->step_caption.words;
     Caption *caption = &screen->caption;
     if (!screen->is_loading) {
-        read_step(screen);
+        run_caption_follow_step(screen);
         episodes_caption_at(screen->episodes, &model->state, model->time, caption);
     }
     text_clear(&caption->event);

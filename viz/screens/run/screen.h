@@ -117,6 +117,8 @@ const SlotWalk *run_screen_slot(const RunScreen *screen);
 /* Returns the slot under a point of the window, in the figure's slot bar or in the slot map; -1 if there is none. */
 int run_screen_slot_at(const RunScreen *screen, Point at);
 
+/* Updates only screen->step_caption, on which the pace of playback depends. */
+void run_caption_follow_step(RunScreen *screen);
 /* Updates the texts below the figure (screen->caption and screen->note) for the moment that is shown. */
 void run_caption_read(RunScreen *screen);
 /* Returns the wall time in which the step's caption can be read. */
