@@ -1,5 +1,5 @@
 #!/bin/sh
-# The whole run screen can be read from the last row, and holds still (tests/beats/screen.c).
+# The whole run screen can be read from the last row, and holds still (tests/beats/screen.h).
 # THOROUGH=1 has 100 random runs instead of 12, the costly drills, and runs of 1,000 and 2,000 nodes.
 #   tests/e2e/view/screen.sh BUILD
 set -u
