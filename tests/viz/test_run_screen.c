@@ -87,18 +87,6 @@ static void free_play_shows_no_cause_that_has_passed(void)
     bench_close(&bench);
 }
 
-static void an_unfinished_migration_goes_beyond_its_first_slot(void)
-{
-    bench_open(&bench, "local c = cluster { primaries = 3, formed = true, keys = 20000 } "
-                       "c:reshard { slots = 2000, to = c.n3 }");
-    source_run(&app->source, 300 * SIM_MS);
-    run_read_to(app, (Moment){trace_count(app->source.trace), 300 * SIM_MS});
-    run_seek(app, 250 * SIM_MS);
-    CU_ASSERT(app->model.operation.moved > 20 && app->model.operation.moved < 1000);
-    CU_ASSERT_PTR_NULL(run_screen_slot(screen));
-    bench_close(&bench);
-}
-
 static void a_growing_count_is_left_to_the_meter(void)
 {
     bench_open(&bench, "local c = cluster { primaries = 15, replicas = 1, node_timeout = '1s', "
@@ -220,34 +208,6 @@ static void the_speed_button_says_that_the_machine_is_too_slow(void)
     bench_close(&bench);
 }
 
-static void commands_shows_the_elements_of_a_reply(void)
-{
-    bench_open_at(&bench,
-                  "local shop = cluster { primaries = 3, formed = true }:client { rate = 0 } "
-                  "shop:set('{a}1', 'tea') shop:call('MGET', '{a}1', '{a}2') wait '2s'",
-                  SIM_SEC);
-    run_show_panel(app, DOCK_COMMANDS);
-    frame(&bench);
-    CU_ASSERT(size_of("2 rows: tea, (nil)") > 0 && size_of("at all") == 0);
-    bench_close(&bench);
-}
-
-static void a_reshard_keeps_real_clients_and_after_a_crash_its_ranges(void)
-{
-    bench_open_at(&bench,
-                  "local c = cluster { primaries = 12, replicas = 1, formed = true } "
-                  "c:reshard { slots = 1300, from = c.n1, to = c.n3, background = true } "
-                  "wait '200ms' c.n3:kill() wait '2s'",
-                  150 * SIM_MS);
-    array_push(NULL, &app->index.real.programs, (RealProgram){1, "redis-py"});
-    run_seek(app, app->time);
-    frame(&bench);
-    CU_ASSERT(size_of("plan") > 0 && size_of("redis-py") > 0);
-    go(&bench, SIM_SEC);
-    CU_ASSERT_PTR_NOT_NULL(diagram_find(app_still(app), OBJECT_RANGE, N2, NULL));
-    bench_close(&bench);
-}
-
 static void only_the_buttons_fade(void)
 {
     open_free_play();
@@ -263,7 +223,6 @@ void test_run_screen_suite(void)
     CU_pSuite suite = CU_add_suite("the run screen", NULL, NULL);
     CU_ADD_TEST(suite, a_caption_stays_until_it_can_be_read);
     CU_ADD_TEST(suite, free_play_shows_no_cause_that_has_passed);
-    CU_ADD_TEST(suite, an_unfinished_migration_goes_beyond_its_first_slot);
     CU_ADD_TEST(suite, a_growing_count_is_left_to_the_meter);
     CU_ADD_TEST(suite, a_refusal_is_as_large_as_the_caption);
     CU_ADD_TEST(suite, an_action_stands_on_its_object);
@@ -271,7 +230,5 @@ void test_run_screen_suite(void)
     CU_ADD_TEST(suite, the_label_of_a_zone_chooses_it);
     CU_ADD_TEST(suite, every_shape_of_window_is_filled);
     CU_ADD_TEST(suite, the_speed_button_says_that_the_machine_is_too_slow);
-    CU_ADD_TEST(suite, commands_shows_the_elements_of_a_reply);
-    CU_ADD_TEST(suite, a_reshard_keeps_real_clients_and_after_a_crash_its_ranges);
     CU_ADD_TEST(suite, only_the_buttons_fade);
 }

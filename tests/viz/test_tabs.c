@@ -484,6 +484,19 @@ static void the_past_of_a_served_run_is_not_changed(void)
     bench_close(&bench);
 }
 
+static void commands_shows_the_elements_of_a_reply(void)
+{
+    Bench bench;
+    bench_open_at(&bench,
+                  "local shop = cluster { primaries = 3, formed = true }:client { rate = 0 } "
+                  "shop:set('{a}1', 'tea') shop:call('MGET', '{a}1', '{a}2') wait '2s'",
+                  SIM_SEC);
+    run_show_panel(&bench.app, DOCK_COMMANDS);
+    frame(&bench);
+    CU_ASSERT(shows(&bench, "2 rows: tea, (nil)") && !shows(&bench, "at all"));
+    bench_close(&bench);
+}
+
 void test_tabs_suite(void)
 {
     CU_pSuite suite = CU_add_suite("tabs", NULL, NULL);
@@ -503,5 +516,6 @@ void test_tabs_suite(void)
     CU_ADD_TEST(suite, a_dropped_vote_loses_the_election);
     CU_ADD_TEST(suite, a_delayed_vote_arrives_so_much_later);
     CU_ADD_TEST(suite, any_message_can_be_dropped);
+    CU_ADD_TEST(suite, commands_shows_the_elements_of_a_reply);
     CU_ADD_TEST(suite, the_past_of_a_served_run_is_not_changed);
 }

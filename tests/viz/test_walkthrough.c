@@ -188,6 +188,34 @@ static void a_migration_has_four_steps_and_a_click_follows_a_slot(void)
     bench_close(&bench);
 }
 
+static void an_unfinished_migration_goes_beyond_its_first_slot(void)
+{
+    bench_open(&bench, "local c = cluster { primaries = 3, formed = true, keys = 20000 } "
+                       "c:reshard { slots = 2000, to = c.n3 }");
+    source_run(&app->source, 300 * SIM_MS);
+    run_read_to(app, (Moment){trace_count(app->source.trace), 300 * SIM_MS});
+    run_seek(app, 250 * SIM_MS);
+    CU_ASSERT(app->model.operation.moved > 20 && app->model.operation.moved < 1000);
+    CU_ASSERT_PTR_NULL(run_screen_slot(screen));
+    bench_close(&bench);
+}
+
+static void a_reshard_keeps_real_clients_and_after_a_crash_its_ranges(void)
+{
+    bench_open_at(&bench,
+                  "local c = cluster { primaries = 12, replicas = 1, formed = true } "
+                  "c:reshard { slots = 1300, from = c.n1, to = c.n3, background = true } "
+                  "wait '200ms' c.n3:kill() wait '2s'",
+                  150 * SIM_MS);
+    array_push(NULL, &app->index.real.programs, (RealProgram){1, "redis-py"});
+    run_seek(app, app->time);
+    frame(&bench);
+    CU_ASSERT(draw_text_at(&app->list, "plan").x > 0 && draw_text_at(&app->list, "redis-py").x > 0);
+    go(&bench, SIM_SEC);
+    CU_ASSERT_PTR_NOT_NULL(diagram_find(app_still(app), OBJECT_RANGE, 1, NULL));
+    bench_close(&bench);
+}
+
 static void a_large_cluster_zooms(void)
 {
     open_run("cluster { primaries = 100, replicas = 1, formed = true } wait '10ms'");
@@ -696,6 +724,8 @@ void test_walkthrough_suite(void)
     CU_add_test(suite, "a stored trace", a_stored_trace_is_replayed_for_a_crash);
     CU_ADD_TEST(suite, a_question_waits_and_hides_later_steps);
     CU_ADD_TEST(suite, a_migration_has_four_steps_and_a_click_follows_a_slot);
+    CU_ADD_TEST(suite, an_unfinished_migration_goes_beyond_its_first_slot);
+    CU_ADD_TEST(suite, a_reshard_keeps_real_clients_and_after_a_crash_its_ranges);
     CU_ADD_TEST(suite, a_large_cluster_zooms);
     CU_ADD_TEST(suite, a_mass_crash_is_sliced_without_changing_the_run);
     CU_ADD_TEST(suite, keyframes_are_sliced_without_changing_the_run);
