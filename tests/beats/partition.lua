@@ -23,3 +23,5 @@ beat "The network heals, and the write for Mrs Okafor is lost."
   partition:heal()
   wait "10s"
   expect(ward:get(key) == "Lindqvist", "the majority wins")
+figure { "gossip", c, show = "reports", observer = c.n1, hide = "truth" }
+beat "The reports alone do not show what is true."

@@ -1,6 +1,8 @@
 /* election.c -- the sentences that describe the election figure, with their predicates; see sentence.h. */
 #include "tests/beats/description/relations.h"
 
+#include "viz/ui/rect.h"
+
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -220,6 +222,35 @@ static bool quorums_overlap(const Sentence *sentence)
     return is_quorum(sentence) && is_cluster_size(sentence, sentence->numbers[1]);
 }
 
+static bool is_in_frame(const Sentence *sentence, HostId host, const char *name)
+{
+    const DiagramObject *frame = diagram_find(sentence->still, OBJECT_SHAPE, HOST_NONE, name);
+    const DiagramObject *node = diagram_find(sentence->still, OBJECT_NODE, host, NULL);
+    return frame && node && rect_contains(frame->bounds, rect_center(node->bounds));
+}
+
+/* Each frame must hold a quorum of the drawn voters, and the voter must stand in the stated frames only. */
+static bool is_in_quorums(const Sentence *sentence, HostId voter, HostId none)
+{
+    static const char *const frames[] = {"solid frame", "dashed frame"};
+    for (uint32_t i = 0; i < ARRAY_LENGTH(frames); i++) {
+        uint32_t drawn = 0, framed = 0;
+        for (HostId host = 0; host < sentence->state->hosts.count; host++) {
+            drawn += diagram_find(sentence->still, OBJECT_NODE, host, NULL) != NULL;
+            framed += is_in_frame(sentence, host, frames[i]);
+        }
+        bool is_stated = sentence->choices[1] == i || sentence->choices[1] == ARRAY_LENGTH(frames);
+        if (framed != drawn / 2 + 1 || is_in_frame(sentence, voter, frames[i]) != is_stated)
+            return false;
+    }
+    return pair_holds(sentence, voter, none);
+}
+
+static bool are_in_quorums(const Sentence *sentence)
+{
+    return relations_each_pair(sentence, is_in_quorums);
+}
+
 static bool counts_copies(const Sentence *sentence)
 {
     uint32_t count = 0;
@@ -423,7 +454,8 @@ const SentencePattern election_sentences[] = {
      "again).",
      holds, HAS_WAITED},
     {"@ may vote again.", holds, MAY_VOTE},
-    {"@ (is|are) in (the first quorum only|the second quorum only|both quorums).", holds, IS_VOTER},
+    {"@ (is|are) in (the first quorum only|the second quorum only|both quorums).", are_in_quorums,
+     IS_VOTER},
     {"@ (has|have) stored * = *(, but that copy is lost|).", holds, HAS_STORED},
     {"@ reaches @.", holds, REACHES},
     {"@ reaches # of # primaries, *.", counts_reached, 0},

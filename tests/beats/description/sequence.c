@@ -351,6 +351,39 @@ static bool is_hidden(const Sentence *sentence)
     return figure_node_option(&options, "unknown") == reading_host(sentence, 0);
 }
 
+static bool is_cut_at(const Sentence *sentence, HostId from, HostId to, uint64_t seq)
+{
+    const FaultList *faults = &sentence->checker->index->facts->faults;
+    for (uint32_t i = 0; i < faults->all.count; i++) {
+        const NetRuleState *rule = faults->all.items[i].rule;
+        if (rule && rule_cuts(rule) && fault_is_active(&faults->all.items[i], seq) &&
+            ((bitset_has(rule->from, from) && bitset_has(rule->to, to)) ||
+             (!rule->oneway && bitset_has(rule->from, to) && bitset_has(rule->to, from))))
+            return true;
+    }
+    return false;
+}
+
+/* A request had an open path to the node, and the path back was cut while the client still waited for the reply. */
+static bool loses_reply(const Sentence *sentence)
+{
+    HostId node = reading_host(sentence, 0), client = reading_host(sentence, 1);
+    for (TraceRecord sent = {0};
+         find(sentence, TRACE_REQUEST_SENT, client, node, ANY_NUMBER, &sent);) {
+        uint64_t until = sentence->state->seq;
+        for (TraceRecord ended = {0};
+             find(sentence, TRACE_REQUEST_ENDED, client, node, ANY_NUMBER, &ended) &&
+             ended.seq > sent.seq;) {
+            if (ended.u.REQUEST_ENDED.call == sent.u.REQUEST_SENT.call) until = ended.seq;
+        }
+        if (is_cut_at(sentence, client, node, sent.seq)) continue;
+        for (uint64_t seq = sent.seq; seq <= until; seq++) {
+            if (is_cut_at(sentence, node, client, seq)) return true;
+        }
+    }
+    return false;
+}
+
 const SentencePattern sequence_sentences[] = {
     {"A timeline shows the events in order.", sentence_is_of_kind, FIGURE_SEQUENCE},
     {"What happens at @ is hidden.", is_hidden, 0},
@@ -358,7 +391,8 @@ const SentencePattern sequence_sentences[] = {
     {"@ replies \"*\" to @*.", holds, REPLIES},
     {"@ sends (a copy of the write|a full copy|copies of its writes) to @*.", holds, SENDS_COPY},
     {"@ sends a confirmation to @*.", holds, SENDS_CONFIRMATION},
-    {"@ (sends a|gives a hidden) reply to @*.", holds, GETS_REPLY},
+    {"@ sends a reply to @, but a network cut stops it.", loses_reply, 0},
+    {"@ gives a hidden reply to @*.", holds, GETS_REPLY},
     {"@ has no reply from @*.", holds, GETS_NO_REPLY},
     {"@ refuses the connection of @*.", holds, IS_REFUSED},
     {"@ still waits for @*.", holds, WAITS},
