@@ -135,7 +135,7 @@ static bool is_similar(const Injection *a, const Injection *b)
     const NetRuleState *rule = a->fault->rule;
     if (rule && rule->port == PORT_ANY && rule_cuts(rule)) return a == b;
     return a->time == b->time && a->fault->reason == b->fault->reason &&
-           words_of(a->fault).one == words_of(b->fault).one;
+           strcmp(words_of(a->fault).one, words_of(b->fault).one) == 0;
 }
 
 /* Names the faults that are similar to `first`, as in "crash of n1 and n2", and marks them as named. */

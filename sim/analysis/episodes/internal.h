@@ -79,8 +79,7 @@ typedef struct Harm {
     Sentence share; /* the sentence on those slots; SENTENCE_NONE if all are served */
     HostBits hosts; /* those clients, unless they are all; or the subject of SENTENCE_NO_WRITES */
     bool is_felt;   /* a client has had a failed or overdue request, and has not recovered */
-    bool
-        stops_importer; /* the slot of RECORDED_IMPORT_BLOCKED makes its importer refuse all requests */
+    bool stops_importer; /* see obstacle_stops_importer */
     RecordedCause obstacle, risk;
     Blame blame;
 } Harm;
@@ -119,8 +118,8 @@ typedef struct HostTrack {
     uint64_t call_seq;
     SimTime risk_at; /* since when writes that it has acknowledged are at risk */
     bool has_risk;
-    RunEvent
-        discard; /* the writes that its last full synchronization has erased; `number` is 0 if none */
+    /* The writes that its last full synchronization has erased; `number` is 0 if there were none. */
+    RunEvent discard;
     /* The remaining fields are only for a client. */
     ClientMap map;
     /* is_affected: a request failed or was overdue, and no recovery has followed. rests: the workload is idle. */
