@@ -125,6 +125,20 @@ static bool owns_beyond_partition(const Sentence *sentence)
     return false;
 }
 
+/* A run can have several clusters. A running node is in another one if it knows none of the drawn nodes. */
+static bool is_in_other_cluster(const Sentence *sentence, HostId host)
+{
+    const TraceState *state = sentence->state;
+    bool has_drawn_node = false;
+    for (HostId drawn = 0; drawn < state->hosts.count; drawn++) {
+        NodeId node = state->hosts.items[drawn].node;
+        if (!diagram_find(sentence->still, OBJECT_NODE, drawn, NULL)) continue;
+        if (node != NODE_NONE && state_belief(state, host, node)->known) return false;
+        has_drawn_node = true;
+    }
+    return has_drawn_node;
+}
+
 static bool is_unclaimed(const Sentence *sentence, HostId unused, const char *item)
 {
     Sentence range = {.state = sentence->state};
@@ -132,8 +146,9 @@ static bool is_unclaimed(const Sentence *sentence, HostId unused, const char *it
     if (!match_range(&range, item)) return false;
     for (uint32_t i = 0; i < sentence->state->hosts.count; i++) {
         const Belief *own = belief_of_itself(sentence->state, (HostId)i);
-        if (own && bitset_next(bitpool_words(sentence->state->slots, own->slots), SLOT_COUNT,
-                               (uint32_t)range.numbers[0]) <= (uint32_t)range.numbers[1])
+        if (own && !is_in_other_cluster(sentence, (HostId)i) &&
+            bitset_next(bitpool_words(sentence->state->slots, own->slots), SLOT_COUNT,
+                        (uint32_t)range.numbers[0]) <= (uint32_t)range.numbers[1])
             return false;
     }
     return true;
