@@ -132,10 +132,15 @@ static void add_subjects(Captioning *self, const Clause *values)
         hosts_add_all(&self->out->named, values->other.words);
 }
 
+typedef struct VerbStyle {
+    uint32_t names_max;
+    bool omits_directive; /* of VERB_COVERAGE */
+} VerbStyle;
+
 /* Replaces the first sentence by a clause for each kind of event in the list. Those with the same subject are joined by
  * ", then". */
 static void write_verbs(Captioning *self, const VerbList *list, IndexRange events, Moment at,
-                        uint32_t names_max)
+                        VerbStyle style)
 {
     const Episodes *episodes = self->episodes;
     Text *out = &self->out->event;
@@ -144,14 +149,14 @@ static void write_verbs(Captioning *self, const VerbList *list, IndexRange event
     self->verbs = 0;
     self->out->named = previous;
     for (uint32_t i = 0; i < list->count; i++) {
-        EventClause clause = {.values.names_max = names_max};
+        EventClause clause = {.values.names_max = style.names_max};
         const Clause *values = &clause.values;
         clause_of(episodes, list->items[i], events, at, &clause);
         clause.values.omits_counts = self->omits_counts;
         add_subjects(self, values);
         self->verbs |= VERB_BIT(list->items[i]);
         const char *text = list->count == 1 ? clause.full : clause.brief;
-        if (list->items[i] == VERB_COVERAGE && self->out->has_picture)
+        if (list->items[i] == VERB_COVERAGE && style.omits_directive)
             text = template_text(SENTENCE_COVERAGE_PLAIN);
         bool has_subject = strncmp(text, SUBJECT, strlen(SUBJECT)) == 0;
         /* An empty restart is recorded only once the node has loaded, so it can precede an earlier record. */
@@ -237,8 +242,15 @@ void event_text(Captioning *self, Moment until)
     while (list.count > CAPTION_VERBS_MAX) drop_lightest(&list, UINT32_MAX);
     /* In a large cluster, a list of names grows as quickly as a count. */
     bool omits_names = self->omits_counts && episodes->hosts.count > FEW_HOSTS;
-    write_verbs(self, &list, events, until, omits_names ? 1 : CLAUSE_NAMES_MAX);
-    if (template_length(out) <= LINE_LENGTH) return;
-    do write_verbs(self, &list, events, until, 2);
-    while (template_length(out) > LINE_LENGTH && list.count > 2 && drop_lightest(&list, ESSENTIAL));
+    VerbStyle style = {.names_max = omits_names ? 1 : CLAUSE_NAMES_MAX};
+    write_verbs(self, &list, events, until, style);
+    if (template_length(out) > LINE_LENGTH) {
+        style.names_max = 2;
+        do write_verbs(self, &list, events, until, style);
+        while (template_length(out) > LINE_LENGTH && list.count > 2 &&
+               drop_lightest(&list, ESSENTIAL));
+    }
+    /* This comes last, so that a picture has the same names and events as the story. */
+    style.omits_directive = self->out->has_picture && self->verbs & VERB_BIT(VERB_COVERAGE);
+    if (style.omits_directive) write_verbs(self, &list, events, until, style);
 }
