@@ -101,7 +101,8 @@ class Warnings(unittest.TestCase):
         """Some show an operation that fails. Without THOROUGH, only the source and the start are checked."""
         for path in sorted(ROOT.glob("scenarios/**/*.lua")):
             solved = ["--set", "solve=true"] if path.name == "night.lua" else []  # an exam fails until somebody repairs the cluster
-            result = run(path, *solved, *([] if os.environ.get("THOROUGH") else ["--until", "1us"]))
+            needs_program = path.parent.name == "assignment"  # tests/e2e/assignment plays it with one
+            result = run(path, *solved, *([] if os.environ.get("THOROUGH") and not needs_program else ["--until", "1us"]))
             self.assertNotEqual(result.returncode, 2, result.stderr)
             self.assertNotRegex(result.stderr, r"warning: (?!\w+( of \w+)? failed)")
 

@@ -52,7 +52,8 @@ echo 'cluster { primaries = 13, formed = true, node_timeout = "1s" }' >bare.lua
 fits 1 drill bare.lua --faults nodes --seeds 1
 holds "the drill has no inferred failures" grep -q ' inferred$' out
 holds "the drill does not list its weak places" grep -q '^  weak places: 1, 2' out
-wholly_fits 0 fork crash --at 6s --do 'c.n2:kill()'
+# It prints a command with the scenario's path, which for a shipped one depends on the folder of the sources.
+wholly_fits 0 fork my.lua --at 6s --do 'c.n2:kill()'
 echo 'local c = cluster { replicas = 1, node_timeout = "500ms", formed = true } c.n1:kill() wait "3s"' >quick.lua
 wholly_fits 0 fork quick.lua --at 0s --rule best-replica-at-once=on --rule rank-delay=off --by-rule
 fits 0 odds quick.lua --when 'failover > 1.5s' --runs 10
