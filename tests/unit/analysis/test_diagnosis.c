@@ -74,6 +74,7 @@ static void check_sentence(const Text *text)
     for (uint32_t i = 0; i < text->size; i++) shown += !strchr("*`", text->chars[i]);
     if (getenv("DIAGNOSIS_SHOW") || shown > SENTENCE_MAX) printf("    %s\n", text_chars(text));
     CU_ASSERT(shown > 0 && shown <= SENTENCE_MAX && text->chars[text->size - 1] != ' ');
+    CU_ASSERT_PTR_NULL(strchr(text_chars(text), '{')); /* a placeholder that was not filled in */
 }
 
 static void check(const State *state, Profile profile, const char *source,

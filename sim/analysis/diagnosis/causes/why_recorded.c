@@ -12,7 +12,8 @@ static void set_texts(Cause *cause, const TraceState *state, bool replaces)
     if (!addition && !replaces) return;
     text_clear(&cause->text);
     text_append(&cause->text, "%s", text_chars(&cause->brief));
-    if (addition && *addition) text_append(&cause->text, " %s", addition);
+    if (addition && *addition)
+        recorded_append_template(&cause->recorded, addition, state, &cause->text);
 }
 
 static void set_hosts(Cause *cause, uint32_t host_count)

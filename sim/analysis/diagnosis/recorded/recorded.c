@@ -101,7 +101,8 @@ RecordedCause recorded_find(const CauseQuery *query, CauseQuestion question)
 }
 
 /* Hosts are counted as "primaries" or "replicas" by their own tables, and as "nodes" if one of them has no process. */
-void recorded_append(const RecordedCause *cause, const TraceState *state, Text *out)
+void recorded_append_template(const RecordedCause *cause, const char *text, const TraceState *state,
+                              Text *out)
 {
     uint8_t roles[HOSTS_MAX];
     for (uint32_t i = 0; i < state->hosts.count; i++) {
@@ -110,5 +111,10 @@ void recorded_append(const RecordedCause *cause, const TraceState *state, Text *
         if (own->flags & FLAG_REPLICA) roles[i] = HOST_REPLICA;
         if (state->hosts.items[i].status == PROCESS_NEVER) roles[i] = HOST_IDLE;
     }
-    clause_append(&cause->data, recorded_row(cause->form)->brief, state, roles, out);
+    clause_append(&cause->data, text, state, roles, out);
+}
+
+void recorded_append(const RecordedCause *cause, const TraceState *state, Text *out)
+{
+    recorded_append_template(cause, recorded_row(cause->form)->brief, state, out);
 }

@@ -17,6 +17,9 @@ typedef struct FormRow {
 } FormRow;
 
 const FormRow *recorded_row(CauseForm form);
+/* Appends a sentence of the cause's row, with its placeholders filled in. */
+void recorded_append_template(const RecordedCause *cause, const char *text, const TraceState *state,
+                              Text *out);
 
 /* Makes this cause the answer if its form precedes that of *best. If both say the same of different hosts, adds its
  * hosts to *best. */
