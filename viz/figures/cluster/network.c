@@ -283,6 +283,7 @@ void cluster_draw_backgrounds(const Cluster *self)
 /* Beside the terminal, a cut link is drawn this far above the replicas, to clear the labels below the primaries. */
 #define LOW_CUT       14.0F
 #define BRICKS_HEIGHT 36.0F
+#define THIN_WALL     10.0F
 
 static void draw_bricks(const Cluster *self, Point at, Point size)
 {
@@ -328,26 +329,35 @@ static LinkLine line_between(const Cluster *self, const NodeBox *from, const Nod
     return line;
 }
 
-/* Moves the line between two nodes of the first row below their notes, as far as the second row allows. */
-static void avoid_notes(const Cluster *self, const NodeBox *from, const NodeBox *to, LinkLine *line)
+/* Moves the line between two nodes of the first row below their notes, as far as the second row allows. Returns
+ * false if it still runs through them. */
+static bool avoid_notes(const Cluster *self, const NodeBox *from, const NodeBox *to, LinkLine *line)
 {
     const Rows *rows = &cluster_side(self, from)->rows;
     float notes[] = {node_notes_height(self, from), node_notes_height(self, to)};
     if (self->row_count < 2 || rows->height[1] <= 0 || from->row > 0 || to->row > 0 ||
         notes[0] + notes[1] <= 0)
-        return;
+        return true;
     float below = rows->y[0] + rows->height[0] + fmaxf(notes[0], notes[1]);
     float y = fmaxf(line->symbol.y, fminf(below + BRICKS_HEIGHT / 2 + 6, rows->y[1] - LOW_CUT));
     line->symbol.y = line->points[1].y = line->points[2].y = y;
     for (size_t i = 0; i < 2; i++)
         line->points[3 * i].y = fminf(line->points[3 * i].y + notes[i], y);
+    return y >= below;
 }
 
 /* Draws a cut link as a dashed line, with an arrowhead if only that direction is cut. */
 static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to, uint32_t number)
 {
     LinkLine line = line_between(self, from, to, number);
-    avoid_notes(self, from, to, &line);
+    float left = fminf(rect_right(from->rect), rect_right(to->rect)),
+          gap = fmaxf(from->rect.x, to->rect.x) - left;
+    /* Without room for the line, neighbours get a thin wall between them. */
+    if (!avoid_notes(self, from, to, &line) && gap > THIN_WALL && gap < from->rect.w) {
+        draw_bricks(self, (Point){left + gap / 2, rect_center(from->rect).y},
+                    (Point){THIN_WALL, BRICKS_HEIGHT});
+        return;
+    }
     ArrowStyle style = {.color = self->diagram->colors.text3,
                         .width = 2.5f,
                         .is_dashed = true,
