@@ -120,14 +120,22 @@ static bool is_flagged(const TraceState *state, HostId host, uint16_t flag)
     return false;
 }
 
+/* A node that is down and has been replaced has no table of its own, so the others' entries about it count. */
+static bool is_epoch(const TraceState *state, HostId host, uint64_t epoch)
+{
+    const Belief *entry = entry_of(state, host);
+    for (uint32_t i = 0; !entry->known && i < state->hosts.count; i++)
+        entry = state_belief(state, (HostId)i, state->hosts.items[host].node);
+    return entry->epoch == epoch;
+}
+
 static bool note_holds(const Sentence *sentence, HostId host, const char *text)
 {
     const TraceState *state = sentence->state;
     const HostState *process = &state->hosts.items[host];
     Sentence note = {.state = state};
     const double *number = note.numbers;
-    if (sentence_match(&note, "epoch #", text))
-        return entry_of(state, host)->epoch == (uint64_t)*number;
+    if (sentence_match(&note, "epoch #", text)) return is_epoch(state, host, (uint64_t)*number);
     if (sentence_match(&note, "# slot(s|)", text))
         return bitpool_members(state->slots, entry_of(state, host)->slots) == (uint32_t)*number;
     if (sentence_match(&note, "two owners(|, epoch )*", text)) return has_rival(state, host);
