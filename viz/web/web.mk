@@ -73,7 +73,8 @@ $(WEB)/player.js: $(WEB)/module.js $(PLAYER_SRC) $(WEB)/fonts.css $(NOTICES)
 	$(Q)mkdir -p $(WEB)/player && rm -f $(WEB)/player/*.ts && cp -p $(PLAYER_SRC) $(PLAYER)/.npmrc $(WEB)/player/
 	$(Q)cd $(WEB)/player && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --silent --no-audit --no-fund; } && SMALLEST=$(SMALLEST) node build.mjs .. $(addprefix ../../../,$(NOTICES))
 
-$(WEB_PLAYER): $(WEB)/player.js $(wildcard docs docs/* docs/*/* docs/*/*/*.md scenarios/* scenarios/assignment/*)
+# Without its "/.", the folder docs would be the target of that name, which rewrites the manual.
+$(WEB_PLAYER): $(WEB)/player.js $(wildcard docs/. docs/* docs/*/* docs/*/*/*.md scenarios/* scenarios/assignment/*)
 	@echo "render $@"
 	$(Q)rm -rf $(@D) && node $(WEB)/player/site.mjs $(@D)
 
