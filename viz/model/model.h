@@ -282,9 +282,8 @@ typedef struct Opinion {
 } Opinion;
 Opinion model_opinion(const Model *model, HostId host);
 
-/* Returns the shard that a primary had at the earlier record `seq`, or SHARD_NONE. */
-uint16_t model_shard_at(const Model *model, HostId host, uint64_t seq);
-/* The same for all hosts. It advances `shards` from record `from` to `seq`; with `from` 0, it initialises them. */
+/* Writes the shard that each host had as a primary at the earlier record `seq`, or SHARD_NONE. `shards` holds the
+ * result for the record `from`, unless that is 0. */
 void model_shards_at(const Model *model, uint64_t from, uint64_t seq, uint16_t shards[HOSTS_MAX]);
 /* Returns the current state of the last atomic transfer in `migration` that includes `slot` (SLOT_COUNT: any slot). */
 AtomicModel model_atomic_move(const Model *model, const SlotMigration *migration, uint32_t slot);

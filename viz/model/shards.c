@@ -16,17 +16,6 @@ static uint16_t *carried(const Model *model)
     return shard_of;
 }
 
-uint16_t model_shard_at(const Model *model, HostId host, uint64_t seq)
-{
-    const History *history = &model->cache->history;
-    const Marks *marks = &history->marks[MARK_CARRIES];
-    for (uint32_t i = array_until(marks, seq); i-- > 0;) {
-        if (history->nodes.items[marks->items[i].other].host == host)
-            return (uint16_t)marks->items[i].value;
-    }
-    return SHARD_NONE;
-}
-
 void model_shards_at(const Model *model, uint64_t from, uint64_t seq, uint16_t shards[HOSTS_MAX])
 {
     const History *history = &model->cache->history;

@@ -63,7 +63,9 @@ TerminalBadge terminal_primary_badge(const TerminalModel *terminal, const Termin
                                      HostId host)
 {
     if (host >= terminal->model->hosts.count) return NO_BADGE;
-    return (TerminalBadge){host, model_shard_at(terminal->model, host, block->seq), false};
+    uint16_t shards[HOSTS_MAX];
+    model_shards_at(terminal->model, 0, block->seq, shards);
+    return (TerminalBadge){host, shards[host], false};
 }
 
 void terminal_add_badge(const TerminalModel *terminal, TerminalBadge badge, StyledText *text)
