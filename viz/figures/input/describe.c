@@ -19,12 +19,9 @@ static void state_node(Diagram *diagram, Topic topic, const DiagramObject *node,
 
 static void state_role(Diagram *diagram, const Model *model, const DiagramObject *node)
 {
-    NodeId followed = model->hosts.items[node->host].primary;
-    HostId primary = figure_host_of(model, followed);
+    HostId primary = figure_current_host_of(model, model->hosts.items[node->host].primary);
     Topic topic = diagram->description.has_roles_last ? TOPIC_BACKGROUND : TOPIC_NODES;
-    /* A host that has restarted with a new node ID is not that primary. */
-    bool has_primary = primary != HOST_NONE && model->state.hosts.items[primary].node == followed &&
-                       diagram_find(diagram, OBJECT_NODE, primary, NULL);
+    bool has_primary = primary != HOST_NONE && diagram_find(diagram, OBJECT_NODE, primary, NULL);
     if (node->state == NODE_REPLICATES && has_primary)
         state_node(diagram, topic, node, "is a replica of", "are replicas of",
                    describe_host(model, primary));

@@ -271,6 +271,12 @@ HostId figure_host_of(const Model *model, NodeId node)
     return host < state->hosts.count ? host : HOST_NONE;
 }
 
+HostId figure_current_host_of(const Model *model, NodeId node)
+{
+    HostId host = figure_host_of(model, node);
+    return host != HOST_NONE && model->state.hosts.items[host].node == node ? host : HOST_NONE;
+}
+
 bool figure_is_voter(const Model *model, HostId host)
 {
     return host < model->hosts.count && model->hosts.items[host].is_primary &&

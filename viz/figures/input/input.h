@@ -106,7 +106,9 @@ Records figure_records(const FigureInput *input, int type, uint64_t after);
 /* Whether a record may be drawn: false for those that a lesson hides with backstage(). */
 bool figure_shows_record(const FigureInput *input, uint64_t seq);
 HostId figure_host_of(const Model *model, NodeId node); /* HOST_NONE if there is no such node */
-bool figure_is_voter(const Model *model, HostId host);  /* a primary with slots */
+/* The same, but also HOST_NONE if the host has restarted with another node ID. */
+HostId figure_current_host_of(const Model *model, NodeId node);
+bool figure_is_voter(const Model *model, HostId host); /* a primary with slots */
 NodeLook figure_node_look(const Model *model, HostId host);
 /* Sets *look to that of the node with this name. Returns false if there is none. */
 bool figure_find_node(const Model *model, TraceText name, NodeLook *look);

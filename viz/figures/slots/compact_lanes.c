@@ -228,7 +228,8 @@ static void draw_replicas(Diagram *diagram, const LaneLayout *layout)
     for (uint32_t i = 0; i < model->hosts.count; i++) {
         const HostState *process = &model->state.hosts.items[i];
         if (!state_runs_node(process)) continue;
-        HostId primary = figure_host_of(model, state_own_entry(&model->state, (HostId)i)->primary);
+        HostId primary =
+            figure_current_host_of(model, state_own_entry(&model->state, (HostId)i)->primary);
         NodeLook look = figure_node_look(model, (HostId)i);
         if (primary == HOST_NONE || bitset_has(owners, primary) ||
             lane_of(layout, primary) >= layout->owners.count ||
