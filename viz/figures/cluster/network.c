@@ -352,8 +352,10 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
     LinkLine line = line_between(self, from, to, number);
     float left = fminf(rect_right(from->rect), rect_right(to->rect)),
           gap = fmaxf(from->rect.x, to->rect.x) - left;
-    /* Without room for the line, neighbours get a thin wall between them. */
-    if (!avoid_notes(self, from, to, &line) && gap > THIN_WALL && gap < from->rect.w) {
+    bool is_one_way = state_reachable(&self->model->state, to->look.host, from->look.host);
+    /* Without room for the line, neighbours get a thin wall between them. A wall cannot show a direction. */
+    if (!avoid_notes(self, from, to, &line) && !is_one_way && gap > THIN_WALL &&
+        gap < from->rect.w) {
         draw_bricks(self, (Point){left + gap / 2, rect_center(from->rect).y},
                     (Point){THIN_WALL, BRICKS_HEIGHT});
         return;
@@ -361,8 +363,7 @@ static void draw_cut(const Cluster *self, const NodeBox *from, const NodeBox *to
     ArrowStyle style = {.color = self->diagram->colors.text3,
                         .width = 2.5f,
                         .is_dashed = true,
-                        .has_no_head =
-                            !state_reachable(&self->model->state, to->look.host, from->look.host)};
+                        .has_no_head = !is_one_way};
     diagram_arrow(self->diagram, 0, line.points, 4, style);
     draw_bricks(self, line.symbol, line.is_low ? (Point){48, 20} : (Point){24, BRICKS_HEIGHT});
 }
