@@ -37,7 +37,7 @@ typedef struct OutputLines {
 static Slice trimmed(Slice line)
 {
     return scan_trim(scan_from(line, scan_starts(line, UTF8_BOM) ? sizeof(UTF8_BOM) - 1 : 0),
-                     SCAN_SPACES);
+                     SCAN_SPACES "\f\v");
 }
 
 static OutputLines read_output(Program *self)
