@@ -64,7 +64,7 @@ static bool label_holds(const Sentence *sentence, const Label *label, const char
 
 /* --- the notes of lessons, which runs do not have --- */
 
-/* Returns a host's own entry or, while it is down, another node's entry about it that has slots. */
+/* Returns a host's own entry or, while it is down, another node's entry about it, preferably one with slots. */
 static const Belief *entry_of(const TraceState *state, HostId host)
 {
     const HostState *process = &state->hosts.items[host];
@@ -72,7 +72,10 @@ static const Belief *entry_of(const TraceState *state, HostId host)
         const Belief *belief = state_belief(state, (HostId)i, process->node);
         if (belief->slots != SLOTS_EMPTY) return belief;
     }
-    return state_own_entry(state, host);
+    const Belief *entry = state_own_entry(state, host);
+    for (uint32_t i = 0; !entry->known && i < state->hosts.count; i++)
+        entry = state_belief(state, (HostId)i, process->node);
+    return entry;
 }
 
 static bool has_rival(const TraceState *state, HostId host)
@@ -120,22 +123,14 @@ static bool is_flagged(const TraceState *state, HostId host, uint16_t flag)
     return false;
 }
 
-/* A node that is down and has been replaced has no table of its own, so the others' entries about it count. */
-static bool is_epoch(const TraceState *state, HostId host, uint64_t epoch)
-{
-    const Belief *entry = entry_of(state, host);
-    for (uint32_t i = 0; !entry->known && i < state->hosts.count; i++)
-        entry = state_belief(state, (HostId)i, state->hosts.items[host].node);
-    return entry->epoch == epoch;
-}
-
 static bool note_holds(const Sentence *sentence, HostId host, const char *text)
 {
     const TraceState *state = sentence->state;
     const HostState *process = &state->hosts.items[host];
     Sentence note = {.state = state};
     const double *number = note.numbers;
-    if (sentence_match(&note, "epoch #", text)) return is_epoch(state, host, (uint64_t)*number);
+    if (sentence_match(&note, "epoch #", text))
+        return entry_of(state, host)->epoch == (uint64_t)*number;
     if (sentence_match(&note, "# slot(s|)", text))
         return bitpool_members(state->slots, entry_of(state, host)->slots) == (uint32_t)*number;
     if (sentence_match(&note, "two owners(|, epoch )*", text)) return has_rival(state, host);
