@@ -360,6 +360,23 @@ static void a_frame_examines_a_bounded_number_of_records(void)
     bench_close(&bench);
 }
 
+static void the_running_count_of_writes_at_risk_is_routine(void)
+{
+    Bench bench;
+    bench_open_at(&bench,
+                  CLUSTER "local shop = c:client { rate = 100 } wait '1s'\n"
+                          "isolate { c.n1, shop } wait '8s' heal() wait '7s'",
+                  END);
+    filter_by(&bench, "discarded now");
+    CU_ASSERT_TRUE(matches(&bench) > 0);
+    filter_by(&bench, "at risk now");
+    CU_ASSERT_EQUAL(matches(&bench), 0);
+    click_text(&bench, "Hide routine");
+    finish_search(&bench);
+    CU_ASSERT_TRUE(matches(&bench) > 10);
+    bench_close(&bench);
+}
+
 static void events_reveal_nothing_after_an_open_question(void)
 {
     Bench bench;
@@ -512,6 +529,7 @@ void test_tabs_suite(void)
     CU_ADD_TEST(suite, events_are_named_as_at_their_own_time);
     CU_ADD_TEST(suite, a_click_goes_to_the_event_and_the_list_follows_the_cursor);
     CU_ADD_TEST(suite, a_frame_examines_a_bounded_number_of_records);
+    CU_ADD_TEST(suite, the_running_count_of_writes_at_risk_is_routine);
     CU_ADD_TEST(suite, events_reveal_nothing_after_an_open_question);
     CU_ADD_TEST(suite, a_dropped_vote_loses_the_election);
     CU_ADD_TEST(suite, a_delayed_vote_arrives_so_much_later);

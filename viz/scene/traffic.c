@@ -54,5 +54,5 @@ bool traffic_is_routine(const Trace *trace, const TraceRecord *record)
            record->type == TRACE_REPLICA_BEHIND || record->type == TRACE_HEARTBEAT ||
            record->type == TRACE_LOAD_SAMPLED || record->type == TRACE_REAL_REPLIES ||
            record->type == TRACE_CONN_OPENED || record->type == TRACE_CONN_ENDED ||
-           record->type == TRACE_REQUESTS_WAITING;
+           record->type == TRACE_REQUESTS_WAITING || record->type == TRACE_WRITES_AT_RISK;
 }

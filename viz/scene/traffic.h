@@ -21,8 +21,8 @@ typedef struct Hop {
 
 /* Fills in *hop with a record's sender and receiver. Returns false unless it is traffic or a process or role change. */
 bool traffic_hop(const Trace *trace, const TraceRecord *record, Hop *hop);
-/* Returns true for routine records: heartbeats, replication traffic, the times and offsets that they change, and the
- * connections and operations of workloads. */
+/* Returns true for routine records: heartbeats, replication traffic, the connections and operations of workloads, and
+ * the times, offsets and counts that these change. */
 bool traffic_is_routine(const Trace *trace, const TraceRecord *record);
 
 #endif
