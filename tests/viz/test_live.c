@@ -177,6 +177,7 @@ static void crash_n4_in(Bench *bench, const char *lesson, uint32_t beat)
     CU_ASSERT_TRUE_FATAL(lesson_show(&bench->app, beat - 1));
     lesson_finish_beat(&bench->app);
     choose(bench, sim_find_host(script_sim(bench->app.source.script), "n4"), RUN_CRASH, HOST_NONE);
+    /* If lesson 11 is repaired sooner, a delayed heartbeat of n4 can make n1 ignore FAILOVER FORCE. */
     bench->app.ui.speed_permille = 1000;
     pass(bench, 12000);
 }
