@@ -53,7 +53,11 @@ static const struct {
     [SHELL_NODE_SERVES] = {"node_serves", NEEDS(QUERY_NODE),
         "{ query_node \"$1\" CLUSTER INFO | grep cluster_state:ok >/dev/null; }"},
     [SHELL_NODE_HAS_SAVED] = {"node_has_saved", NEEDS(QUERY_NODE),
-        "{ query_node \"$1\" INFO | grep last_bgsave_status:ok || { sleep 4; query_node \"$1\" BGSAVE; false; }; }"},
+        "{\n"
+        "  reply=$(query_node \"$1\" INFO)\n"
+        "  case $reply in *last_bgsave_status:ok*) return ;; "
+            "*last_bgsave_status:err*) sleep 4; query_node \"$1\" BGSAVE ;; esac; false\n"
+        "}"},
     [SHELL_CHECK_NODE] = {"check_node", NEEDS(NODE_LISTS),
         "{ node_lists \"$@\" || abort_repair \"$1 is not as diagnosed, so explain new lists\"; }"},
     [SHELL_READ_INFO] = {"read_info", NEEDS(QUERY_NODE),
