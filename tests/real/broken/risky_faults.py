@@ -5,7 +5,7 @@ import shutil
 import time
 
 from broken_cluster import CROWDED_SLOT, Cluster, Node, wait_until
-from faults import Fault, fault, settle, stop
+from faults import Fault, after_failover, fault, settle, stop
 
 PLAIN = ("plain",)
 
@@ -133,6 +133,15 @@ def full_target(c: Cluster) -> None:
 def slots_of_two_primaries_deleted(c: Cluster) -> None:
     for node in c.form():
         node.call("CLUSTER", "DELSLOTSRANGE", 10700, 11200)
+    settle()
+
+
+@fault(sends="ADDSLOTS", modes=PLAIN)
+def slots_deleted_while_a_replaced_primary_is_down(c: Cluster) -> None:
+    """`--cluster fix` refuses to work while it cannot reach a primary, even one without slots."""
+    after_failover(c)
+    for node in c.answering():
+        node.call("CLUSTER", "DELSLOTSRANGE", 5000, 5100)
     settle()
 
 

@@ -99,7 +99,9 @@ static bool fix_coverage(Proposal *proposal)
         diagnosis_has(diagnosis, CAUSE_OPEN_SLOT) || diagnosis_has(diagnosis, CAUSE_NOT_MET))
         return false;
     for (EACH_NODE(node, &survey->members)) {
-        if (shard_copy_may_be_frozen(survey, node)) return false;
+        const Member *member = &survey->nodes[node];
+        if ((member->is_primary && !member->runs) || shard_copy_may_be_frozen(survey, node))
+            return false;
     }
     remedy_begin(&proposal->planner, HARM_SETTING, "assign the uncovered slot%s",
                  survey->assigned == SLOT_COUNT - 1 ? "" : "s");
