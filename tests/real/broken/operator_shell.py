@@ -19,7 +19,7 @@ INTERACTIVE = {"bash": ["bash", "--norc", "-i"], "zsh": ["zsh", "-f", "-i"]}
 QUESTION = re.compile(r"At stake:((?:\n  - .*)+)\nType yes to continue: \Z")
 INSTRUCTION = re.compile(r"^Now ([^%\n]*)\. The script waits", re.MULTILINE)
 STATUS = re.compile(r"status=(\d+)\s")
-READ_ONLY = re.compile(r" (CLUSTER (NODES|INFO|\w+KEYSINSLOT)|DBSIZE|INFO|ACL WHOAMI|CONFIG GET|--cluster check)\b")
+READ_ONLY = re.compile(r" (CLUSTER (NODES|INFO|\w+KEYSINSLOT)|DBSIZE|INFO|PING|ACL WHOAMI|CONFIG GET|--cluster check)\b")
 SILENCE_LIMIT_S = 150
 TIME_LIMIT_S = 300
 
