@@ -14,6 +14,7 @@ from operator_shell import Operator, PrintedRepair
 
 RECORDED = Path(__file__).resolve().parent / "recorded"
 FOLLOW_UPS = 4
+STILL_DOWN = "Checking the result\nStopped: timeout of node_serves"
 
 
 @dataclass(frozen=True)
@@ -49,6 +50,10 @@ def fingerprint(cluster: Cluster) -> list[object]:
         state += [sorted([*row[:2], row[3], *row[8:]] for row in rows), sorted(node.call("CONFIG", "GET", "*").split())]
         state += re.findall(r"rdb_last_bgsave_status:\w+", node.call("INFO", "persistence"))
     return state
+
+
+def has_unassigned_slots(cluster: Cluster) -> bool:
+    return all("cluster_slots_assigned:16384" not in node.call("CLUSTER", "INFO") for node in cluster.answering())
 
 
 @dataclass
@@ -124,7 +129,9 @@ class Case:
         is_refused = mode.evidence in ("one", "check") and outcome.status != 0 and fingerprint(cluster) == before
         # The final checks find keys that the faults have stranded, or that a restarted primary lacks. No list shows either.
         reports_loss = re.search("Stopped: (all steps are done|.* has lost keys)", outcome.output) and held - cluster.served_keys()
-        if outcome.status != 0 and not is_refused and not reports_loss:
+        # `--cluster check` omits the primaries that are down, and so cannot show that some slots of their ranges have no owner.
+        reports_outage = mode.evidence == "check" and STILL_DOWN in outcome.output and has_unassigned_slots(cluster)
+        if outcome.status != 0 and not is_refused and not reports_loss and not reports_outage:
             raise RuntimeError(f"the script has failed: {outcome.output[-400:]}")
         if mode.evidence != "twin" and any(not repair.announces(question) for question in outcome.losses):
             raise RuntimeError(f"only the script warns: {outcome.losses}")
@@ -136,6 +143,8 @@ class Case:
         emptied = [node.address for node in cluster.answering() if 2 * len(node.held_keys()) < counts.get(node, 0)]
         if emptied and outcome.status == 0 and re.search(r"copies it and loses its \d", repair.prose):
             raise RuntimeError(f"the script reports success, although {emptied} have lost most keys")
+        if reports_outage:
+            return "reports an outage"
         result = "refused by its checks" if is_refused else "reports a loss" if reports_loss else "works"
         return f"{calls} calls failed in turn" if calls and not is_refused else result
 
