@@ -187,7 +187,7 @@ static void check_objects(const Play *play, Rect frame, bool has_all_arrows)
         moved += fill;
         planned += slots;
     }
-    char meter[64];
+    char meter[80];
     snprintf(meter, sizeof(meter), "%s of %s slots moved",
              count_text(recorded_moves(play, play->model.state.seq)).chars,
              count_text(recorded_moves(play, play->index.seq)).chars);
