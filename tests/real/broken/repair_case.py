@@ -7,10 +7,11 @@ from contextlib import closing, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from broken_cluster import PASSWORD, Cluster, Setup, wait_until
+from broken_cluster import PASSWORD, SLOTS, Cluster, Setup, wait_until
 from evidence import Json, diagnose, read_all, read_check, read_lists, shows_fault, slotscope, summary
 from faults import Fault, settle
 from operator_shell import Operator, PrintedRepair
+from state_cluster import Row
 
 RECORDED = Path(__file__).resolve().parent / "recorded"
 FOLLOW_UPS = 4
@@ -52,8 +53,15 @@ def fingerprint(cluster: Cluster) -> list[object]:
     return state
 
 
-def has_unassigned_slots(cluster: Cluster) -> bool:
-    return all("cluster_slots_assigned:16384" not in node.call("CLUSTER", "INFO") for node in cluster.answering())
+def lacks_owners(cluster: Cluster) -> bool:
+    """Whether some slot is claimed by no running node."""
+    rows = [Row.parse(node.line_of(node.id())) for node in cluster.answering()]
+    return len({slot for row in rows for each in row.ranges for slot in each}) < SLOTS
+
+
+def awaits_missing_node(cluster: Cluster, output: str) -> bool:
+    awaited = re.search(r"Stopped: the step has had no effect on (\S+)", output)
+    return awaited is not None and all(node.address != awaited[1] for node in cluster.nodes)
 
 
 @dataclass
@@ -126,11 +134,13 @@ class Case:
         outcome, calls = operator.run_failing(repair) if mode.fails_steps else (operator.run(repair), 0)
         self.transcript += outcome.output
         # Partial input can be misleading, which the script must notice before it changes anything.
-        is_refused = mode.evidence in ("one", "check") and outcome.status != 0 and fingerprint(cluster) == before
+        # While it only waits for a node that does not exist, gossip can change the tables.
+        is_idle = not repair.sends_commands and awaits_missing_node(cluster, outcome.output)
+        is_refused = mode.evidence in ("one", "check") and outcome.status != 0 and (is_idle or fingerprint(cluster) == before)
         # The final checks find keys that the faults have stranded, or that a restarted primary lacks. No list shows either.
         reports_loss = re.search("Stopped: (all steps are done|.* has lost keys)", outcome.output) and held - cluster.served_keys()
-        # `--cluster check` omits the primaries that are down, and so cannot show that some slots of their ranges have no owner.
-        reports_outage = mode.evidence == "check" and STILL_DOWN in outcome.output and has_unassigned_slots(cluster)
+        # `--cluster check` omits the primaries that are down, and so cannot show which slots their replicas leave uncovered.
+        reports_outage = mode.evidence == "check" and STILL_DOWN in outcome.output and lacks_owners(cluster)
         if outcome.status != 0 and not is_refused and not reports_loss and not reports_outage:
             raise RuntimeError(f"the script has failed: {outcome.output[-400:]}")
         if mode.evidence != "twin" and any(not repair.announces(question) for question in outcome.losses):
