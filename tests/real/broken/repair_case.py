@@ -134,9 +134,9 @@ class Case:
         outcome, calls = operator.run_failing(repair) if mode.fails_steps else (operator.run(repair), 0)
         self.transcript += outcome.output
         # Partial input can be misleading, which the script must notice before it changes anything.
-        # While it only waits for a node that does not exist, gossip can change the tables.
-        is_idle = not repair.sends_commands and awaits_missing_node(cluster, outcome.output)
-        is_refused = mode.evidence in ("one", "check") and outcome.status != 0 and (is_idle or fingerprint(cluster) == before)
+        is_refused = mode.evidence in ("one", "check") and outcome.status != 0 and fingerprint(cluster) == before
+        # No list shows that a node no longer exists, so a script that only waits for it must give up.
+        is_refused |= not repair.sends_commands and awaits_missing_node(cluster, outcome.output)
         # The final checks find keys that the faults have stranded, or that a restarted primary lacks. No list shows either.
         reports_loss = re.search("Stopped: (all steps are done|.* has lost keys)", outcome.output) and held - cluster.served_keys()
         # `--cluster check` omits the primaries that are down, and so cannot show which slots their replicas leave uncovered.
