@@ -73,7 +73,11 @@ def run_cases(cases: list[Case], options: argparse.Namespace) -> list[bool]:
         networks.put(10 + number)
 
     def run(case: Case) -> bool:
-        name, network = f"{case.fault.name}.{case.version}.{case.mode_name}", networks.get()
+        name = f"{case.fault.name}.{case.version}.{case.mode_name}"
+        if options.resume and (options.resume / name).exists():
+            print(f"ok {name}, in an earlier run", flush=True)
+            return True
+        network = networks.get()
         try:
             case.run(network, port)
         except (RuntimeError, OSError, subprocess.SubprocessError) as error:
@@ -84,6 +88,9 @@ def run_cases(cases: list[Case], options: argparse.Namespace) -> list[bool]:
         finally:
             networks.put(network)
         print("\n    ".join([f"ok {name}", *case.results]), flush=True)
+        if options.resume:
+            options.resume.mkdir(parents=True, exist_ok=True)
+            (options.resume / name).touch()
         return True
 
     # The listener reserves the port against another run.
@@ -100,6 +107,7 @@ def main() -> int:
     parser.add_argument("--random", type=int, default=30, help="the number of random states, named random-SEED")
     parser.add_argument("--seed", type=int, default=1, help="of the first random state")
     parser.add_argument("--keep", type=Path, help="a folder for the input and the output of failed cases")
+    parser.add_argument("--resume", type=Path, metavar="FOLDER", help="record passed cases in FOLDER, and omit those recorded there")
     parser.add_argument("--jobs", type=int, default=16)
     parser.add_argument("--port", type=int, default=19000, help="the first port to try")
     for operand in ("slotscope", "redis", "valkey"):
