@@ -8,7 +8,7 @@ read -r count <"$calls/count"
 count=$((count + 1))
 if [ "${0##*/}" = sleep ]; then
     # Pauses between replayed calls are skipped. The 2 s of ping_node are the time that its probe has for a reply.
-    [ "$count" != "$FAILING_CALL" ] && [ "$1" != 2 ] || exec "$calls/real-sleep" "$@"
+    if [ "$count" = "$FAILING_CALL" ] || [ "$1" = 2 ]; then exec "$calls/real-sleep" "$@"; fi
     exit 0
 fi
 echo "$count" >"$calls/count"
