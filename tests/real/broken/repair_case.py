@@ -15,7 +15,7 @@ from state_cluster import Row
 
 RECORDED = Path(__file__).resolve().parent / "recorded"
 FOLLOW_UPS = 4
-STILL_DOWN = "Checking the result\nStopped: timeout of node_serves"
+STILL_DOWN = "Checking the result\nStopped: the steps are done, but"
 
 
 @dataclass(frozen=True)

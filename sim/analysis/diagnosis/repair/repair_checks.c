@@ -372,8 +372,7 @@ void checks_write_result(RepairScript *script)
         if (script->plan->leaves_outage || !script_reaches(script, node) ||
             !bitset_has(serving, script->survey->nodes[node].host))
             continue;
-        Text *out = shell_call(shell, SHELL_WAIT_FOR);
-        text_append(out, "%s %s", shell_use(shell, SHELL_NODE_SERVES), AT(script, node));
+        text_append(shell_call(shell, SHELL_CHECK_SERVES), "%s", AT(script, node));
     }
     check_returned_primaries(script);
     if (!script->has_changed_owners ||
