@@ -16,6 +16,8 @@ from state_cluster import Row
 RECORDED = Path(__file__).resolve().parent / "recorded"
 FOLLOW_UPS = 4
 STILL_DOWN = "Checking the result\nStopped: the steps are done, but"
+REFUSED = "refused by its checks"
+OUTAGE = "reports an outage"
 
 
 @dataclass(frozen=True)
@@ -62,6 +64,23 @@ def lacks_owners(cluster: Cluster) -> bool:
 def awaits_missing_node(cluster: Cluster, output: str) -> bool:
     awaited = re.search(r"Stopped: the step has had no effect on (\S+)", output)
     return awaited is not None and all(node.address != awaited[1] for node in cluster.nodes)
+
+
+def justify_stop(cluster: Cluster, repair: PrintedRepair, mode: Mode, output: str, before: list[object], held: set[str]) -> str:
+    """Returns why a script was right to stop, and raises an error if the cluster shows no reason."""
+    # Partial input can be misleading, which the script must notice before it changes anything.
+    if mode.evidence in ("one", "check") and fingerprint(cluster) == before:
+        return REFUSED
+    # No list shows that a node no longer exists, so a script that only waits for it must give up.
+    if not repair.sends_commands and awaits_missing_node(cluster, output):
+        return REFUSED
+    # `--cluster check` omits the primaries that are down, and so cannot show which slots their replicas leave uncovered.
+    if mode.evidence == "check" and STILL_DOWN in output and lacks_owners(cluster):
+        return OUTAGE
+    # The final checks find keys that the faults have stranded, or that a restarted primary lacks. No list shows either.
+    if re.search("Stopped: (all steps are done|.* has lost keys)", output) and held - cluster.served_keys():
+        return "reports a loss"
+    raise RuntimeError(f"the script has failed: {output[-400:]}")
 
 
 @dataclass
@@ -133,19 +152,10 @@ class Case:
         counts = {node: len(node.held_keys()) for node in cluster.answering()}
         outcome, calls = operator.run_failing(repair) if mode.fails_steps else (operator.run(repair), 0)
         self.transcript += outcome.output
-        # Partial input can be misleading, which the script must notice before it changes anything.
-        is_refused = mode.evidence in ("one", "check") and outcome.status != 0 and fingerprint(cluster) == before
-        # No list shows that a node no longer exists, so a script that only waits for it must give up.
-        is_refused |= not repair.sends_commands and awaits_missing_node(cluster, outcome.output)
-        # The final checks find keys that the faults have stranded, or that a restarted primary lacks. No list shows either.
-        reports_loss = re.search("Stopped: (all steps are done|.* has lost keys)", outcome.output) and held - cluster.served_keys()
-        # `--cluster check` omits the primaries that are down, and so cannot show which slots their replicas leave uncovered.
-        reports_outage = mode.evidence == "check" and STILL_DOWN in outcome.output and lacks_owners(cluster)
-        if outcome.status != 0 and not is_refused and not reports_loss and not reports_outage:
-            raise RuntimeError(f"the script has failed: {outcome.output[-400:]}")
+        result = "works" if outcome.status == 0 else justify_stop(cluster, repair, mode, outcome.output, before, held)
         if mode.evidence != "twin" and any(not repair.announces(question) for question in outcome.losses):
             raise RuntimeError(f"only the script warns: {outcome.losses}")
-        if repair.sends_commands and not is_refused:
+        if repair.sends_commands and result != REFUSED:
             wait_until("the repair has an effect", lambda: fingerprint(cluster) != before, 10)
         settle()
         if not repair.warns_of_loss and (lost := held - cluster.held_keys()):
@@ -153,10 +163,7 @@ class Case:
         emptied = [node.address for node in cluster.answering() if 2 * len(node.held_keys()) < counts.get(node, 0)]
         if emptied and outcome.status == 0 and re.search(r"copies it and loses its \d", repair.prose):
             raise RuntimeError(f"the script reports success, although {emptied} have lost most keys")
-        if reports_outage:
-            return "reports an outage"
-        result = "refused by its checks" if is_refused else "reports a loss" if reports_loss else "works"
-        return f"{calls} calls failed in turn" if calls and not is_refused else result
+        return f"{calls} calls failed in turn" if calls and result not in (REFUSED, OUTAGE) else result
 
     def repair(self, operator: Operator, repair: PrintedRepair) -> int:
         """Returns the number of keys that some node or disk held, and that clients do not get afterwards."""
