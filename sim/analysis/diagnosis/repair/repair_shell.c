@@ -50,10 +50,11 @@ static const struct {
         "{ at=$1; shift; with_options " PROGRAM TLS " -h \"${at%:*}\" -p \"${at##*:}\" \"$@\"; }"},
     [SHELL_NODE_LISTS] = {"node_lists", NEEDS(QUERY_NODE),
         "{ query_node \"$1\" CLUSTER NODES | grep -E \"$2\" >/dev/null; }"},
-    [SHELL_CHECK_SERVES] = {"check_serves", NEEDS(QUERY_NODE),
+    [SHELL_NODE_SERVES] = {"node_serves", NEEDS(QUERY_NODE),
+        "{ query_node \"$1\" CLUSTER INFO | grep cluster_state:ok >/dev/null; }"},
+    [SHELL_CHECK_SERVES] = {"check_serves", NEEDS(NODE_SERVES),
         "{\n"
-        "  for i in $(seq 60); do query_node \"$1\" CLUSTER INFO | grep cluster_state:ok >/dev/null && return; "
-            "sleep 1; done\n"
+        "  for i in $(seq 60); do node_serves \"$1\" && return; sleep 1; done\n"
         "  abort_repair \"the steps are done, but $1 does not report cluster_state:ok, so explain new lists\"\n"
         "}"},
     [SHELL_NODE_HAS_SAVED] = {"node_has_saved", NEEDS(QUERY_NODE),

@@ -22,6 +22,7 @@ typedef enum ShellFunction {
     SHELL_SHOW_COMMAND,   /* prints a redis-cli command, and runs it with $CLI_OPTIONS */
     SHELL_QUERY_NODE,     /* sends NODE a COMMAND, and prints the reply */
     SHELL_NODE_LISTS,     /* succeeds if a line of NODE's CLUSTER NODES matches REGEX */
+    SHELL_NODE_SERVES,    /* succeeds if NODE reports cluster_state:ok */
     SHELL_CHECK_SERVES,   /* aborts unless NODE reports cluster_state:ok within a minute */
     SHELL_NODE_HAS_SAVED, /* tests the last BGSAVE of NODE, and repeats it if it has failed */
     SHELL_CHECK_NODE,     /* aborts unless a line of NODE's CLUSTER NODES matches REGEX */
