@@ -184,9 +184,9 @@ static void describe(const Request *request, const Connection *connection, Descr
 {
     const Server *server = request->server;
     const AclUser *user = user_of(server, connection);
-    FieldValue *values = out->values;
     *out =
         (Description){.addr.mem = server->mem, .laddr.mem = server->mem, .flags.mem = server->mem};
+    FieldValue *values = out->values;
     client_append_addr(far_addr(server, connection), &out->addr);
     client_append_addr(near_addr(server, connection), &out->laddr);
     append_flags(server, connection, &out->flags);
