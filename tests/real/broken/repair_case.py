@@ -15,7 +15,7 @@ from state_cluster import Row
 
 RECORDED = Path(__file__).resolve().parent / "recorded"
 FOLLOW_UPS = 4
-STILL_DOWN = "Checking the result\nStopped: the steps are done, but"
+STILL_DOWN = re.compile(r"Checking the result\nStopped: the steps are done, but \S+ does not report cluster_state:ok")
 REFUSED = "refused by its checks"
 OUTAGE = "reports an outage"
 
@@ -75,7 +75,7 @@ def justify_stop(cluster: Cluster, repair: PrintedRepair, mode: Mode, output: st
     if not repair.sends_commands and awaits_missing_node(cluster, output):
         return REFUSED
     # `--cluster check` omits the primaries that are down, and so cannot show which slots their replicas leave uncovered.
-    if mode.evidence == "check" and STILL_DOWN in output and lacks_owners(cluster):
+    if mode.evidence == "check" and STILL_DOWN.search(output) and lacks_owners(cluster):
         return OUTAGE
     # The final checks find keys that the faults have stranded, or that a restarted primary lacks. No list shows either.
     if re.search("Stopped: (all steps are done|.* has lost keys)", output) and held - cluster.served_keys():

@@ -119,7 +119,7 @@ Repair proposal_describe(Proposal *proposal, bool is_first_step, uint64_t *keys_
     *keys_at_risk = 0;
     for (EACH_ITEM(Stake, stake, &stakes)) *keys_at_risk += stake->keys;
     add_sentence(&repair.warning, is_first_step,
-                 "This is only a first step: explain new node lists afterwards.");
+                 "This is only a first step: afterwards, run slotscope explain on new node lists.");
     if (plan->remedies.count == 0) {
         if (proposal->scope == SCOPE_LAST_COPY) describe_last_copy(proposal, &repair);
         else describe_stuck_migration(proposal, &repair);

@@ -9,6 +9,8 @@
 #define REVEALED  "become readable again, even if they are outdated or clients have deleted them"
 #define DATABASES "$(printf '%s\\n' \"$info\" | sed -n 's/^db\\([0-9]*\\):.*/\\1/p')"
 
+#define DIAGNOSE_AGAIN "Collect CLUSTER NODES again, and run slotscope explain"
+
 #define WORDS_PER_LINE 8
 
 _Static_assert(SHELL_FUNCTION_COUNT <= 64, "Shell.used has one bit for each function");
@@ -30,8 +32,10 @@ static const struct {
         "  [ -n \"$risks\" ] || return; printf 'At stake:%s\\nType yes to continue: ' \"$risks\"; risks=\n"
         "  read -r answer && [ \"$answer\" = yes ] || abort_repair 'not confirmed'\n"
         "}"},
-    [SHELL_WAIT_FOR] = {"wait_for", 0,
-        "{ for i in $(seq 60); do \"$@\" >/dev/null && return; sleep 1; done; abort_repair \"timeout of $*\"; }"},
+    [SHELL_POLL_COMMAND] = {"poll_command", 0,
+        "{ for i in $(seq 60); do \"$@\" >/dev/null && return; sleep 1; done; false; }"},
+    [SHELL_WAIT_FOR] = {"wait_for", NEEDS(POLL_COMMAND),
+        "{ poll_command \"$@\" || abort_repair \"timeout of $*\"; }"},
     [SHELL_INSTRUCT] = {"instruct_operator", 0,
         "{ printf 'Now %s. The script waits for up to %s s.\\n' \"$1\" \"${WAIT_SECONDS:-600}\"; }"},
     [SHELL_AWAIT_OPERATOR] = {"await_step", 0,
@@ -52,10 +56,10 @@ static const struct {
         "{ query_node \"$1\" CLUSTER NODES | grep -E \"$2\" >/dev/null; }"},
     [SHELL_NODE_SERVES] = {"node_serves", NEEDS(QUERY_NODE),
         "{ query_node \"$1\" CLUSTER INFO | grep cluster_state:ok >/dev/null; }"},
-    [SHELL_CHECK_SERVES] = {"check_serves", NEEDS(NODE_SERVES),
+    [SHELL_CHECK_SERVES] = {"check_serves", NEEDS(POLL_COMMAND) | NEEDS(NODE_SERVES),
         "{\n"
-        "  for i in $(seq 60); do node_serves \"$1\" && return; sleep 1; done\n"
-        "  abort_repair \"the steps are done, but $1 does not report cluster_state:ok, so explain new lists\"\n"
+        "  poll_command node_serves \"$1\" ||\n"
+        "    abort_repair \"the steps are done, but $1 does not report cluster_state:ok. " DIAGNOSE_AGAIN "\"\n"
         "}"},
     [SHELL_NODE_HAS_SAVED] = {"node_has_saved", NEEDS(QUERY_NODE),
         "{\n"
@@ -64,7 +68,7 @@ static const struct {
             "*last_bgsave_status:err*) sleep 4; query_node \"$1\" BGSAVE ;; esac; false\n"
         "}"},
     [SHELL_CHECK_NODE] = {"check_node", NEEDS(NODE_LISTS),
-        "{ node_lists \"$@\" || abort_repair \"$1 is not as diagnosed, so explain new lists\"; }"},
+        "{ node_lists \"$@\" || abort_repair \"$1 is not as diagnosed. " DIAGNOSE_AGAIN "\"; }"},
     [SHELL_READ_INFO] = {"read_info", NEEDS(QUERY_NODE),
         "{ info=$(query_node \"$1\" INFO) || abort_repair; }"},
     [SHELL_INFO_FIELD] = {"info_field", NEEDS(READ_INFO),
@@ -178,7 +182,7 @@ static const struct {
         "  select_strays none \"$@\"; add_stray_risks '" REVEALED "'\n"
         "  twice=$(echo \"$found\" | awk 'seen[$1]++ { print $1; exit }'); [ -z \"$twice\" ] ||\n"
         "    abort_repair \"two primaries have keys of slot $twice; send CLUSTER ADDSLOTS to one, and CLUSTER SETSLOT "
-            "... IMPORTING to the other, and explain new lists\"\n"
+            "... IMPORTING to the other. " DIAGNOSE_AGAIN "\"\n"
         "}"},
     /* Makes each node own the slots in which it has keys. DELSLOTS is first, as its table may list an old owner. */
     [SHELL_CLAIM_SLOTS] = {"claim_slots", NEEDS(QUERY_NODE),
@@ -197,7 +201,7 @@ static const struct {
             "{ print \"  \" $2 \" has \" $3 \" keys of slot \" $1; n++ } END { exit n > 0 }' ||\n"
         "    abort_repair 'all steps are done, but clients cannot read these keys. If their slot "
             "has an owner, send CLUSTER SETSLOT <slot> IMPORTING <ID of the owner> to their node. "
-            "Then explain new lists'\n"
+            DIAGNOSE_AGAIN "'\n"
         "}"},
 
     /* --- moving keys; the first five functions work on $slot and $db, between the nodes $from and $to --- */

@@ -15,7 +15,8 @@ typedef enum ShellFunction {
     SHELL_ABORT_REPAIR,   /* ends the script with an error, and prints the optional REASON */
     SHELL_ADD_RISK,       /* saves a SENTENCE for the next question */
     SHELL_ASK_OPERATOR,   /* prints the risks, and aborts unless the answer is yes; fails if none */
-    SHELL_WAIT_FOR,       /* repeats COMMAND until it succeeds; aborts after a minute */
+    SHELL_POLL_COMMAND,   /* repeats COMMAND until it succeeds; fails after a minute */
+    SHELL_WAIT_FOR,       /* polls COMMAND, and aborts if it does not succeed */
     SHELL_INSTRUCT,       /* tells the operator to do a STEP */
     SHELL_AWAIT_OPERATOR, /* repeats COMMAND until it succeeds; aborts after $WAIT_SECONDS */
     SHELL_WITH_OPTIONS,   /* runs a redis-cli command with $CLI_OPTIONS; fails on an error reply */
