@@ -28,6 +28,8 @@ SEEDS = {
 }
 # A replica of the source has the last copy. Promoting it would make the target, a Redis 7.0, refuse all requests.
 LAST_COPY_SEED = 231
+# The target, a Redis 7.0, refuses the payloads of a Redis 8.6. MIGRATE reports only BUSYKEY for the first key, a duplicate.
+HIDDEN_ERROR_SEED = 347
 
 if __name__ == "__main__":
     for seed, fault in SEEDS.items():
@@ -36,4 +38,6 @@ if __name__ == "__main__":
             sys.exit(f"The generator has changed, so choose another seed than {seed} for {fault}.")
     if "empty-primary-without-replicas" not in make_plan(LAST_COPY_SEED).faults:
         sys.exit(f"The generator has changed, so choose another seed than {LAST_COPY_SEED}.")
-    sys.exit(main(["--seeds", ",".join(map(str, [*SEEDS, LAST_COPY_SEED])), f"{sys.argv[1]}/slotscope"]))
+    if make_plan(HIDDEN_ERROR_SEED).faults != ("slots-are-deleted",):
+        sys.exit(f"The generator has changed, so choose another seed than {HIDDEN_ERROR_SEED}.")
+    sys.exit(main(["--seeds", ",".join(map(str, [*SEEDS, LAST_COPY_SEED, HIDDEN_ERROR_SEED])), f"{sys.argv[1]}/slotscope"]))

@@ -252,8 +252,8 @@ static const struct {
     /* One MIGRATE has at most 100 keys, and several keys have at most a fifth of the size that one key may have. */
     [SHELL_SEND_KEYS] = {"send_keys", NEEDS(QUERY_NODE),
         "{\n"
-        "  printf '%s\\n' \"$sized\" | awk -v limit=$((node_timeout * 1000)) '{ if (n == 100 || n && sum + $1 > "
-            "limit + 0) { print \"\"; n = sum = 0 }\n"
+        "  printf '%s\\n' \"$sized\" | awk -v most=\"$2\" -v limit=$((node_timeout * 1000)) "
+            "'{ if (n == most + 0 || n && sum + $1 > limit + 0) { print \"\"; n = sum = 0 }\n"
         "    n++; sum += $1; printf \"%s\", substr($0, length($1) + 1) } END { print \"\" }' | "
             "while read -r batch; do\n"
         "    reply=$(printf '%s\\n' \"MIGRATE ${to%:*} ${to##*:} '' $db 60000 $1 KEYS $batch\" | "
@@ -282,7 +282,9 @@ static const struct {
             "$slot. The copies on $to are lost, although they can be the newer ones\"; }\n"
         "    measure_keys; total=$((total + size)); check_memory $total; done\n"
         "}"},
-    /* If a key is on both nodes, the copy that clients read is kept. Only the operator's yes allows REPLACE. */
+    /* If a key is on both nodes, the copy that clients read is kept. Only the operator's yes allows REPLACE.
+     * MIGRATE reports only its first error, so BUSYKEY can hide the refusal of other keys. A stray key is therefore
+     * deleted only after the target has answered BUSYKEY for that key alone. */
     [SHELL_MOVE_KEYS] = {"move_keys", NEEDS(WAIT_FOR) | NEEDS(NODE_SERVES) | NEEDS(LIST_KEYS) |
         NEEDS(MEASURE_KEYS) | NEEDS(CHECK_MEMORY) | NEEDS(ASK_OPERATOR) | NEEDS(SEND_KEYS),
         "{\n"
@@ -292,8 +294,9 @@ static const struct {
         "  read_info \"$from\"; for db in " DATABASES "; do\n"
         "    list_keys \"$from\" || continue; echo \"  Moving $count keys of slot $slot from $from to $to\"\n"
         "    wait_for node_serves \"$from\"; wait_for node_serves \"$to\"\n"
-        "    measure_keys; check_memory $size; ask_operator; send_keys \"$auth\"; list_keys \"$from\" || continue\n"
-        "    [ \"$4\" = served ] || { query_keys DEL >/dev/null; list_keys \"$from\" || continue; }\n"
+        "    measure_keys; check_memory $size; ask_operator; send_keys \"$auth\" 100; list_keys \"$from\" || continue\n"
+        "    [ \"$4\" = served ] || { measure_keys; send_keys \"$auth\" 1; query_keys DEL >/dev/null; "
+            "list_keys \"$from\" || continue; }\n"
         "    abort_repair \"$from still has keys of slot $slot, so run the script again\"; done\n"
         "}"},
     /* A node sends the keys of a slot that it does not own only while it imports that slot (protocol.md §9.4). If the
