@@ -249,7 +249,7 @@ static const struct {
             "$1 bytes, and can evict keys unless you raise its maxmemory by $((3 * $1 + 100000 - free))\"; "
             "evicting=\"$evicting $to \"; fi\n"
         "}"},
-    /* One MIGRATE has at most 100 keys, and several keys have at most a fifth of the size that one key may have. */
+    /* Several keys in one MIGRATE have at most a fifth of the size that one key may have. */
     [SHELL_SEND_KEYS] = {"send_keys", NEEDS(QUERY_NODE),
         "{\n"
         "  printf '%s\\n' \"$sized\" | awk -v most=\"$2\" -v limit=$((node_timeout * 1000)) "
