@@ -153,7 +153,8 @@ void diagnosis_text_write_repairs(DiagnosisText *layout, const Diagnosis *diagno
     if (diagnosis->repairs.count == 0) return;
 
     add_line(layout, DIAGNOSIS_HEADING, "",
-             is_for_servers(form) ? "What would help (untested; do one, then collect the lists again)"
+             is_for_servers(form)
+                 ? "What would help (untested; do one, then collect the lists again)"
              : diagnosis->repairs.count == 1 ? "What would help"
                                              : "What would help (any one of these)");
     add_usage(layout, diagnosis, form);

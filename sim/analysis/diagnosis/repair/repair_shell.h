@@ -50,7 +50,7 @@ typedef enum ShellFunction {
     SHELL_QUERY_KEYS,   /* sends the source a COMMAND [OPTIONS] for each listed key */
     SHELL_MEASURE_KEYS, /* gets the sizes of the listed keys; aborts if one is too big to move */
     SHELL_CHECK_MEMORY, /* aborts if the target lacks so many BYTES; finds a risk if it could evict */
-    SHELL_SEND_KEYS,    /* sends the measured keys by MIGRATE with OPTIONS, at most COUNT at a time */
+    SHELL_SEND_KEYS,    /* sends the measured keys by MIGRATE with OPTIONS, in batches of COUNT */
     SHELL_CHECK_HIDDEN, /* finds a risk if SLOT has stray keys outside the NODE that clients ask */
     SHELL_CHECK_MIGRATION, /* runs all checks for moving SLOT from SOURCE to TARGET (ID) */
     SHELL_MOVE_KEYS, /* moves all keys of SLOT from SOURCE to TARGET; SOURCE's values win if `served`, not if `stray` */
