@@ -201,6 +201,26 @@ export async function testPlayground(setup: Setup): Promise<void> {
   await checkSavedLesson(setup, tab);
   await tab.close();
   server.close();
+  await checkKeyAfterClosing(setup);
+}
+
+/** The lesson takes a key that arrives after the editor has closed, and before the next frame. */
+async function checkKeyAfterClosing(setup: Setup): Promise<void> {
+  const tab = await Tab.create(setup),
+    { page } = tab;
+  for (const way of ["click", "hashchange"]) {
+    await tab.open("beats", "#edit");
+    await page.locator(".pane .lesson").waitFor();
+    await page.evaluate((event) => {
+      const pressEnd = (): boolean =>
+        document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "End", bubbles: true }));
+      addEventListener(event, pressEnd, { once: true });
+    }, way);
+    if (way === "click") await page.getByText("Close the editor").dispatchEvent("click");
+    else await page.evaluate(() => location.replace("#beat=1"));
+    await page.locator("body > .lesson.end").waitFor();
+  }
+  await tab.close();
 }
 
 /** A link opens a step; the time bar is dragged; V opens Details and closes it. */

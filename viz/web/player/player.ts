@@ -159,7 +159,7 @@ export class Player {
     );
     if (!isEditing && isEdited && beat > 0)
       this.announce(NOT_SAVED + (data.examples || shared ? "" : " Reload the page to return to the original."));
-    if (!isEditing) this.playground?.root.remove();
+    if (!isEditing) this.closePlayground();
     else void this.openPlayground(linked, keepsRun).then((isNew) => isNew && this.play(beat));
   }
 
@@ -185,6 +185,13 @@ export class Player {
     return isNew;
   }
 
+  /** Moves the lesson out of the playground at once, because it ignores keys while it is not in the document. */
+  private closePlayground(): void {
+    if (!this.isEditing) return;
+    this.playground?.root.remove();
+    this.show();
+  }
+
   /** Shows a newly opened run from a beat. */
   private play(beat: number): void {
     this.session.showBeat(Math.max(beat, 1));
@@ -202,7 +209,7 @@ export class Player {
     if (data.text !== undefined && (address.isEditing || isPlayground)) {
       await this.openPlayground(address);
     } else {
-      this.playground?.root.remove();
+      this.closePlayground();
       if (address.script === null && address.work === null) this.openAddressed(address, null, null);
       else await this.openLinked(address);
     }
