@@ -45,6 +45,15 @@ async function drag(page: Page, [first, ...others]: Point[]): Promise<void> {
   for (const { x, y } of others) await page.mouse.move(x, y, { steps: 5 });
 }
 
+/** Undo replays the run over several frames. Until then, the picture stays as it was and takes no gestures. */
+async function undoCut(page: Page, undo: () => Promise<void>): Promise<void> {
+  const notice = page.locator(".content", { hasText: "Your last action is undone" });
+  await notice.waitFor({ state: "detached" });
+  await undo();
+  await notice.waitFor();
+  await canHeal(page, false);
+}
+
 async function checkFaults(tab: Tab): Promise<void> {
   const { page } = tab;
   await tab.open("lesson");
@@ -89,8 +98,7 @@ async function checkGestures(tab: Tab): Promise<void> {
   await tab.picture("cut");
   await page.mouse.up();
   await canHeal(page, true);
-  await page.keyboard.press("Control+z");
-  await canHeal(page, false);
+  await undoCut(page, () => page.keyboard.press("Control+z"));
 
   // A loop that begins and ends on the button of a node does not open its menu.
   const [n3, n6] = [await centerOf(page, "n3"), await centerOf(page, "n6")];
@@ -99,8 +107,7 @@ async function checkGestures(tab: Tab): Promise<void> {
   await page.mouse.up();
   await canHeal(page, true);
   assert.equal(await page.locator(".run-menu button").count(), 0);
-  await press(page, "Undo");
-  await canHeal(page, false);
+  await undoCut(page, () => press(page, "Undo"));
 
   // Slots are carried from the bar above the nodes onto a node.
   const n2 = (await page.getByLabel("Actions for n2").boundingBox())!;
