@@ -15,6 +15,21 @@ export const PHONE: BrowserContextOptions = { viewport: { width: 390, height: 84
 /** Between the bars of its browser. */
 export const LOW_PHONE: BrowserContextOptions = { ...PHONE, viewport: { width: 390, height: 664 } };
 const TARGET_MIN = 44;
+const FRAME_MS = Number(process.env.FRAME_MS ?? 0);
+
+/** Runs in a page, and makes each frame late, as on a busy machine. */
+function delayFrames(ms: number): void {
+  const request = window.requestAnimationFrame.bind(window);
+  let waiting: FrameRequestCallback[] = [];
+  const flush = (): void => {
+    for (const callback of waiting) request(callback);
+    waiting = [];
+  };
+  window.requestAnimationFrame = (callback) => {
+    if (waiting.length === 0) setTimeout(flush, ms);
+    return waiting.push(callback);
+  };
+}
 
 /** Each tab has a fresh profile. */
 export class Tab {
@@ -40,6 +55,7 @@ export class Tab {
       colorScheme: "dark",
       ...options,
     });
+    if (FRAME_MS > 0) await profile.addInitScript(delayFrames, FRAME_MS);
     return new Tab(await profile.newPage(), setup);
   }
 
