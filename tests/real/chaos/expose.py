@@ -2,7 +2,7 @@
 """Runs the applications of this folder under `serve --faults`, and compares each verdict with the application's own record.
 
 tests/real/chaos/expose.py BUILD            each application once, with the kinds of fault that concern it
-tests/real/chaos/expose.py BUILD --figures  the figures of docs/howto/test-an-application.md; JOBS runs at a time
+tests/real/chaos/expose.py BUILD --figures  the figures of docs/reference/fidelity.md; JOBS runs at a time
 """
 
 import json
