@@ -2,6 +2,7 @@
  *
  * A text can hold the replies of many nodes. A section ends at a prompt, command line, heading or prefix that names
  * another node, and where a node or a field is repeated. */
+#include "sim/base/bitset_compare.h"
 #include "sim/base/text/scan.h"
 #include "sim/trace/state/state.h"
 #include "sim/twin/read/reading.h"
@@ -142,23 +143,71 @@ void reading_section_continue(Reading *reading)
     reading->asked = asked;
 }
 
-static bool has_node(const Reading *reading, const char *id)
+/* Returns whether the current list cannot take a node, because it has that ID already, or another `myself`. */
+static bool is_repeated_node(const Reading *reading, const char *id, uint16_t flags)
 {
     for (uint32_t i = 0; i < reading->nodes.count; i++) {
-        if (memcmp(reading->nodes.items[i].id, id, NODE_ID_SIZE) == 0) return true;
+        const TwinNode *listed = &reading->nodes.items[i];
+        if (listed->flags & flags & FLAG_MYSELF || memcmp(listed->id, id, NODE_ID_SIZE) == 0)
+            return true;
     }
     return false;
+}
+
+/* Returns whether line `i` is one of CLUSTER NODES. If so, sets *id, and *flags to FLAG_MYSELF or 0. */
+static bool peek_node(Reading *reading, uint32_t i, Slice *id, uint16_t *flags)
+{
+    const Words *words = &reading->more;
+    line_split(paste_line(&reading->paste, i), &reading->more);
+    uint32_t start = line_node_start(words);
+    if (start + 2 >= words->count) return false;
+    *flags = scan_has(words->items[start + 2], "myself") ? FLAG_MYSELF : 0;
+    return line_id(words->items[start], id);
+}
+
+/* Returns whether the current list has another owner for one of the node's slots, or has the same handshake. */
+static bool has_rival(const Reading *reading, const TwinNode *node)
+{
+    for (uint32_t i = 0; i < reading->nodes.count; i++) {
+        const TwinNode *listed = &reading->nodes.items[i];
+        if (bitset_intersects(listed->slots, node->slots, ARRAY_LENGTH(node->slots)) ||
+            (listed->flags & node->flags & FLAG_HANDSHAKE && listed->port == node->port &&
+             strcmp(listed->ip, node->ip) == 0))
+            return true;
+    }
+    return false;
+}
+
+/* Returns whether a node that is new to the current CLUSTER NODES is the first line of the next one. Without a prompt
+ * between two lists, only a repeated node further down shows that there are two. The second then begins at the blank
+ * line or text before the repeated node, or else at a node that cannot be in the first. */
+static bool begins_next_list(Reading *reading, const TwinNode *node, uint32_t first, uint32_t last)
+{
+    Slice id;
+    uint16_t flags;
+    const TwinPlace *previous = &reading->list_places.items[reading->list_places.count - 1];
+    bool follows_gap = paste_line(&reading->paste, first - 1).size == 0 ||
+                       previous->last + 1 < reading->paste.lines.items[first].number;
+    if (!follows_gap)
+        return peek_node(reading, last + 1, &id, &flags) &&
+               is_repeated_node(reading, id.chars, flags) && has_rival(reading, node);
+    bool has_repeated = false;
+    for (uint32_t i = last + 1; peek_node(reading, i, &id, &flags); i++) {
+        if (memcmp(id.chars, node->id, NODE_ID_SIZE) == 0 || flags & node->flags) return false;
+        has_repeated |= is_repeated_node(reading, id.chars, flags);
+    }
+    return has_repeated;
 }
 
 TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node, Slice address,
                           uint32_t first, uint32_t last)
 {
     const TwinView *old = reading_view(reading);
-    bool is_second_myself = node->flags & FLAG_MYSELF && old->id[0] && old->list == list;
     bool is_complete = old->list == LIST_NODES_CONF;
     if (!is_complete && old->list != LIST_NONE && old->list != list)
         reading_section_continue(reading);
-    else if (is_complete || is_second_myself || has_node(reading, node->id))
+    else if (is_complete || is_repeated_node(reading, node->id, node->flags) ||
+             (old->list == LIST_NODES && begins_next_list(reading, node, first, last)))
         reading_section_next(reading);
     TwinView *view = reading_view(reading);
     view->list = list;

@@ -125,6 +125,42 @@ says '1\. Bring back'
 } >twice.txt
 diagnoses 'down not-promoted unreachable' twice.txt
 
+# Several lists of one node are read as its last list, wherever `myself` stands and whatever separates them.
+list_of() { sed -e 's/myself,//' -e "$1s/ \\(master\\|slave\\)/ myself,\\1/" "$2"; }
+later() { sed 's/ 17000001/ 17000002/' "$@"; }
+sed -e '3s/ 10923-16383//' -e '6s/slave c* \(.*\) 3 connected/master - \1 7 connected 10923-16383/' failed.txt | later >replaced.txt
+later nodes.txt >recovered.txt
+for node in 1 2 4 5; do
+    for separator in "10.1.0.$node:6379> cluster nodes\\n" "\$ redis-cli -h 10.1.0.$node cluster nodes\\n" '\n' ''; do
+        for file in nodes nodes nodes; do printf %b "$separator"; list_of $node $file.txt; done >repeated.txt
+        diagnoses healthy repeated.txt
+        wants 0 twin repeated.txt
+        lacks 'some lack nodes'
+        for file in nodes failed replaced; do printf %b "$separator"; list_of $node $file.txt; done >repeated.txt
+        diagnoses 'none unreachable lost-replica' repeated.txt
+    done
+done
+for node in 1 2 2 5 1 5; do echo "10.1.0.$node:6379> cluster nodes"; list_of $node nodes.txt; done >repeated.txt
+diagnoses healthy repeated.txt
+
+# A failure has ended if a later list of the same node lacks it. Lists with equal times do not prove that.
+diagnoses healthy failed.txt recovered.txt
+says 'A later list of the same node replaces the list at line 1 of failed.txt'
+diagnoses healthy recovered.txt failed.txt
+diagnoses 'none converging' failed.txt nodes.txt
+
+# The second list begins with a node that the first lacks.
+added="$(id 1) 10.1.0.7:6379@16379 master - 0 1700000200000 7 connected"
+{ cat nodes.txt; echo "$added 0-99"; sed '1s/0-5460/100-5460/' recovered.txt; } >grown.txt
+diagnoses healthy grown.txt
+for separator in '' 'and a minute later:'; do
+    { cat nodes.txt; echo "$separator"; echo "$added"; cat recovered.txt; } >grown.txt
+    diagnoses healthy grown.txt
+    says 'has no list of [^;]* 10.1.0.3:6379 and 4 more'
+done
+{ sed 3G nodes.txt; cat recovered.txt; } >spaced.txt
+diagnoses healthy spaced.txt
+
 # Risks do not change the exit status.
 edit -e '4s/10.1.0.4:6379@16379/10.1.0.1:6380@16380/' -e '5s/slave/slave,nofailover/' -e 6d
 diagnoses healthy edited.txt

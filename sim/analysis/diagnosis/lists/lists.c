@@ -10,7 +10,7 @@
 
 /* --- choosing --- */
 
-static uint64_t newest_time(const TwinView *view)
+uint64_t lists_newest_time(const TwinView *view)
 {
     uint64_t newest = 0;
     for (EACH_ITEM(TwinRow, row, &view->rows)) {
@@ -25,7 +25,7 @@ static void add_list(Lists *lists, const TwinView *view)
     NodeList list = {.view = view,
                      .reporter = view->node == TWIN_NO_NODE ? NODE_NONE : (NodeId)view->node,
                      .is_anonymous = view->node == TWIN_NO_NODE,
-                     .newest_ms = newest_time(view)};
+                     .newest_ms = lists_newest_time(view)};
     for (uint32_t i = 0; !list.is_anonymous && i < lists->items.count; i++) {
         NodeList *old = &lists->items.items[i];
         if (old->reporter != list.reporter) continue;
@@ -273,6 +273,13 @@ bool lists_use(const Lists *lists, const TwinView *view)
         if (list->view == view || list->view == &lists->merged) return true;
     }
     return false;
+}
+
+bool lists_have_newer(const Lists *lists, const TwinView *view)
+{
+    const NodeList *own = view->node == TWIN_NO_NODE ? NULL : lists->nodes[view->node].own;
+    return own && !own->is_anonymous && view->list == LIST_NODES && !view->is_partial &&
+           own->newest_ms > lists_newest_time(view);
 }
 
 /* Returns whether the pasted output is from this node. With only one node list, unlabelled INFO is from its node. */

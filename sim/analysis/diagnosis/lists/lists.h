@@ -73,6 +73,10 @@ typedef struct Lists {
 void lists_init(Lists *lists, const Twin *twin, ListDiagnosis *out);
 void lists_deinit(Lists *lists);
 bool lists_use(const Lists *lists, const TwinView *view);
+/* Returns the latest ping or pong time in a node list, which is about when it was printed; 0 if it has none. */
+uint64_t lists_newest_time(const TwinView *view);
+/* Returns whether the ping times prove that the node which printed this CLUSTER NODES has printed a later one. */
+bool lists_have_newer(const Lists *lists, const TwinView *view);
 /* Finds a field of a node's INFO or CLUSTER INFO. Returns false if the input does not have it. */
 bool lists_field(const Lists *lists, NodeId node, const char *name, Slice *value);
 bool lists_field_is(const Lists *lists, NodeId node, const char *name, const char *value);

@@ -171,7 +171,7 @@ static void compare_owners(const Comparison *comparison)
     mem_free(NULL, owners, SLOT_COUNT * count * sizeof(*owners));
 }
 
-/* Reports the failure flags that appear only in a node list that the diagnosis ignores, such as an older one. */
+/* Reports the failure flags that appear only in a node list that the diagnosis ignores, such as a nodes.conf. */
 static void compare_unused(const Survey *survey, const TwinView *view)
 {
     const Lists *lists = survey->input->lists;
@@ -223,7 +223,7 @@ void lists_find_disagreements(const Survey *survey)
     for (Subject subject = 0; subject < SUBJECT_OWNER; subject++)
         compare_nodes(&comparison, subject);
     for (EACH_VIEW(view, lists->twin)) {
-        if (lists_use(lists, view)) continue;
+        if (lists_use(lists, view) || lists_have_newer(lists, view)) continue;
         if (view->is_partial) compare_partial(survey, view);
         compare_unused(survey, view);
     }

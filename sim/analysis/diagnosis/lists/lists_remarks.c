@@ -83,6 +83,12 @@ static void note_sources(const Survey *survey, Remarks *limits)
     }
     for (EACH_VIEW(view, lists->twin)) {
         if (view->rows.count == 0 || lists_use(lists, view)) continue;
+        if (lists_have_newer(lists, view)) {
+            Text *text = remarks_add(limits, "unused", "A later list of the same node replaces ");
+            lists_append_place(lists, view, text);
+            text_append(text, ".");
+            continue;
+        }
         Text *text = remarks_add(limits, "unused", "Only %s are read from ",
                                  view->is_partial ? "open slots, failure flags and differences"
                                                   : "failure flags");
