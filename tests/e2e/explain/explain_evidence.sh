@@ -161,6 +161,27 @@ says 'only handshakes' 'does not tell whether'
 with /dev/null 'down uncovered-slots stuck-handshake' "$(sed '4s/master.*/handshake - 0 0 0 connected/' nodes.txt)"
 says 'does not tell whether'
 
+# A handshake that returns under a new ID does not pass by itself.
+handshake() { echo "$(id "$1") 10.1.0.${2:-9}:6379@16379 handshake - 0 0 0 disconnected"; }
+second_node() { sed -e 1d -e 's/myself,//' -e '3s/master/myself,master/' "$@" nodes.txt; }
+returns() {
+    with nodes.txt 'none stuck-handshake' "$(handshake 1)" "$@"
+    wants 1 explain in.txt
+    says 'keeps returning under new IDs' 'still lists a removed node' 'send .CLUSTER FORGET' 'remains until it is repaired'
+    holds "the cure is not given once: $(cat out)" test "$(grep -c FORGET out)" = 1
+}
+passes() {
+    with nodes.txt 'none stuck-handshake' "$(handshake 1)" "$@"
+    says 'gives up after the node timeout' 'will pass by itself'
+}
+returns "$(cat nodes.txt)" "$(handshake 2)"
+returns "$(handshake 2)" "$(sed 1d nodes.txt)"
+returns "$(second_node -e 's/ 17000001/ 17000002/')" "$(handshake 2)"
+passes
+passes "$(cat nodes.txt)" "$(handshake 1)"
+passes "$(cat nodes.txt)" "$(handshake 2 8)"
+passes "$(second_node)" "$(handshake 2)"
+
 # After the loss of every nodes.conf, each node claims the slots of its keys. Only some of these claims overlap.
 lone() { printf '10.1.0.%s:6379> cluster nodes\n%s :6379@16379 myself,master - 0 0 0 connected %s\n' "$1" "$(id "$1")" "$2"; }
 for twin in 0-6000 7000-8000; do

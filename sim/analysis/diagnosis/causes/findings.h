@@ -60,6 +60,9 @@ void find_missing_replicas(Findings *findings, NodeId node);
 void findings_add_sub_replica(Findings *findings, NodeId replica);
 void findings_add_outsiders(Findings *findings);
 void find_unmet_nodes(Findings *findings);
+/* Adds a cause and returns true if pasted node lists show that this handshake of `node` has been started again. */
+bool find_returning_handshake(Findings *findings, NodeId node, const HandshakeState *handshake);
+bool has_returning_handshake(const Diagnosis *diagnosis);
 void find_list_causes(Findings *findings);
 /* Reports node lists that disagree, if the diagnosis has no other cause. Call it after all other causes are found. */
 void find_unexplained_disagreement(Findings *findings);

@@ -1,4 +1,5 @@
-/* why_list_members.c -- This file finds the nodes of a real cluster that do not know the other nodes (findings.h). */
+/* why_list_members.c -- This file finds the nodes of a real cluster that do not know the other nodes, and the
+ * handshakes that keep returning (findings.h). */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
 
 #include <string.h>
@@ -132,4 +133,58 @@ void find_unmet_nodes(Findings *findings)
         find_reset(findings, node);
         find_old_table(findings, node);
     }
+}
+
+/* --- handshakes that keep returning --- */
+
+/* Returns whether another list has a handshake with the same address under another ID. Each attempt has a new ID, and
+ * ends after the node timeout (protocol.md §4.2). Two nodes can make one attempt each, so the list of another node
+ * counts only if more than that time lies between the two. */
+static bool has_other_attempt(const Survey *survey, const NodeList *list, const TwinRow *attempt)
+{
+    TwinEndpoint address = twin_endpoint(slice_of(attempt->address));
+    uint64_t timeout_ms = survey_timeout(survey, list->reporter) / SIM_MS;
+    for (EACH_VIEW(view, survey->input->lists->twin)) {
+        if (view == list->view || !address.chars[0]) continue;
+        for (EACH_ITEM(TwinRow, row, &view->rows)) {
+            if (!(row->flags & FLAG_HANDSHAKE) || strcmp(row->id, attempt->id) == 0 ||
+                strcmp(twin_endpoint(slice_of(row->address)).chars, address.chars) != 0)
+                continue;
+            if (!list->is_anonymous && view->node == list->reporter) return true;
+            uint64_t other_ms = lists_newest_time(view),
+                     first_ms = span_min(other_ms, list->newest_ms);
+            if (first_ms > 0 && span_max(other_ms, list->newest_ms) - first_ms > timeout_ms)
+                return true;
+        }
+    }
+    return false;
+}
+
+bool has_returning_handshake(const Diagnosis *diagnosis)
+{
+    for (EACH_CAUSE(cause, diagnosis)) {
+        if (cause->kind == CAUSE_STUCK_HANDSHAKE && cause->lasts) return true;
+    }
+    return false;
+}
+
+bool find_returning_handshake(Findings *findings, NodeId node, const HandshakeState *handshake)
+{
+    const Survey *survey = findings->survey;
+    const Lists *lists = survey->input->lists;
+    const NodeList *list = lists->nodes[node].own;
+    if (!has_other_attempt(survey, list, &list->view->rows.items[handshake->handshake]))
+        return false;
+    bool is_explained = has_returning_handshake(findings->out);
+    Cause *cause =
+        findings_add(findings, CAUSE_STUCK_HANDSHAKE, LASTS, NODES(node),
+                     "The handshake of %s with %s keeps returning under new IDs.",
+                     NAME(survey, node), addr_text(lists_addr(lists, handshake->addr)).chars);
+    if (!is_explained)
+        text_append(&cause->text,
+                    " Usually another node still lists a removed node at that address as failing, "
+                    "and gossips about it. Take the ID from that list, and send `CLUSTER FORGET` "
+                    "with it to every node within one minute. If no node lists one, stop the "
+                    "script or the removed node that keeps sending `MEET`.");
+    return true;
 }

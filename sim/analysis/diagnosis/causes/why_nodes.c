@@ -254,6 +254,7 @@ static void find_handshakes(Findings *findings, NodeId node)
     const HostState *state = survey_state(survey, node);
     for (EACH_ITEM(HandshakeState, handshake, &state->handshakes)) {
         if (survey_handshake_partner(survey, node, handshake) != NODE_NONE) continue;
+        if (survey->input->lists && find_returning_handshake(findings, node, handshake)) continue;
         HostId host = survey_route(survey, survey->nodes[node].host, handshake->addr, PORT_BUS);
         const AddrState *addr = &survey->input->state.addrs.items[handshake->addr];
         Cause *cause = findings_add(

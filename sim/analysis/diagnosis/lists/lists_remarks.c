@@ -204,7 +204,7 @@ static void note_causes(const Diagnosis *diagnosis, Remarks *limits)
         remarks_add(limits, "complete",
                     "The lists are taken to be complete. A line that was "
                     "not copied looks like slots without an owner.");
-    if (diagnosis_has(diagnosis, CAUSE_STUCK_HANDSHAKE))
+    if (diagnosis_has(diagnosis, CAUSE_STUCK_HANDSHAKE) && !has_returning_handshake(diagnosis))
         remarks_add(limits, "handshake",
                     "A handshake that keeps returning comes from gossip: another node still lists "
                     "a removed node at that address, and needs `CLUSTER FORGET`.");
