@@ -6,7 +6,8 @@
 
 #include <string.h>
 
-#define PHRASES(...) ((const char *const[]){__VA_ARGS__, NULL})
+#define ADDRESS_CHARS SCAN_ALNUM ".:-_[]"
+#define PHRASES(...)  ((const char *const[]){__VA_ARGS__, NULL})
 
 static const struct {
     const char *const *reports, *const *ends;
@@ -74,20 +75,43 @@ static bool resembles_node(Slice line)
            (digits >= 20 && digits < line.size && digits <= NODE_ID_SIZE);
 }
 
-/* Returns the last IP:port in the line, or host:port after a word such as "at" or "to". Text before an "@" is skipped,
- * because it can be a password. */
+/* Returns whether the address from `at` to `end` is the client's own end of a connection. Netty prints
+ * "L:host/LOCAL - R:host/REMOTE", Lettuce "/LOCAL -> host/REMOTE", Go "LOCAL->REMOTE", and Node.js
+ * "REMOTE - Local (LOCAL)". */
+static bool is_local_end(Slice line, uint32_t at, uint32_t end)
+{
+    Slice before = {line.chars, at};
+    if (scan_starts(scan_from(line, end - 1), "->") || scan_ends(before, "Local (")) return true;
+    if (!scan_ends(before, "/")) return false;
+    uint32_t host = at - 1;
+    while (scan_at(line, host - 1, ADDRESS_CHARS)) host--;
+    return scan_starts(scan_from(line, host), "L:") || scan_starts(scan_from(line, end), " -> ");
+}
+
+/* Returns whether the word is an IPv4 or IPv6 address, followed by a port. */
+static bool has_ip_and_port(Slice word)
+{
+    IpText ip;
+    while (scan_at(word, word.size - 1, SCAN_DIGITS)) word.size--;
+    if (!scan_ends(word, ":")) return false;
+    IpKind kind = ip_parse(scan_trim((Slice){word.chars, word.size - 1}, "[]"), &ip);
+    return kind == IP_V4 || kind == IP_V6;
+}
+
+/* Returns the last server address in the line: IP:port, or host:port after a word such as "at" or "to". Text before an
+ * "@" is skipped, because it can be a password. */
 static TwinEndpoint find_endpoint(Slice line)
 {
     TwinEndpoint found = {{0}};
     Slice previous = slice_of("");
     while (scan_has(line, "@")) line = scan_from(line, scan_find(line, 0, "@") + 1);
     for (uint32_t at = 0, end; at < line.size; at = end + 1) {
-        end = scan_over(line, at, SCAN_ALNUM ".:-_[]");
+        end = scan_over(line, at, ADDRESS_CHARS);
         Slice word = {line.chars + at, end - at};
-        uint32_t ip;
-        while (scan_at(word, word.size - 1, ".:")) word.size--;
-        if (scan_is_one_of(previous, "at to node tcp") ||
-            slice_ip((Slice){word.chars, scan_until(word, 0, ":")}, &ip)) {
+        while (scan_at(word, word.size - 1, ".:]")) word.size--;
+        if (scan_starts(word, "[") && !scan_has(word, "]")) word = scan_from(word, 1);
+        if ((scan_is_one_of(previous, "at to node tcp") || has_ip_and_port(word)) &&
+            !is_local_end(line, at, end)) {
             TwinEndpoint endpoint = twin_endpoint(word);
             if (endpoint.chars[0]) found = endpoint;
         }

@@ -182,6 +182,27 @@ passes "$(cat nodes.txt)" "$(handshake 1)"
 passes "$(cat nodes.txt)" "$(handshake 2 8)"
 passes "$(second_node)" "$(handshake 2)"
 
+# A client's own end of a connection is not a server.
+while read -r server message; do
+    printf '%s\n' "$message" >client.txt
+    explains 1 client.txt
+    says "done' sh '*$server'* \\\\"
+    lacks 41185
+done <<'END'
+10.1.0.2:6384 RedisException: TRYAGAIN later. channel: [id: 0x2b11ccde, L:/10.9.0.7:41185 - R:/10.1.0.2:6384]
+10.1.0.2:6384 RedisException: CLUSTERDOWN. channel: [id: 0x2b11ccde, L:0.0.0.0/0.0.0.0:41185 ! R:cache-1.example/10.1.0.2:6384], command: (GET)
+2001:db8::2:6384 RedisException: TRYAGAIN later. channel: [id: 0x2b, L:/2001:db8:0:0:0:0:0:7:41185 - R:/2001:db8:0:0:0:0:0:2:6384]
+2001:db8::2:6384 RedisException: TRYAGAIN later. channel: [id: 0x2b, L:/[2001:db8:0:0:0:0:0:7]:41185 - R:cache/[2001:db8:0:0:0:0:0:2]:6384]
+10.1.0.2:6384 Unable to connect: [addr=redis://10.1.0.2:6384], channel=[id: 0x580e51c1, L:app/10.9.0.7:41185], usage=1
+10.1.0.2:6384 WARN CommandHandler - [channel=0x49ef0501, /10.9.0.7:41185 -> cache/10.1.0.2:6384] Connection timed out
+127.0.0.1:6379 Connection timed out [channel=0x49ef0501, /10.9.0.7:41185 -> cache/<unresolved>:6384, epid=0x1]
+10.1.0.2:6384 read tcp 10.9.0.7:41185->10.1.0.2:6384: i/o timeout
+2001:db8::2:6384 write tcp [2001:db8::7]:41185->[2001:db8::2]:6384: i/o timeout
+10.1.0.2:6384 Error: connect EHOSTUNREACH 10.1.0.2:6384 - Local (10.9.0.7:41185)
+2001:db8::2:6384 Error: connect EHOSTUNREACH 2001:db8::2:6384 - Local (:::41185)
+10.1.0.2:6384 It was not possible to connect: Connection refused on 10.1.0.2:6384/Interactive, Initializing
+END
+
 # After the loss of every nodes.conf, each node claims the slots of its keys. Only some of these claims overlap.
 lone() { printf '10.1.0.%s:6379> cluster nodes\n%s :6379@16379 myself,master - 0 0 0 connected %s\n' "$1" "$(id "$1")" "$2"; }
 for twin in 0-6000 7000-8000; do
