@@ -143,6 +143,41 @@ says fix-deletes-keys
 with_version open-slot redis_version:7.0.15
 lacks defect
 
+# Pasted text with open slots gets one warning in the default output, unless all its versions are known to be safe.
+warns_once() {
+    wants 1 explain "$@"
+    holds "$*: not one warning: $(cat out)" test "$(tr -s ' \n' ' ' <out | grep -o 'Do not run .--cluster fix' | wc -l)" = 1
+}
+id() { printf "%040d" 0 | tr 0 "$1"; }
+cat >open.txt <<END
+$(id a) 10.1.0.1:6379@16379 myself,master - 0 0 1 connected 0-8000$(for slot in 1 2 3 4 5; do printf ' [%s->-%s]' $slot "$(id b)"; done)
+$(id b) 10.1.0.2:6379@16379 master - 0 1700000100000 2 connected 8001-16383
+END
+cat >check.txt <<END
+M: $(id a) 10.1.0.1:6379
+   slots:[0-16383] (16384 slots) master
+M: $(id b) 10.1.0.2:6379
+   slots: (0 slots) master
+[WARNING] Node 10.1.0.2:6379 has slots in importing state 77,78.
+END
+tail -n 1 check.txt >message.txt
+for file in open.txt check.txt message.txt; do
+    warns_once $file
+    for versions in redis_version:8.6.2 redis_version:7.2.4 valkey_version:8.0.1 'redis_version:7.0.15 redis_version:8.6.2'; do
+        echo "$versions" | tr ' ' '\n' >info.txt
+        warns_once $file info.txt
+    done
+    for version in 6.2.14 7.0.15; do
+        echo redis_version:$version >info.txt
+        wants 1 explain $file info.txt
+        lacks 'cluster fix'
+    done
+done
+sed -e '1s/0-8000.*/0-8000 [5-<-'"$(id b)"']/' -e '1s/ 1 connected/ 7 connected/' open.txt >stale.txt
+echo valkey_version:9.1.0 >>stale.txt
+warns_once stale.txt
+says stale-open-slot
+
 # The scenario of each defect reports its damage, which it finds by commands.
 for file in "$root"/scenarios/defects/*.lua; do
     id=$(basename "$file" .lua) named=0

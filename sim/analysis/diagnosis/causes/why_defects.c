@@ -50,15 +50,11 @@ static Text *name_suspect(Cause *cause, DefectKind defect, uint32_t release)
     return text;
 }
 
-/* Returns the node's redis_version as a number (7.2.4 is 7002004), else the first version in the input, else 0. */
-static uint32_t reported_release(const Lists *lists, NodeId node)
+/* Returns a version as a number (7.2.4 is 7002004), or 0 if the text is not a version. */
+static uint32_t parse_release(Slice text)
 {
-    Slice text;
-    bool is_known = lists_field(lists, node, "redis_version", &text);
-    for (uint32_t i = 0; !is_known && i < lists->twin->views.count; i++)
-        is_known = twin_view_field(&lists->twin->views.items[i], "redis_version", &text);
     uint32_t release = 0;
-    for (int part = 0; is_known && part < 3; part++) {
+    for (int part = 0; part < 3; part++) {
         int64_t number;
         uint32_t end = scan_over(text, 0, SCAN_DIGITS);
         if (end > 3 || !slice_integer((Slice){text.chars, end}, &number)) return 0;
@@ -66,6 +62,16 @@ static uint32_t reported_release(const Lists *lists, NodeId node)
         text = scan_from(text, end + 1);
     }
     return release;
+}
+
+/* Returns the node's redis_version as a number, else the first version in the input, else 0. */
+static uint32_t reported_release(const Lists *lists, NodeId node)
+{
+    Slice text;
+    bool is_known = lists_field(lists, node, "redis_version", &text);
+    for (uint32_t i = 0; !is_known && i < lists->twin->views.count; i++)
+        is_known = twin_view_field(&lists->twin->views.items[i], "redis_version", &text);
+    return is_known ? parse_release(text) : 0;
 }
 
 /* Guesses whether the node won a failover: it then has slots, and an epoch of at least the number of primaries. */
@@ -123,30 +129,63 @@ static void find_lost_slot(const Survey *survey, History *history, Cause *cause)
 
 /* --- fix-deletes-keys: the tool gives an open slot to its target before the keys (protocol.md §9.14) --- */
 
-/* Warns if `--cluster fix` could delete keys of an open slot: it gives the slot to the node with the most keys, which
- * node lists do not show. A target that already has the highest epoch is safe, as it broadcasts no new claim. */
-static void find_unsafe_fix(const Survey *survey, Cause *cause)
+#define FIX_WARNING "Do not run `--cluster fix`, because of"
+
+/* Warns and returns true if `--cluster fix` could delete keys of an open slot in a run: it gives the slot to the node
+ * with the most keys. A target that already has the highest epoch is safe, as it broadcasts no new claim. */
+static bool find_unsafe_fix(const Survey *survey, Cause *cause)
 {
-    if (cause->hosts.count < 2) return;
+    if (cause->hosts.count < 2) return false;
     NodeId source = input_host(survey->input, cause->hosts.items[0])->node,
            target = input_host(survey->input, cause->hosts.items[1])->node;
     if (source != survey->owner[cause->slot] || source == NODE_NONE || target == NODE_NONE ||
         !survey->nodes[source].runs || !survey->nodes[target].runs ||
         !rule_on(&survey_details(survey, target)->rules, RULE_EPOCH_BROADCAST))
-        return;
+        return false;
     const OpenSlotState *left = survey_open_slot(survey, source, cause->slot, false),
                         *moved = survey_open_slot(survey, target, cause->slot, true);
-    if (!left || !moved || (!survey->input->lists && (left->keys == 0 || moved->keys < left->keys)))
-        return;
+    if (!left || !moved || left->keys == 0 || moved->keys < left->keys) return false;
     bool has_highest_epoch =
         survey->nodes[target].epoch >= survey_state(survey, target)->current_epoch;
     for (EACH_NODE(node, &survey->voters))
         has_highest_epoch &= survey->nodes[node].epoch <= survey->nodes[target].epoch;
-    if (has_highest_epoch) return;
-    text_append(
-        name_defect(cause, "Do not run `--cluster fix`, because of", DEFECT_FIX_DELETES_KEYS),
-        "It can give the slot to %s first, and %s then deletes its remaining keys.",
-        NAME(survey, target), NAME(survey, source));
+    if (has_highest_epoch) return false;
+    text_append(name_defect(cause, FIX_WARNING, DEFECT_FIX_DELETES_KEYS),
+                "It can give the slot to %s first, and %s then deletes its remaining keys.",
+                NAME(survey, target), NAME(survey, source));
+    return true;
+}
+
+/* Returns whether the input shows a version, and none but Redis 7.0 or older, which do not broadcast a new epoch. Redis
+ * 7.2 does not count: it has not been tested, and Valkey reports 7.2.4 as its redis_version. */
+static bool has_only_safe_versions(const Twin *twin)
+{
+    bool has_version = false;
+    for (EACH_VIEW(view, twin)) {
+        Slice text;
+        if (twin_view_field(view, "valkey_version", &text)) return false;
+        if (!twin_view_field(view, "redis_version", &text)) continue;
+        uint32_t release = parse_release(text);
+        if (release == 0 || release >= RELEASE(7, 1, 0)) return false;
+        has_version = true;
+    }
+    return has_version;
+}
+
+void lists_warn_of_fix(Diagnosis *diagnosis, const Twin *twin)
+{
+    Cause *cause = NULL;
+    for (uint32_t i = 0; !cause && i < diagnosis->causes.count; i++) {
+        CauseKind kind = diagnosis->causes.items[i].kind;
+        if (kind == CAUSE_OPEN_SLOT || kind == CAUSE_IMPORT_BLOCKED)
+            cause = &diagnosis->causes.items[i];
+    }
+    if (!cause || has_only_safe_versions(twin)) return;
+    DefectKind origin = cause->defect;
+    if (origin != DEFECT_NONE) text_append(&cause->defect_text, " ");
+    text_append(name_defect(cause, FIX_WARNING, DEFECT_FIX_DELETES_KEYS),
+                "It can delete the keys that have not moved yet.");
+    if (origin != DEFECT_NONE) cause->defect = origin;
 }
 
 /* --- stale-open-slot: a promoted replica has the mark of a finished migration --- */
@@ -267,6 +306,7 @@ void find_defects(Findings *findings)
 {
     const Survey *survey = findings->survey;
     History history = {.input = survey->input};
+    bool has_warned = false;
     for (uint32_t i = 0; i < findings->out->causes.count; i++) {
         Cause *cause = &findings->out->causes.items[i];
         if (cause->kind == CAUSE_UNCOVERED_SLOTS) find_lost_slot(survey, &history, cause);
@@ -276,7 +316,7 @@ void find_defects(Findings *findings)
         }
         if (cause->kind == CAUSE_WRONG_OWNER) find_slot_on_replica(survey, &history, cause);
         if (cause->kind == CAUSE_OPEN_SLOT && survey->input->operations == 0) {
-            find_unsafe_fix(survey, cause);
+            if (!survey->input->lists && !has_warned) has_warned = find_unsafe_fix(survey, cause);
             find_stale_mark(survey, &history, cause);
         }
     }

@@ -114,10 +114,11 @@ bool list_diagnosis_init(ListDiagnosis *out, Twin *twin, Error *err)
     if (!has_usable_list(twin)) {
         list_problems_diagnose(out, twin);
         list_collection_write(&out->collection, twin, NULL);
-        return true;
+    } else {
+        if (!twin_finish(twin, err)) return false;
+        diagnose_lists(out, twin);
     }
-    if (!twin_finish(twin, err)) return false;
-    diagnose_lists(out, twin);
+    lists_warn_of_fix(&out->diagnosis, twin);
     return true;
 }
 

@@ -125,6 +125,9 @@ bool lists_doubt_silence(const Lists *lists);
 void lists_find_disagreements(const Survey *survey);
 /* Appends a sentence about the defect lowered-epoch, if the node reports an epoch below that in other lists. */
 void lists_append_lowered_epoch(const Lists *lists, NodeId node, Text *out);
+/* Adds one warning against `--cluster fix` if a cause is an open slot, unless the version is known to be safe. Pasted
+ * text does not show on which node the keys are, so nothing else rules the defect out. Call it after all causes. */
+void lists_warn_of_fix(Diagnosis *diagnosis, const Twin *twin);
 void lists_find_risks(const Survey *survey);
 void lists_find_remarks(const Survey *survey);
 /* Adds a remark to a diagnosis. Returns its text for the caller to extend, valid until the next remark is added. */
