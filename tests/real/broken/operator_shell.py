@@ -87,6 +87,9 @@ class Operator:
                 return
         self.cluster.blocked.clear()
 
+    def consider_question(self) -> None:
+        """Whatever happens while the script waits for an answer."""
+
     def converse(self, terminal: int, accepts_loss: bool) -> Outcome:
         outcome, deadline = Outcome(), time.monotonic() + TIME_LIMIT_S
         followed = 0
@@ -101,6 +104,7 @@ class Operator:
             if question := QUESTION.search(outcome.output):
                 outcome.output += "\n"
                 outcome.losses += question[1].split("\n  - ")[1:]
+                self.consider_question()
                 os.write(terminal, b"yes\n" if accepts_loss else b"no\n")
         outcome.status = int(status[1])
         return outcome

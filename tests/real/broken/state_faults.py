@@ -29,19 +29,23 @@ class Plan:
     stages: tuple[str, ...]  # one for each migrating slot
     faults: tuple[str, ...]
     repair: int  # the index of the alternative, modulo their number
+    disturbance: str = ""  # what happens to the first script; see state_disturbances.py
+    variant: str = ""  # of the disturbance
 
     @property
     def is_plain(self) -> bool:
         """Whether every key stays where clients find it, and can move. Such a migration must be finished without a question."""
         harmless = {"target-has-room", "replica-crashes"}
-        return set(self.stages) <= {"importing", "marked", "partly-moved", "moved"} and set(self.faults) <= harmless
+        is_readable = set(self.stages) <= {"importing", "marked", "partly-moved", "moved"}
+        return is_readable and set(self.faults) <= harmless and not self.disturbance
 
     def describe(self) -> str:
         layout = self.layout
         roles = zip(("source", "target", "third", "fourth"), self.shards, strict=False)
         shards = ", ".join(f"{role} n{shard + 1} {layout.profiles[shard]} +{layout.replicas[shard]}" for role, shard in roles)
         migration = [f"migration ({', '.join(self.stages)})"] if self.stages else []
-        return f"{', '.join([*migration, *self.faults])}; {shards}{'; AOF' if layout.has_aof else ''}"
+        disturbance = [f"{self.disturbance} ({self.variant})"] if self.disturbance else []
+        return f"{', '.join([*migration, *self.faults, *disturbance])}; {shards}{'; AOF' if layout.has_aof else ''}"
 
 
 class State:

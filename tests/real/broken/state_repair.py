@@ -13,7 +13,7 @@ from operator_shell import Operator, Outcome, PrintedRepair
 from state_client import Client
 from state_cluster import Member, View
 from state_faults import Plan
-from state_oracle import UNKNOWN, Census, Violation, find_harm, judge
+from state_oracle import UNKNOWN, Census, Harm, Violation, find_harm, judge
 from state_traffic import Traffic
 
 MANUAL = Path(__file__).resolve().parents[3] / "docs/howto/explain.md"
@@ -75,13 +75,16 @@ class StateOperator(Operator):
         else:
             self.report.counts["instructions without effect"] += 1
 
+    def harm_until(self, after: Census, claims_success: bool) -> list[Harm]:
+        return find_harm(self.before, after, claims_success) + self.traffic.harm
+
     def judge_script(self, outcome: Outcome, accepted: list[str]) -> list[Violation]:
         deadline = time.monotonic() + RECOVERY_S
         while True:
             self.client.cluster.settle()
             self.traffic.read_all()
             after = Census.take(self.client)
-            harm = find_harm(self.before, after, outcome.status == 0) + self.traffic.harm
+            harm = self.harm_until(after, outcome.status == 0)
             violations = judge(harm, accepted, self.before, after)
             if all(each.kind not in ("stranded", "outage") for each in violations) or time.monotonic() > deadline:
                 self.report.counts["scripts that lost what they had named"] += bool(harm and not violations)
@@ -116,6 +119,14 @@ class StateOperator(Operator):
             self.traffic.disconnect()
         report.counts["acknowledged changes during scripts"] += self.traffic.acknowledged - written
         return outcome
+
+    def attempt(self, script: str, prefix: str) -> tuple[Outcome, bool]:
+        """Answers no, and runs a script that has asked again with yes. Also returns whether it has asked."""
+        outcome = self.perform(script, prefix, accepts=False)
+        has_asked = bool(outcome.losses)
+        if has_asked and not self.report.violations:
+            outcome = self.perform(script, prefix, accepts=True)
+        return outcome, has_asked
 
     def diagnose_stable_state(self, prefix: str) -> list[Json]:
         """Collects again if the cluster has changed meanwhile, so that the script is not blamed for that."""
@@ -154,10 +165,7 @@ class StateOperator(Operator):
             counts["states with a script"] = 1
             counts["scripts"] += 1
             try:
-                outcome = self.perform(repairs[index]["script"], prefix, accepts=False)
-                has_asked = bool(outcome.losses)
-                if has_asked and not report.violations:
-                    outcome = self.perform(repairs[index]["script"], prefix, accepts=True)
+                outcome, has_asked = self.attempt(repairs[index]["script"], prefix)
             except TimeoutError as error:
                 report.violations.append(Violation("hang", str(error)[-400:]))
                 return

@@ -34,6 +34,11 @@ class Traffic:
         self.connections: dict[str, tuple[socket.socket, BufferedReader]] = {}
         self.harm: list[Harm] = []
         self.acknowledged = 0
+        self.lock = threading.Lock()  # whoever holds it pauses the client between two requests
+        self.shadowed: set[str] = set()
+        self.deletes = True
+        self.avoided_addresses: set[str] = set()
+        self.avoided_slots: set[int] = set()
 
     def exchange(self, address: str, requests: Sequence[Sequence[object]]) -> str:
         if address not in self.connections:
@@ -49,15 +54,20 @@ class Traffic:
             opened.close()
         self.connections.clear()
 
+    def reaches(self, address: str) -> bool:
+        return address not in self.avoided_addresses and self.cluster.at(address) is not None
+
     def send(self, key: str, request: Sequence[object]) -> str | None:
         """Returns None if the request was refused. Raises OSError if its outcome is unknown."""
         slot = slot_of(key)
+        if slot in self.avoided_slots:
+            return None
         prefix: list[Sequence[object]] = []
         address = self.owners.get(slot, "")
-        if not self.cluster.at(address):
+        if not self.reaches(address):
             address = self.rng.choice(self.cluster.running()).address
         for _ in range(REDIRECTIONS):
-            if not self.cluster.at(address):
+            if not self.reaches(address):
                 break
             reply = self.exchange(address, [*prefix, request])
             if not reply.startswith(("-MOVED", "-ASK")):
@@ -104,19 +114,25 @@ class Traffic:
         copies = {key: sum(int(each[i], 16) != 0 for each in digests) for i, key in enumerate(self.keys)}
         return {key for key in self.keys if copies[key] > 1 and slot_of(key) in migrating}
 
-    @contextmanager
-    def running(self) -> Iterator[None]:
+    def start_afresh(self) -> None:
         """What has happened to the keys before is not held against the script."""
-        stopped, shadowed = threading.Event(), self.shadowed_keys()
+        self.shadowed = self.shadowed_keys()
         self.possible.clear()
         self.read_all()
         self.harm = []
+
+    @contextmanager
+    def running(self) -> Iterator[None]:
+        stopped = threading.Event()
+        self.start_afresh()
 
         def write() -> None:
             for key in itertools.cycle(self.keys):
                 if stopped.wait(PAUSE_S):
                     return
-                self.step(key, self.rng.choice(["INCR", "SET"] if key in shadowed else ["INCR", "INCR", "DEL", "SET"]))
+                with self.lock:
+                    may_delete = self.deletes and key not in self.shadowed
+                    self.step(key, self.rng.choice(["INCR", "INCR", "DEL", "SET"] if may_delete else ["INCR", "SET"]))
 
         with ThreadPoolExecutor(1) as pool:
             writer = pool.submit(write)
