@@ -7,6 +7,11 @@
 A client writes while each script runs. A script that asks is run twice, with the answers no and yes. The test fails if a script loses,
 strands or reverts a value that no accepted question has named, leaves fewer slots served, moves a big key, hangs or has a shell error.
 It also fails if it asks before finishing a plain open slot, or if too many diagnoses are long.
+
+Every third seed also gives a second state, in which the script is disturbed: a node freezes while keys move, somebody changes the marks
+of a slot, the evidence is incomplete, or memory is short. The script may then stop. The test also fails if it prolongs the outage of an
+uninvolved primary, turns a migration to another target, evicts a key without a question, or makes a node refuse writes.
+
 A seed fixes the cluster, the keys and the faults, but not the timing of elections. Redis 7.0 is that of Debian.
 """
 
@@ -25,11 +30,14 @@ from pathlib import Path
 
 from break_clusters import BIN, free_port
 from state_cluster import StateCluster, real_cluster, served_cluster
+from state_disturbances import DISTURBANCES, make_disturbed_plan
+from state_disturbed import TOOK_PLACE
 from state_faults import PROFILES, Plan, State, make_plan
 from state_oracle import Violation
 from state_repair import LINES_MAX, Report, StateOperator
 
-LONG_SHARE = 0.1  # of all states, at most
+LONG_SHARE = 0.1  # of the undisturbed states, at most
+DISTURBED_EVERY = 3  # seeds
 LONG = f"states with more than {LINES_MAX} lines of output"
 ROWS = (
     "states",
@@ -48,6 +56,8 @@ ROWS = (
     "scripts that lost what they had named",
     "acknowledged changes during scripts",
     "instructions without effect",
+    "disturbed states",
+    *(row for name in DISTURBANCES for row in (f"states with {name}", TOOK_PLACE.format(name))),
     "states with a violation",
 )
 
@@ -58,6 +68,13 @@ def parse_seeds(text: str) -> list[int]:
     if not seeds:
         raise ValueError(text)
     return seeds
+
+
+def make_plans(seeds: list[int], only: str | None) -> list[Plan]:
+    """The disturbed states come first, because they take longer."""
+    if only:
+        return list(map(make_disturbed_plan if only == "disturbed" else make_plan, seeds))
+    return [make_disturbed_plan(seed) for seed in seeds if seed % DISTURBED_EVERY == 0] + list(map(make_plan, seeds))
 
 
 def open_cluster(plan: Plan, options: argparse.Namespace, folder: Path, network: int) -> AbstractContextManager[StateCluster]:
@@ -75,13 +92,19 @@ def run_state(plan: Plan, options: argparse.Namespace, network: int) -> Report:
             with tempfile.TemporaryDirectory() as folder, open_cluster(plan, options, Path(folder), network) as cluster:
                 report.log.append(", ".join(f"{node.name} {node.address}" for node in cluster.all))
                 state = State(plan, cluster)
-                state.build()
-                StateOperator(state.client, options.slotscope, report).repair()
+                if plan.disturbance:
+                    DISTURBANCES[plan.disturbance](state, options.slotscope, report).repair()
+                else:
+                    state.build()
+                    StateOperator(state.client, options.slotscope, report).repair()
             break
         except (RuntimeError, OSError, subprocess.SubprocessError, SystemExit) as error:  # the last is a failure of `serve`
             report.violations.append(Violation("error", str(error)[-600:]))
             if report.counts["scripts"]:
                 break
+    if plan.disturbance:
+        report.counts.update(["disturbed states", f"states with {plan.disturbance}"])
+        del report.counts[LONG]  # they would distort its share
     report.counts["states with a violation"] = int(bool(report.violations))
     report.counts.update({f"  {violation.kind}" for violation in report.violations})
     return report
@@ -89,17 +112,18 @@ def run_state(plan: Plan, options: argparse.Namespace, network: int) -> Report:
 
 def show(report: Report, options: argparse.Namespace) -> None:
     plan = report.plan
+    only = "disturbed" if plan.disturbance else "undisturbed"
     lines = [f"{'FAILED' if report.violations else 'ok'} seed {plan.seed}: {plan.describe()}", *report.log]
     lines += [f"{violation.kind.upper()}: {violation.text}" for violation in report.violations]
     if report.violations:
         programs = [program for program in (options.slotscope, options.redis, options.valkey) if program]
-        command = [__file__, "--backend", options.backend, "--seeds", str(plan.seed), "--keep", "build/states", *programs]
+        command = [__file__, "--backend", options.backend, "--only", only, "--seeds", str(plan.seed), "--keep", "build/states", *programs]
         lines.append(f"repeat: {shlex.join(command)}")
     text = "\n    ".join(lines)
     if report.violations or options.verbose:
         print(text, flush=True)
     if options.keep:
-        folder = options.keep / f"{options.backend}-{plan.seed}"
+        folder = options.keep / f"{options.backend}-{plan.seed}{'-disturbed' if plan.disturbance else ''}"
         folder.mkdir(parents=True, exist_ok=True)
         for old in folder.glob("round-*"):
             old.unlink()
@@ -112,17 +136,17 @@ def run_states(options: argparse.Namespace) -> Counter[str]:
     for number in range(options.jobs):
         networks.put(10 + number)
 
-    def run(seed: int) -> Report:
+    def run(plan: Plan) -> Report:
         network = networks.get()
         try:
-            return run_state(make_plan(seed), options, network)
+            return run_state(plan, options, network)
         finally:
             networks.put(network)
 
     totals: Counter[str] = Counter()
     pool = ThreadPoolExecutor(options.jobs)
     try:
-        for future in as_completed([pool.submit(run, seed) for seed in options.seeds]):
+        for future in as_completed([pool.submit(run, plan) for plan in make_plans(options.seeds, options.only)]):
             show(future.result(), options)
             totals.update(future.result().counts)
     finally:
@@ -134,6 +158,7 @@ def main(arguments: Sequence[str]) -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--backend", choices=("serve", "real"), default="serve")
     parser.add_argument("--seeds", type=parse_seeds, default="1..60", help="such as 1..500 or 7,12")
+    parser.add_argument("--only", choices=("disturbed", "undisturbed"), help="one state of this kind for each seed")
     parser.add_argument("--jobs", type=int, help="states at a time; by default 32 behind serve and 8 on real servers")
     parser.add_argument("--keep", type=Path, help="a folder for the evidence, the scripts and their output")
     parser.add_argument("--verbose", action="store_true", help="also print the states without a violation")
@@ -150,10 +175,14 @@ def main(arguments: Sequence[str]) -> int:
     for row in [*ROWS, *sorted(totals.keys() - set(ROWS))]:
         print(f"{totals[row]:7}  {row}")
     # A few chosen seeds say nothing about the share.
-    is_too_long = len(options.seeds) >= 8 and totals[LONG] > LONG_SHARE * totals["states"]
+    is_too_long = len(options.seeds) >= 8 and totals[LONG] > LONG_SHARE * (totals["states"] - totals["disturbed states"])
     if is_too_long:
         print(f"FAILED: more than {LONG_SHARE:.0%} of the states have more than {LINES_MAX} lines of output")
-    return 1 if is_too_long or totals["states with a violation"] else 0
+    # A script that always stops early would pass every disturbed state without meeting its disturbance.
+    missed = [name for name in DISTURBANCES if 2 * totals[TOOK_PLACE.format(name)] < totals[f"states with {name}"]]
+    for name in missed:
+        print(f"FAILED: {name} took place in less than half of its states")
+    return 1 if is_too_long or missed or totals["states with a violation"] else 0
 
 
 if __name__ == "__main__":
