@@ -10,6 +10,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[2] / "real/broken"))
 
 from generated_states import main
+from state_disturbances import ABANDONED, FREEZE, OUTDATED, QUESTION, make_disturbed_plan
 from state_faults import make_plan
 
 # In each state, a fault follows a migration that has moved some keys. The first repair is run.
@@ -30,6 +31,12 @@ SEEDS = {
 LAST_COPY_SEED = 231
 # The target, a Redis 7.0, refuses the payloads of a Redis 8.6. MIGRATE reports only BUSYKEY for the first key, a duplicate.
 HIDDEN_ERROR_SEED = 347
+DISTURBED_SEEDS = {
+    43: (FREEZE, "target"),  # its replica can take over only if the source votes
+    7: (QUESTION, "redirect last slot"),
+    14: (OUTDATED, "redirect first slot"),
+    78: (ABANDONED, "check of target"),
+}
 
 if __name__ == "__main__":
     for seed, fault in SEEDS.items():
@@ -40,4 +47,10 @@ if __name__ == "__main__":
         sys.exit(f"The generator has changed, so choose another seed than {LAST_COPY_SEED}.")
     if make_plan(HIDDEN_ERROR_SEED).faults != ("slots-are-deleted",):
         sys.exit(f"The generator has changed, so choose another seed than {HIDDEN_ERROR_SEED}.")
-    sys.exit(main(["--seeds", ",".join(map(str, [*SEEDS, LAST_COPY_SEED, HIDDEN_ERROR_SEED])), f"{sys.argv[1]}/slotscope"]))
+    for seed, expected in DISTURBED_SEEDS.items():
+        plan = make_disturbed_plan(seed)
+        if (plan.disturbance, plan.variant) != expected:
+            sys.exit(f"The generator has changed, so choose another seed than {seed} for {expected[0]}.")
+    runs = {"undisturbed": [*SEEDS, LAST_COPY_SEED, HIDDEN_ERROR_SEED], "disturbed": [*DISTURBED_SEEDS]}
+    program = f"{sys.argv[1]}/slotscope"
+    sys.exit(max(main(["--only", kind, "--seeds", ",".join(map(str, seeds)), program]) for kind, seeds in runs.items()))
