@@ -271,17 +271,28 @@ static const TwinMove *find_half(const Twin *twin, uint32_t upto, const char *id
     return NULL;
 }
 
-/* `check` names one side in a line; the other side has a line of its own. New versions tell it to
- * their replicas, too, which have no part in it. */
+/* Returns the mark of the only primary that imports the slot, or that migrates it; NULL if there are none or several.
+ * Replicas of newer versions only repeat the marks of their primaries. */
+static const TwinMove *find_only_half(const Twin *twin, uint16_t slot, bool importing)
+{
+    const TwinMove *found = NULL;
+    for (uint32_t i = 0; i < twin->moves.count; i++) {
+        const TwinMove *half = &twin->moves.items[i];
+        if (half->slot != slot || half->importing != importing) continue;
+        uint32_t node = twin_find(twin, half->id);
+        if (node == TWIN_NO_NODE || twin->nodes.items[node].follows != TWIN_NO_NODE) continue;
+        if (found && strcmp(found->id, half->id) != 0) return NULL;
+        found = half;
+    }
+    return found;
+}
+
+/* `--cluster check` prints each mark without its peer. The peer is known only if the slot has one mark of each kind. */
 static void find_other(const Twin *twin, TwinMove *move)
 {
-    for (uint32_t i = 0; !move->other[0] && i < twin->moves.count; i++) {
-        const TwinMove *half = &twin->moves.items[i];
-        uint32_t node = twin_find(twin, half->id);
-        bool fits = half->slot == move->slot && half->importing != move->importing;
-        if (fits && node != TWIN_NO_NODE && twin->nodes.items[node].follows == TWIN_NO_NODE)
-            memcpy(move->other, half->id, sizeof(move->other));
-    }
+    if (move->other[0] || !find_only_half(twin, move->slot, move->importing)) return;
+    const TwinMove *half = find_only_half(twin, move->slot, !move->importing);
+    if (half) memcpy(move->other, half->id, sizeof(move->other));
 }
 
 /* Whether such a half can be: who migrates a slot owns it, who imports it does not. */

@@ -1,6 +1,7 @@
 /* why_slots.c -- This file finds unowned, doubly owned and open slots, and the primaries that refuse writes. */
 #include "sim/analysis/diagnosis/causes/defects.h"
 #include "sim/analysis/diagnosis/causes/findings.h"
+#include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/base/runs.h"
 #include "sim/base/text/duration.h"
 
@@ -149,6 +150,16 @@ static void find_migrating(Findings *findings, NodeId source, const OpenSlotStat
         findings, CAUSE_OPEN_SLOT, lasts | (is_split && lasts ? DECISIVE : 0),
         NODES(marked_by(survey, source), open->peer), "Slot %u is open: %s to %s. %s", open->slot,
         words_mark(survey, source, false).chars, NAME(survey, open->peer), result);
+    const Lists *lists = survey->input->lists;
+    if (lists && !lists->nodes[source].own && lists->nodes[open->peer].own &&
+        !lists->nodes[open->peer].own->is_anonymous) {
+        text_clear(&cause->text);
+        text_append(&cause->text,
+                    "Slot %u is open: %s imports it from %s. Only the list of %s can show whether "
+                    "that is the target of its migration.",
+                    open->slot, NAME(survey, open->peer), NAME(survey, source),
+                    NAME(survey, source));
+    }
     cause->slot = open->slot;
     add_other_importers(survey, marked_by(survey, source), open->peer, cause);
     const Member *target = &survey->nodes[open->peer];
