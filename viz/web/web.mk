@@ -55,6 +55,7 @@ $(WEB)/obj/viz/%.o: WEB_FLAGS += -Dpow=elementary_pow
 $(foreach folder,viz lua sim/analysis sim/twin sim/config sim/rdb,$(WEB)/obj/$(folder)/%.o): WEB_FLAGS += -Oz
 $(WEB)/obj/lua/host/api.o: $(WEB)/gen/api.inc
 $(WEB)/obj/lua/classroom/exam/exam.o: $(EXAM_SCRIPTS:%=build/gen/%.inc)
+$(WEB)/obj/$(REPAIR)/repair_shell.o: build/gen/repair_helpers.inc
 $(WEB)/obj/viz/course/course.o: build/gen/course.inc build/gen/free_play.inc
 
 $(eval $(call source_rules,$(WEB_LIBRARIES),$(WEB),WEB_COMPILE_LIBRARY,WEB_AR))

@@ -65,7 +65,7 @@ static const char *judge_repair(const Broken *broken, const Repair *repair, Coun
                       !HAS_ANY(&repair->script, "FAILOVER") && !restarts_owner(broken, repair);
     if (keeps_keys) return NULL;
     if (!HAS_ANY(&repair->loss, "This can lose keys")) return "a harmful repair has no warning";
-    return !repair_has_script(repair) || HAS_ANY(&repair->script, "\n  add_risk '")
+    return !repair_has_script(repair) || HAS_ANY(&repair->script, "\n    add_risk '")
                ? NULL
                : "a harmful repair does not ask";
 }

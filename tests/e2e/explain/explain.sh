@@ -139,7 +139,7 @@ c.n2:admin("CLUSTER SETSLOT 0 IMPORTING " .. c.n1:admin "CLUSTER MYID")
 wait "5s"
 END
 wants 1 explain cut.lua --json -
-json_holds out "any(0 < r['script'].find('n5 will copy n1') < r['script'].find('  ask_operator ') < r['script'].find('Step 1 of') for r in c['repairs'])"
+json_holds out "any(0 < r['script'].find('  find_risks') < r['script'].find('  ask_operator') < r['script'].find('Step 1 of') < r['script'].find('find_risks() {') < r['script'].find('n5 will copy n1') < r['script'].find('check_result() {') for r in c['repairs'])"
 
 # A trace that is reproduced gives the same result, at any level. An old one has untested repairs.
 sed '/^What would have helped/q' down.txt >diagnosed.txt

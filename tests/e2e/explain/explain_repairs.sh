@@ -121,6 +121,39 @@ explains 1 open.txt versions.txt
 says '1\. Finish migrating'
 lacks 'Cancel migrating'
 
+# The target is not guessed. It is unknown if the source names a node that is down, even if another one imports the slot.
+down() { sed "s/^\($(id 2) [^ ]*\) master - 0 \(.*\) connected.*/\1 master,fail - 1699999990000 \2 disconnected/; s/ 10923-16383/ 5461-16383/"; }
+for mark in '' " [1-<-$(id 1)]"; do
+    { node 1 " [1->-$(id 2)]"; node 3 "$mark"; node 4; } | down >state.txt
+    explains 1 state.txt
+    says 'Bring back 10.7.0.2:6379' 'Decide about slot 1.* Its target is unknown'
+    lacks 'Finish migrating'
+done
+# --cluster check names no peers, so it shows the target only if one node imports the slot.
+check() {
+    echo '>>> Performing Cluster Check (using node 10.7.0.1:6379)'
+    printf 'M: %s 10.7.0.%s:6379\n   slots:[%s] (5461 slots) master\n' "$(id 1)" 1 0-5460 "$(id 2)" 2 5461-10922 "$(id 3)" 3 10923-16383
+    echo '[WARNING] Node 10.7.0.1:6379 has slots in migrating state 1.'
+    printf '[WARNING] Node 10.7.0.%s:6379 has slots in importing state 1.\n' "$@"
+}
+check 3 >state.txt
+explains 1 state.txt
+says 'migrates it to 10.7.0.3:6379' '1\. Finish migrating slot 1'
+check 2 3 >state.txt
+explains 1 state.txt
+says '1\. Decide about slot 1.* Its target is unknown'
+lacks 'migrates it to\|Finish migrating'
+# The mark of an importing node can be left over from an earlier attempt.
+node 2 " [1-<-$(id 1)]" >state.txt
+explains 1 state.txt
+says '10.7.0.2:6379 imports it from 10.7.0.1:6379. Only the list of 10.7.0.1:6379 can show'
+lacks 'migrates it to'
+
+# The listed commands also limit the timeout of MIGRATE.
+{ open 1; printf '10.7.0.1:6379> config get cluster-node-timeout\ncluster-node-timeout\n5000\n'; } >state.txt
+wants 1 explain state.txt --json -
+says "MIGRATE 10.7.0.2 6379 '' 0 1250 KEYS"
+
 # A dead replica gets repairs of its own.
 open 1 | sed -e '/^10.7.0.4:6379>/,$d' -e 's/ slave \([^ ]*\) 0 \(.*\) connected/ slave,fail \1 1699999990000 \2 disconnected/' >state.txt
 echo 'Could not connect to Redis at 10.7.0.4:6379: Connection refused' >>state.txt

@@ -35,14 +35,14 @@ class HiddenKeys(unittest.TestCase):
                 node.pipeline([["ASKING"], ["SET", f"{tag}{number}", 1]])
             if tag != "{b}":
                 node.must("CLUSTER", "SETSLOT", slot_of(tag), "STABLE")
-        definitions = diagnose(PROGRAM, read_all(cluster))["repairs"][0]["script"].split("\n\n")[0]
+        definitions = diagnose(PROGRAM, read_all(cluster))["repairs"][0]["script"].rpartition("  run_repair\n")[0]
         before = node.view().myself
         script = f'{definitions}\n{COUNTING_QUERY}\nfind_strays {node.address}; echo "$strays" )'
 
         done = subprocess.run(["sh", "-c", script], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=True)
 
         expected = [f"{slot_of(tag)} {node.address} {count}" + " open" * (tag == "{b}") for tag, count in counts.items()]
-        self.assertEqual([line for line in done.stdout.splitlines() if line], expected)
+        self.assertEqual([line for line in done.stdout.splitlines() if line[:1].isdigit()], expected)
         self.assertEqual(node.view().myself, before)
         longest = max(map(int, re.findall(r"total_commands_processed:(\d+)", done.stderr)))
         self.assertIn(longest, range(1000, COMMANDS_MOST))

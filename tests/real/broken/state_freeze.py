@@ -15,7 +15,6 @@ import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from dataclasses import replace
 
 from operator_shell import HERE, Outcome, PrintedRepair
 from state_cluster import POLL_S, Member
@@ -30,13 +29,15 @@ VICTIMS = {"target": TARGET, "source": SOURCE, "replica of the target": TARGET, 
 SHORTEST_FREEZE_S, LONGEST_FREEZE_S = 4, 15
 TOLERANCE_S = 6  # an election can fail on a busy machine, and is repeated after 4 s
 PROBE_PAUSE_S = 0.05
-# A thawed node executes what was sent to it. The target then gets copies of keys that a client can still delete on the source.
-LATE_COPY = "deletion undone by a late MIGRATE"
+# A thawed target executes the MIGRATE that has timed out, and so gets copies of keys that a client can still delete on the source.
+# No script can prevent that. So these states are counted, and fail only if the script has not named the key when it stopped.
+LATE_COPIES = "states in which a timed-out MIGRATE undid a deletion"
+NAMED_KEYS = re.compile(r"can still store these keys, so a deleted one can return: (.*)")
 
 
 class FreezeOperator(DisturbedOperator):
     is_armed = False
-    paused_call = ""
+    named_keys = ""
 
     def find_victim(self) -> Member:
         role = VICTIMS[self.plan.variant]
@@ -122,7 +123,6 @@ class FreezeOperator(DisturbedOperator):
                 (folder / "resume").touch()
             self.record_disturbance(f"{victim.name} freezes before MIGRATE number {number}")
             self.thaw_later(victim, probes)
-            self.paused_call = (folder / "paused").read_text(encoding="latin-1")
 
         self.environment = {**usual, "PATH": f"{folder}:{usual['PATH']}", "PAUSED_MIGRATE": str(number)}
         with ThreadPoolExecutor(1) as pool:
@@ -142,6 +142,7 @@ class FreezeOperator(DisturbedOperator):
         with probing(probes), self.freezing_at_migrate(victim, probes):
             outcome = super().run(repair, accepts_loss)
         self.restore_marks(victim)
+        self.named_keys = " ".join(NAMED_KEYS.findall(outcome.output))
         if not self.has_taken_place:
             self.report.violations.append(Violation("plain slot not finished", outcome.output[-400:]))
         longest = max(probes, key=lambda probe: probe.refused_s)
@@ -152,10 +153,10 @@ class FreezeOperator(DisturbedOperator):
         return outcome
 
     def harm_until(self, after: Census, claims_success: bool) -> list[Harm]:
-        def is_late_copy(harm: Harm) -> bool:
-            return harm.kind == DELETION_UNDONE and re.search(rf"{re.escape(harm.key)}\b", self.paused_call) is not None
-
-        return [replace(harm, kind=LATE_COPY) if is_late_copy(harm) else harm for harm in super().harm_until(after, claims_success)]
+        found = super().harm_until(after, claims_success)
+        late = [harm for harm in found if harm.kind == DELETION_UNDONE and f'"{harm.key}"' in self.named_keys]
+        self.report.counts[LATE_COPIES] |= bool(late)
+        return [harm for harm in found if harm not in late]
 
     def repair(self) -> None:
         """After the first freeze, the cluster has the same shape, although two nodes can have exchanged their roles."""

@@ -51,6 +51,8 @@ typedef struct Action {
     uint32_t number;
     char line[128];
     SlotStep slot_step;
+    bool
+        is_guess; /* the nodes do not show that `other` is the target, so only a trial can confirm it */
     SimSpan after; /* when the action is due, counted from the start of the repair */
 } Action;
 

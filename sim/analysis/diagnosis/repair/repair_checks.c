@@ -25,17 +25,16 @@ void checks_append_sentence(Text *out, const char *sentence)
 
 static Text *wait_for_line(RepairScript *script, HostId host)
 {
-    Text *out = shell_call(&script->shell, SHELL_WAIT_FOR);
-    text_append(out, "%s %s ", shell_use(&script->shell, SHELL_NODE_LISTS), HOST(script, host));
+    Text *out = shell_call(&script->shell, "wait_for");
+    text_append(out, "node_lists %s ", HOST(script, host));
     return out;
 }
 
 /* Writes the action's command to the shell script, echoed unless it has a password. The caller appends "|| ...". */
 static Text *begin_command(RepairScript *script, const Action *action)
 {
-    Text *out =
-        shell_call(&script->shell,
-                   action->kind == ACTION_SET_MASTERAUTH ? SHELL_WITH_OPTIONS : SHELL_SHOW_COMMAND);
+    Text *out = shell_call(&script->shell,
+                           action->kind == ACTION_SET_MASTERAUTH ? "with_options" : "show_command");
     action_append_command(out, action, script->survey->input);
     return out;
 }
@@ -54,7 +53,7 @@ static void check_unchanged(RepairScript *script, HostId host)
     if (node == NODE_NONE || bitset_has(script->identified, host)) return;
     const Member *member = &script->survey->nodes[node];
     if (!member->runs || !member->has_process) return;
-    Text ranges = {0}, *out = shell_call(&script->shell, SHELL_CHECK_NODE);
+    Text ranges = {0}, *out = shell_call(&script->shell, "check_node");
     bitset_add(script->identified, host);
     text_append(out, "%s '^%.8s.*myself,%s", HOST(script, host), script_id_of(script, node),
                 member->is_primary ? "master" : "slave");
@@ -85,15 +84,14 @@ static void confirm_down(RepairScript *script, NodeId node, HostId observer)
     if (script_reaches(script, node) || is_replaced || bitset_has(script->found_down, node)) return;
     bitset_add(script->found_down, node);
     if (survey_state(survey, node)->addr != ADDR_NONE) {
-        text_append(shell_call(&script->shell, SHELL_CHECK_DOWN), "%s", AT(script, node));
+        text_append(shell_call(&script->shell, "check_down"), "%s", AT(script, node));
     } else if (belief->known) {
+        text_append(
+            shell_line(&script->shell),
+            "old=$(query_node %s CLUSTER NODES | sed -n 's/^%.8s[^ ]* \\([^@ ]*\\).*/\\1/p')",
+            HOST(script, observer), script_id_of(script, node));
         text_append(shell_line(&script->shell),
-                    "old=$(%s %s CLUSTER NODES | sed -n 's/^%.8s[^ ]* \\([^@ ]*\\).*/\\1/p')",
-                    shell_use(&script->shell, SHELL_QUERY_NODE), HOST(script, observer),
-                    script_id_of(script, node));
-        text_append(shell_line(&script->shell),
-                    "case $old in \"\") abort_repair ;; :*) ;; *) %s \"$old\" ;; esac",
-                    shell_use(&script->shell, SHELL_CHECK_DOWN));
+                    "case $old in \"\") abort_repair ;; :*) ;; *) check_down \"$old\" ;; esac");
     }
 }
 
@@ -150,8 +148,8 @@ static void check_kept_copies(RepairScript *script)
         if (kept == last || !survey->nodes[kept].runs || !shard_copy_keys(survey, kept, &keys) ||
             keys == 0)
             continue;
-        text_append(shell_call(&script->shell, SHELL_CHECK_HAS_KEYS), "%s %" PRIu64,
-                    AT(script, kept), keys);
+        text_append(shell_call(&script->shell, "check_has_keys"), "%s %" PRIu64, AT(script, kept),
+                    keys);
         last = kept;
     }
     array_deinit(NULL, &overwrites);
@@ -185,12 +183,12 @@ bool checks_write_proofs(RepairScript *script, const Remedy *remedy)
         const char *limit = proof == PROOF_HIGHER_LIMIT ? strrchr(action->line, ' ') + 1 : "0";
         assigns |= proof == PROOF_EMPTY_SLOTS;
         if (strcmp(limit, "0") != 0) /* in megabytes; 0 removes the limit */
-            text_append(shell_call(&script->shell, SHELL_CHECK_LIMIT), "%s %.*s",
+            text_append(shell_call(&script->shell, "check_limit"), "%s %.*s",
                         HOST(script, action->host), (int)strspn(limit, "0123456789"), limit);
         NodeId newcomer = action_newcomer(action, script->survey);
         if (proof != PROOF_EMPTY_NODE || bitset_has(script->found_empty, newcomer)) continue;
         bitset_add(script->found_empty, newcomer);
-        text_append(shell_call(&script->shell, SHELL_CHECK_EMPTY), "%s", AT(script, newcomer));
+        text_append(shell_call(&script->shell, "check_empty"), "%s", AT(script, newcomer));
     }
     if (assigns) slot_checks_write_assignment(script, remedy);
     return script->shell.body.size > size;
@@ -201,9 +199,8 @@ bool checks_write_proofs(RepairScript *script, const Remedy *remedy)
 /* Appends the shell command that succeeds if the observer's last ping to the node has been answered. */
 static void append_link_test(RepairScript *script, HostId observer, NodeId node)
 {
-    text_append(&script->shell.body, "%s %s '^%.8s[^ ]* [^ ]* [^ ]* [^ ]* 0 .* connected'",
-                shell_use(&script->shell, SHELL_NODE_LISTS), HOST(script, observer),
-                script_id_of(script, node));
+    text_append(&script->shell.body, "node_lists %s '^%.8s[^ ]* [^ ]* [^ ]* [^ ]* 0 .* connected'",
+                HOST(script, observer), script_id_of(script, node));
 }
 
 /* Appends a test of one link that the network fault cuts. Returns false if it cuts none between running nodes. */
@@ -238,18 +235,18 @@ static void write_outside_redis(RepairScript *script, const Action *action)
     bool is_manual = text_chars(&command)[0] == '#';
     NodeId node = action_brings_back(action) ? script_node_at(script, action->host) : NODE_NONE;
     if (is_manual)
-        quote_shell_keeping(shell_call(shell, SHELL_INSTRUCT), slice_of(command.chars + 2),
+        quote_shell_keeping(shell_call(shell, "instruct_operator"), slice_of(command.chars + 2),
                             NAME_MARK);
     else text_append(shell_line(shell), "%s || abort_repair", text_chars(&command));
     text_deinit(&command);
     if (node != NODE_NONE && survey_state(script->survey, node)->addr != ADDR_NONE) {
-        Text *out = shell_call(shell, SHELL_AWAIT_OPERATOR);
-        text_append(out, "%s %s '^%.8s.*myself'", shell_use(shell, SHELL_NODE_IS_BACK),
-                    AT(script, node), script_id_of(script, node));
+        Text *out = shell_call(shell, "await_step");
+        text_append(out, "node_is_back %s '^%.8s.*myself'", AT(script, node),
+                    script_id_of(script, node));
         bitset_add(script->started, action->host);
         bitset_add(script->identified, action->host);
     } else if (is_manual && action->kind != ACTION_FREE_DISK) { /* BGSAVE shows its effect */
-        shell_call(shell, SHELL_AWAIT_OPERATOR);
+        shell_call(shell, "await_step");
         script->is_impossible |= action->kind != ACTION_HEAL || !append_heal_test(script, action);
     }
 }
@@ -272,9 +269,8 @@ static void write_failover(RepairScript *script, const Action *action)
         text_append(wait_for_line(script, action->host), "myself,master");
         return;
     }
-    text_append(shell_line(shell), "if %s %s 'myself,slave.* %.8s'; then",
-                shell_use(shell, SHELL_NODE_LISTS), HOST(script, action->host),
-                script_id_of(script, primary));
+    text_append(shell_line(shell), "if node_lists %s 'myself,slave.* %.8s'; then",
+                HOST(script, action->host), script_id_of(script, primary));
     shell->depth++;
     text_append(begin_command(script, action), " || node_lists %s myself,master || abort_repair",
                 HOST(script, action->host));
@@ -323,11 +319,10 @@ static void check_effect(RepairScript *script, const Action *action)
     bool announces = action_sends(action, "CONFIG SET cluster-announce-ip");
     bool joins = action_sends(action, "CLUSTER MEET") || action->kind == ACTION_ADD_REPLICA;
     if (action_sends(action, "BGSAVE")) {
-        Text *out = shell_call(&script->shell, SHELL_AWAIT_OPERATOR);
-        text_append(out, "%s %s", shell_use(&script->shell, SHELL_NODE_HAS_SAVED),
-                    HOST(script, action->host));
+        Text *out = shell_call(&script->shell, "await_step");
+        text_append(out, "node_has_saved %s", HOST(script, action->host));
     } else if (joins || (announces && witness != HOST_NONE && witness != action->host)) {
-        shell_call(&script->shell, SHELL_WAIT_FOR);
+        shell_call(&script->shell, "wait_for");
         append_link_test(script, joins ? action->host : witness,
                          script_node_at(script, joins ? action->other : action->host));
     }
@@ -345,9 +340,9 @@ static void check_returned_primaries(RepairScript *script)
         if (primary == last || survey->nodes[primary].runs || !script_reaches(script, primary) ||
             !shard_copy_keys(survey, overwrite->copies.erased, &keys) || keys == 0)
             continue;
-        Text *out = shell_call(&script->shell, SHELL_NODE_LISTS);
-        text_append(out, "%s myself,slave || %s %s %" PRIu64, AT(script, primary),
-                    shell_use(&script->shell, SHELL_CHECK_HAS_KEYS), AT(script, primary), keys);
+        Text *out = shell_call(&script->shell, "node_lists");
+        text_append(out, "%s myself,slave || check_has_keys %s %" PRIu64, AT(script, primary),
+                    AT(script, primary), keys);
         last = primary;
     }
     array_deinit(NULL, &overwrites);
@@ -372,12 +367,12 @@ void checks_write_result(RepairScript *script)
         if (script->plan->leaves_outage || !script_reaches(script, node) ||
             !bitset_has(serving, script->survey->nodes[node].host))
             continue;
-        text_append(shell_call(shell, SHELL_CHECK_SERVES), "%s", AT(script, node));
+        text_append(shell_call(shell, "check_serves"), "%s", AT(script, node));
     }
     check_returned_primaries(script);
     if (!script->has_changed_owners ||
         (script->survey->assigned < SLOT_COUNT && !script->has_assigned))
         return;
-    slot_checks_find_strays(script);
-    shell_call(shell, SHELL_CHECK_READABLE);
+    slot_checks_call_for_primaries(script, "find_strays");
+    text_append(shell_line(shell), "check_readable");
 }

@@ -108,6 +108,13 @@ static void append_heal(Text *out, const DiagnosisInput *input, const Action *ac
     }
 }
 
+/* A frozen target blocks the source until MIGRATE times out, which must not make the source seem to have failed. */
+static uint32_t migrate_timeout_ms(const DiagnosisInput *input, HostId source)
+{
+    uint32_t quarter = input->details[source].config.node_timeout_ms / 4;
+    return quarter > 0 ? quarter : 1;
+}
+
 void action_append_command(Text *out, const Action *action, const DiagnosisInput *input)
 {
     const TraceState *state = &input->state;
@@ -160,9 +167,9 @@ void action_append_command(Text *out, const Action *action, const DiagnosisInput
         text_append(out, " CLUSTER GETKEYSINSLOT %u 1000000 | tr '\\n' '\\0' | xargs -0 -n 100 ",
                     action->number);
         host_append_cli(out, state, host, cli);
-        text_append(out, " MIGRATE %s %u '' 0 60000 KEYS",
+        text_append(out, " MIGRATE %s %u '' 0 %u KEYS",
                     addr_ip(host_address(state, action->other)).chars,
-                    host_address(state, action->other)->port);
+                    host_address(state, action->other)->port, migrate_timeout_ms(input, host));
         break;
     case ACTION_SET_MASTERAUTH:
         host_append_cli(out, state, host, cli);

@@ -34,18 +34,18 @@ static Action *set_slot(Planner *planner, HostId host, uint16_t slot, const char
     return last_action(planner);
 }
 
-static HostId find_importer(const Planner *planner, uint16_t slot, HostId source)
+/* Returns the first primary that imports the slot, other than `source` and `skipped`, or HOST_NONE. */
+static HostId find_importer(const Planner *planner, uint16_t slot, HostId source, HostId skipped)
 {
-    for (uint32_t i = 0; i < planner->members.count; i++) {
-        const OpenSlotState *mark = find_mark(planner, planner->members.items[i], slot);
-        if (mark && mark->importing && planner->members.items[i] != source)
-            return planner->members.items[i];
+    for (EACH_MEMBER(host, planner)) {
+        const OpenSlotState *mark = find_mark(planner, host, slot);
+        if (mark && mark->importing && host != source && host != skipped) return host;
     }
     return HOST_NONE;
 }
 
 /* Guesses which node has replaced a primary that is down, which no node table records. It picks the primary with the
- * highest epoch, which was promoted last; the repair's shell script looks for the keys on all primaries. */
+ * highest epoch, which was promoted last. */
 static HostId guess_successor(const Planner *planner, HostId source, NodeId node)
 {
     const Belief *former = state_belief(planner->state, source, node);
@@ -62,16 +62,25 @@ static HostId guess_successor(const Planner *planner, HostId source, NodeId node
     return best;
 }
 
-/* Returns the primary that has the keys which have already moved, or HOST_NONE. */
-static HostId find_target(const Planner *planner, uint16_t slot, HostId source)
+/* The primary that has the keys which have already moved. */
+typedef struct Target {
+    HostId host;     /* HOST_NONE if there is none */
+    bool is_unknown; /* the marks do not show which it is, so `host` is a guess */
+} Target;
+
+static Target find_target(const Planner *planner, uint16_t slot, HostId source)
 {
     const OpenSlotState *mark = find_mark(planner, source, slot);
-    HostId importer = find_importer(planner, slot, source);
-    if (!mark || mark->importing || mark->peer == host_of(planner, source)->node) return importer;
+    HostId importer = find_importer(planner, slot, source, HOST_NONE);
+    if (!mark || mark->importing || mark->peer == host_of(planner, source)->node)
+        return (Target){importer, find_importer(planner, slot, source, importer) != HOST_NONE};
     HostId named = planner->state->nodes.items[mark->peer].host;
+    bool is_replaced = host_of(planner, named)->node != mark->peer;
     if (primary_of(planner, named) != HOST_NONE) named = primary_of(planner, named);
-    if (is_primary(planner, named)) return named == source ? HOST_NONE : named;
-    return importer != HOST_NONE ? importer : guess_successor(planner, source, mark->peer);
+    if (is_primary(planner, named))
+        return (Target){named == source ? HOST_NONE : named, is_replaced};
+    return (Target){importer != HOST_NONE ? importer : guess_successor(planner, source, mark->peer),
+                    true};
 }
 
 static bool has_version(const DiagnosisInput *input, HostId host)
@@ -102,7 +111,7 @@ static void correct_owners(Planner *planner, uint16_t slot)
 {
     HostId owner = claimant_of(planner, slot);
     if (owner == HOST_NONE) return;
-    HostId target = find_target(planner, slot, owner);
+    HostId target = find_target(planner, slot, owner).host;
     for (EACH_MEMBER(host, planner)) {
         if (!may_have_keys(planner, host, slot, owner, target)) continue;
         const Belief *listed = state_belief(planner->state, host, host_of(planner, owner)->node);
@@ -119,6 +128,7 @@ typedef struct Closing {
     uint16_t slot;
     HostId owner, target; /* each may be HOST_NONE */
     HostId keeper; /* the node that ends up with all the slot's keys; HOST_NONE if none move */
+    bool is_target_unknown;
 } Closing;
 
 /* Closes the slot at each node that neither keeps it nor claims it; the newer claim ends the latter. In a real cluster,
@@ -157,8 +167,18 @@ static void close_at_all(Planner *planner, Closing closing)
 static Closing find_closing(const Planner *planner, uint16_t slot)
 {
     HostId owner = claimant_of(planner, slot);
-    HostId target = owner == HOST_NONE ? HOST_NONE : find_target(planner, slot, owner);
-    return (Closing){.slot = slot, .owner = owner, .target = target, .keeper = target};
+    Target target =
+        owner == HOST_NONE ? (Target){.host = HOST_NONE} : find_target(planner, slot, owner);
+    return (Closing){.slot = slot,
+                     .owner = owner,
+                     .target = target.host,
+                     .keeper = target.host,
+                     .is_target_unknown = target.is_unknown};
+}
+
+bool remedies_lack_target(const Planner *planner, uint16_t slot)
+{
+    return find_closing(planner, slot).is_target_unknown;
 }
 
 HostId remedies_find_incompatible_target(const Planner *planner, uint16_t slot)
@@ -172,7 +192,8 @@ HostId remedies_find_incompatible_target(const Planner *planner, uint16_t slot)
 static bool can_finish(const Planner *planner, uint16_t slot)
 {
     Closing closing = find_closing(planner, slot);
-    if (closing.owner == HOST_NONE) return false;
+    if (closing.owner == HOST_NONE || (closing.is_target_unknown && planner->input->lists))
+        return false;
     if (closing.target != HOST_NONE)
         return remedies_find_incompatible_target(planner, slot) == HOST_NONE &&
                can_gather(planner, closing);
@@ -202,7 +223,8 @@ static void finish(Planner *planner, uint16_t slot)
                                  .host = source,
                                  .other = target,
                                  .number = slot,
-                                 .slot_step = SLOT_STEP_PLAIN});
+                                 .slot_step = SLOT_STEP_PLAIN,
+                                 .is_guess = closing.is_target_unknown});
     close_at_others(planner, closing);
     for (int is_source = 0; is_source <= 1; is_source++) {
         Action *handover = set_slot(planner, is_source ? source : target, slot, "NODE", target);

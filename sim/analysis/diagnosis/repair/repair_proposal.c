@@ -100,6 +100,14 @@ static void describe_stuck_migration(const Proposal *proposal, Repair *repair)
     HostId target = remedies_find_incompatible_target(&proposal->planner, slot);
     text_append(&repair->title, "Decide about slot %u, whose migration cannot be finished now",
                 slot);
+    if (remedies_lack_target(&proposal->planner, slot)) {
+        text_append(&repair->loss,
+                    "Its target is unknown, because the input has no `CLUSTER NODES` of %s that "
+                    "names a running one. Collect that list, or bring the target back. Otherwise "
+                    "find the primary that has the moved keys, and set both marks for it.",
+                    NAME(proposal->survey, claimant_of(&proposal->planner, slot)));
+        return;
+    }
     if (target == HOST_NONE) {
         text_append(&repair->loss, "Restore all nodes of its source and target first. `SETSLOT "
                                    "STABLE` instead loses the keys that have moved.");

@@ -39,6 +39,8 @@ void remedies_abandon(Planner *planner, HostId primary);
 void remedies_close_slots(Planner *planner, HostId host);
 /* Adds a remedy that finishes the migration of each of these open slots, leaving out those where it is impossible. */
 void remedies_finish(Planner *planner, const uint64_t *slots);
+/* Returns whether the marks leave open which running primary is the target of the slot's migration. */
+bool remedies_lack_target(const Planner *planner, uint16_t slot);
 /* Returns the target of the slot's migration if its server version cannot RESTORE the owner's keys; else HOST_NONE. */
 HostId remedies_find_incompatible_target(const Planner *planner, uint16_t slot);
 

@@ -66,35 +66,26 @@ static bool is_provable_at_start(const Plan *plan, const Remedy *remedy)
     return true;
 }
 
-/* Defines the shell function check_nodes. Returns false, and writes nothing, if the plan has no node to check. */
-static bool define_node_checks(RepairScript *script)
-{
-    Shell *shell = &script->shell;
-    uint32_t start = shell->body.size;
-    text_append(shell_line(shell), "check_nodes() {");
-    uint32_t empty = shell->body.size;
-    shell->depth++;
-    checks_write_nodes(script);
-    shell->depth--;
-    bool has_checks = shell->body.size > empty;
-    if (has_checks) text_append(shell_line(shell), "}");
-    else text_cut(&shell->body, start);
-    return has_checks;
-}
-
 /* The operator may take long to answer, so the nodes are checked again after a question. */
 static void write_start(RepairScript *script, const Stakes *stakes, const Repair *repair)
 {
     Shell *shell = &script->shell;
-    bool has_checks = define_node_checks(script);
     if (repair->warning.size > 0) write_message(script, repair->warning.chars);
-    if (has_checks) text_append(shell_line(shell), "check_nodes");
+    uint32_t start = shell->body.size;
+    checks_write_nodes(script);
+    bool has_checks = shell_extract(shell, start, "check_nodes",
+                                    "check_nodes: stops unless the nodes are as diagnosed.");
+    start = shell->body.size;
     for (EACH_ITEM(Stake, stake, stakes))
-        checks_append_sentence(shell_call(shell, SHELL_ADD_RISK), stake->sentence.chars);
+        checks_append_sentence(shell_call(shell, "add_risk"), stake->sentence.chars);
     for (EACH_REMEDY(remedy, script->plan)) {
         if (is_provable_at_start(script->plan, remedy)) checks_write_proofs(script, remedy);
     }
-    text_append(shell_call(shell, SHELL_ASK_OPERATOR), "%s", has_checks ? "&& check_nodes" : "");
+    if (!shell_extract(shell, start, "find_risks",
+                       "find_risks: saves the possible losses for the question."))
+        return;
+    text_append(shell_line(shell), "ask_operator");
+    if (has_checks) text_append(shell_line(shell), "[ -z \"$answer\" ] || check_nodes");
 }
 
 static void write_remedy(RepairScript *script, const Remedy *remedy, Repair *repair,
@@ -115,12 +106,12 @@ static void write_remedy(RepairScript *script, const Remedy *remedy, Repair *rep
             append_sleep(next_line(&repair->commands), pause);
         }
         if (!is_proved && checks_write_proofs(script, remedy))
-            shell_call(&script->shell, SHELL_ASK_OPERATOR);
+            text_append(shell_line(&script->shell), "ask_operator");
         is_proved = true;
         add_step(repair, action, script->survey->input, *elapsed);
         *elapsed = action->after;
         script->shell.is_tls |= action_needs_tls(action, script->survey->input);
-        script->is_impossible |= action->slot_step == SLOT_STEP_ABANDON;
+        script->is_impossible |= action->slot_step == SLOT_STEP_ABANDON || action->is_guess;
         if (!is_for_open_slots(remedy)) checks_write_action(script, action);
     }
     if (is_for_open_slots(remedy)) slot_loops_write_steps(script, remedy);
@@ -140,15 +131,25 @@ static void write_comments(Repair *repair)
 void plan_write_steps(const Plan *plan, const Survey *survey, const Stakes *stakes, Repair *repair)
 {
     RepairScript script = {.survey = survey, .plan = plan};
+    Shell *shell = &script.shell;
     SimSpan elapsed = 0;
-    script.shell.program = action_program(survey->input);
-    script.shell.is_tls = survey->witness != NODE_NONE &&
-                          action_needs_tls(&(Action){.kind = ACTION_CALL,
-                                                     .host = survey->nodes[survey->witness].host},
-                                           survey->input);
+    Text title = {0};
+    shell->program = action_program(survey->input);
+    shell->is_tls = survey->witness != NODE_NONE &&
+                    action_needs_tls(
+                        &(Action){.kind = ACTION_CALL, .host = survey->nodes[survey->witness].host},
+                        survey->input);
     write_start(&script, stakes, repair);
+    uint32_t start = shell->body.size;
     for (EACH_REMEDY(remedy, plan)) write_remedy(&script, remedy, repair, &elapsed);
+    if (!shell_has_room(shell, 1))
+        shell_extract(shell, start, "run_steps", "run_steps: sends the commands of the repair.");
+    start = shell->body.size;
     checks_write_result(&script);
-    shell_finish(&script.shell, &repair->script);
+    shell_extract(shell, start, "check_result",
+                  "check_result: stops unless the steps have had their effect.");
+    checks_append_sentence(&title, text_chars(&repair->title));
+    shell_finish(shell, text_chars(&title), &repair->script);
+    text_deinit(&title);
     if (script.is_impossible) write_comments(repair);
 }

@@ -18,7 +18,7 @@ typedef struct RepairScript {
     uint64_t identified[BITSET_WORDS_HOSTS], started[BITSET_WORDS_HOSTS];
     uint64_t found_down[BITSET_WORDS(NODES_MAX)], found_empty[BITSET_WORDS(NODES_MAX)];
     bool has_promoted, has_changed_owners, has_assigned;
-    bool is_impossible; /* some step has a result that no script can check */
+    bool is_impossible; /* some step rests on a guess, or has a result that no script can check */
 } RepairScript;
 
 /* HOST gives the "IP:PORT" of a host, and AT that of a node, for the commands in a repair's shell script. */
@@ -65,8 +65,8 @@ void checks_append_sentence(Text *out, const char *sentence);
 
 /* Appends slots as shell words: the ends of each range ("0 99 200 200"), or expanded ("$(seq 0 99) 200"). */
 void slot_checks_append_slots(Shell *shell, const uint64_t *slots, bool is_expanded);
-/* Writes a search for keys in slots that their node does not own, on each answering node that may be a primary. */
-void slot_checks_find_strays(RepairScript *script);
+/* Writes a call of the helper function with each answering node that may be a primary. */
+void slot_checks_call_for_primaries(RepairScript *script, const char *helper);
 /* Writes the checks of the slots that the remedy assigns. */
 void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy);
 void slot_checks_write_fix(RepairScript *script, const Action *action);

@@ -9,9 +9,9 @@ static bool may_be_primary(const RepairScript *script, NodeId node)
     return primary == NODE_NONE || !script->survey->nodes[primary].runs || script->has_promoted;
 }
 
-void slot_checks_find_strays(RepairScript *script)
+void slot_checks_call_for_primaries(RepairScript *script, const char *helper)
 {
-    shell_call(&script->shell, SHELL_FIND_STRAYS);
+    shell_call(&script->shell, helper);
     for (EACH_NODE(node, &script->survey->members)) {
         if (script_reaches(script, node) && may_be_primary(script, node))
             text_append(shell_word(&script->shell), "%s", AT(script, node));
@@ -31,9 +31,8 @@ void slot_checks_append_slots(Shell *shell, const uint64_t *slots, bool is_expan
 static void begin_coverage_check(RepairScript *script, const Action *action)
 {
     Shell *shell = &script->shell;
-    text_append(shell_line(shell), "case $(%s %s%s --cluster check %s 2>&1) in",
-                shell_use(shell, SHELL_WITH_OPTIONS), shell->program,
-                action_needs_tls(action, script->survey->input) ? " --tls" : "",
+    text_append(shell_line(shell), "case $(with_options %s%s --cluster check %s 2>&1) in",
+                shell->program, action_needs_tls(action, script->survey->input) ? " --tls" : "",
                 HOST(script, action->host));
 }
 
@@ -47,19 +46,19 @@ static void check_fix(RepairScript *script, const Action *action)
     text_append(shell_line(shell),
                 "  *) abort_repair '--cluster check reports no uncovered slot' ;;");
     text_append(shell_line(shell), "esac");
-    shell_call(shell, SHELL_CHECK_HOLDERS);
+    shell_call(shell, "check_holders");
     slot_checks_append_slots(shell, script->survey->unowned, false);
 }
 
 void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy)
 {
-    slot_checks_find_strays(script);
+    slot_checks_call_for_primaries(script, "find_strays");
     for (EACH_ACTION(action, remedy)) {
         uint64_t slots[SLOT_WORDS] = {0};
         action_add_assigned(action, slots);
         if (action->kind == ACTION_FIX_COVERAGE) check_fix(script, action);
         if (bitset_count(slots, SLOT_WORDS) == 0) continue;
-        text_append(shell_call(&script->shell, SHELL_CHECK_ASSIGNED), "%s ",
+        text_append(shell_call(&script->shell, "check_assigned"), "%s ",
                     HOST(script, action->host));
         slot_checks_append_slots(&script->shell, slots, false);
     }
@@ -76,7 +75,7 @@ void slot_checks_write_fix(RepairScript *script, const Action *action)
     for (EACH_NODE(node, &survey->voters))
         may_hide |= !lists_field(survey->input->lists, node, "redis_version", &version) ||
                     rules_version(&survey_details(survey, node)->rules) == PROFILE_REDIS_8_6;
-    if (may_hide) shell_call(shell, SHELL_CLAIM_SLOTS);
+    if (may_hide) text_append(shell_line(shell), "claim_slots");
     begin_coverage_check(script, action);
     text_append(shell_line(shell), "  *'Not all 16384 slots'*) printf 'yes\\nyes\\nyes\\n' |");
     shell->depth += 2;

@@ -97,26 +97,24 @@ static NodeId find_keeper(const RepairScript *script, SlotSteps steps)
     return move ? script_node_at(script, move->other) : script->survey->newest[steps.slot];
 }
 
-/* Writes a call of a shell function with the slot, the source, the target and the target's ID. */
-static void write_migration_call(RepairScript *script, ShellFunction function, const Action *move)
+/* Writes a call of a helper function with the slot, its owner, and the node that will have all its keys. */
+static void write_slot_call(RepairScript *script, const char *helper, SlotSteps steps)
 {
-    text_append(shell_call(&script->shell, function), "$slot %s %s %.40s", HOST(script, move->host),
-                HOST(script, move->other),
-                script_id_of(script, script_node_at(script, move->other)));
+    const Action *move = find_move(steps);
+    NodeId keeper = find_keeper(script, steps);
+    text_append(shell_call(&script->shell, helper), "$slot %s %s",
+                move ? HOST(script, move->host) : AT(script, keeper), AT(script, keeper));
 }
 
 static void write_checks(RepairScript *script, SlotSteps steps)
 {
-    const Action *move = find_move(steps);
-    if (move) write_migration_call(script, SHELL_CHECK_MIGRATION, move);
-    else if (!is_correction(steps.first))
-        text_append(shell_call(&script->shell, SHELL_CHECK_HIDDEN), "$slot none");
-}
-
-static void write_gathering(RepairScript *script, NodeId keeper)
-{
-    text_append(shell_call(&script->shell, SHELL_GATHER_KEYS), "$slot %s %.40s", AT(script, keeper),
-                script_id_of(script, keeper));
+    if (find_move(steps)) {
+        write_slot_call(script, "check_migration", steps);
+    } else if (!is_correction(steps.first)) {
+        if (find_keeper(script, steps) != NODE_NONE)
+            write_slot_call(script, "check_direction", steps);
+        text_append(shell_call(&script->shell, "check_hidden"), "$slot none");
+    }
 }
 
 /* Clients find the same keys after each line, so the script may end anywhere. No key can appear on the emptied source
@@ -125,34 +123,34 @@ static void write_steps(RepairScript *script, SlotSteps steps)
 {
     const Action *move = find_move(steps);
     NodeId keeper = is_correction(steps.first) ? NODE_NONE : find_keeper(script, steps);
-    if (!move && keeper != NODE_NONE) write_gathering(script, keeper);
+    text_append(shell_call(&script->shell, "check_marks"), "$slot");
+    if (!move && keeper != NODE_NONE) write_slot_call(script, "gather_keys", steps);
     for (const Action *action = steps.first; action < steps.end; action++) {
         Action looped = with_variable(action);
         if (action == move) {
-            text_append(shell_call(&script->shell, SHELL_CHECK_NODE),
-                        "%s \"myself,master.*\\[$slot->-%.8s\"", HOST(script, move->host),
-                        script_id_of(script, keeper));
-            text_append(shell_call(&script->shell, SHELL_MOVE_KEYS), "$slot %s %s served",
-                        HOST(script, move->host), HOST(script, move->other));
-            write_gathering(script, keeper);
+            write_slot_call(script, "move_keys", steps);
+            write_slot_call(script, "gather_keys", steps);
         } else if (action->slot_step != SLOT_STEP_HANDOVER) {
+            /* The command before this one may have waited long for a frozen target. */
+            if (action_sends(&looped, SETSLOT "$slot MIGRATING"))
+                write_slot_call(script, "check_direction", steps);
             checks_write_command(script, &looped);
         }
     }
-    if (move) write_migration_call(script, SHELL_HAND_OVER, move);
-    if (keeper == NODE_NONE) return;
-    HostId hosts[] = {script->survey->nodes[keeper].host, move ? move->host : steps.first->host};
-    for (size_t i = 0; i < ARRAY_LENGTH(hosts); i++) {
-        Text *out = shell_call(&script->shell, SHELL_WAIT_FOR);
-        text_append(out, "%s %s $slot %.8s", shell_use(&script->shell, SHELL_SLOT_IS_CLOSED),
-                    HOST(script, hosts[i]), script_id_of(script, keeper));
-    }
+    if (move) write_slot_call(script, "hand_over", steps);
+    if (move || keeper == NODE_NONE) return;
+    HostId hosts[] = {script->survey->nodes[keeper].host, steps.first->host};
+    for (size_t i = 0; i < ARRAY_LENGTH(hosts); i++)
+        text_append(shell_call(&script->shell, "wait_for"), "slot_is_closed $slot %s %s",
+                    HOST(script, hosts[i]), AT(script, keeper));
 }
 
+/* The marks are recorded before the search, so that a later change of them also reveals an outdated search. */
 void slot_loops_write_checks(RepairScript *script, const Remedy *remedy)
 {
     for (EACH_ACTION(action, remedy)) checks_identify(script, action->host);
-    slot_checks_find_strays(script);
+    slot_checks_call_for_primaries(script, "record_marks");
+    slot_checks_call_for_primaries(script, "find_strays");
     write_loops(script, remedy, write_checks);
 }
 

@@ -7,8 +7,7 @@
 
 #include "sim/analysis/diagnosis/repair/repair.h"
 
-/* The check on the live cluster which proves that a step changes no value that a client reads, even while clients
- * write. If the check fails, the script asks or stops. */
+/* The check on the live cluster after which a step runs without a question. If it fails, the script asks or stops. */
 typedef enum Proof {
     PROOF_NONE,      /* nothing can prove that, so the script always asks */
     PROOF_OF_SERVER, /* the command writes no key, or the server refuses it if it would lose one */

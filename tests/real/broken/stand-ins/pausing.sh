@@ -1,5 +1,5 @@
 #!/bin/sh
-# Stands in for redis-cli (state_freeze.py). Before the call with MIGRATE number PAUSED_MIGRATE, it writes that call to the file `paused`,
+# Stands in for redis-cli (state_freeze.py). Before the call with MIGRATE number PAUSED_MIGRATE, it creates the file `paused`,
 # and waits for the file `resume`.
 folder=${0%/*}
 if [ -z "${PAUSED_MIGRATE-}" ] || [ -e "$folder/resume" ]; then exec "$folder/real-cli" "$@"; fi
@@ -20,7 +20,7 @@ pause_if_due() {
     case " $1" in *[[:space:]]MIGRATE\ *) ;; *) return ;; esac
     echo >>"$folder/count"
     [ "$(wc -l <"$folder/count")" -eq "$PAUSED_MIGRATE" ] || return
-    printf '%s\n' "$1" >"$folder/paused"
+    : >"$folder/paused"
     until [ -e "$folder/resume" ]; do sleep 0.05; done
 }
 
