@@ -456,15 +456,20 @@ slot_is_closed() {
 
 # --- keys; these functions work on the slot $slot in the database $db, from the node $from to the node $to ---
 
-# list_keys NODE: saves the first keys of the slot in $keys, and their number in $count. Fails if there are none.
-# It lists at most 1,000, and fewer if they would exceed about 100 kB, because a large reply can cause evictions.
+# list_keys NODE MOST: saves the first keys of the slot in $keys, and their number in $count. Fails if there are none.
+# A large reply can cause evictions. So it begins with MOST keys, and adjusts $most towards 100 kB or 1,000 keys.
 list_keys() {
-  for most in 1 10 100 1000; do
+  asked=0 most=$2
+  while [ "$most" -ge $((2 * asked)) ]; do
+    asked=$most
     # --no-raw quotes the names as redis-cli reads them on its standard input, so they may have any bytes.
-    keys=$(query_node "$1" -n "$db" --no-raw CLUSTER GETKEYSINSLOT "$slot" "$most") || abort_repair
+    keys=$(query_node "$1" -n "$db" --no-raw CLUSTER GETKEYSINSLOT "$slot" "$asked") || abort_repair
     keys=$(printf '%s\n' "$keys" | sed -n 's/^ *[0-9]*) //p')
     count=$(printf '%s\n' "$keys" | grep -c .)
-    if [ "$count" != "$most" ] || [ ${#keys} -gt 10000 ]; then break; fi
+    [ "$count" = "$asked" ] || break
+    most=$((1 + 100000 * count / ${#keys}))
+    most=$((most < 10 * asked ? most : 10 * asked))
+    most=$((most < 1000 ? most : 1000))
   done
   [ "$count" != 0 ]
 }
@@ -558,9 +563,9 @@ check_migration() {
   read_info "$from"
   for db in $(list_databases); do
     # The target comes first, or a key that leaves the source between the two lists would seem to be on both.
-    list_keys "$to"
+    list_keys "$to" 1
     moved=$keys
-    list_keys "$from" || continue
+    list_keys "$from" 1 || continue
     add_duplicate_risk "$(printf '%s\n' "$moved" "$keys" | awk 'seen[$0]++')"
     measure_keys
     count_keys
@@ -615,7 +620,8 @@ transfer_keys() {
     echo "  Moving $left keys of slot $slot from $from to $to"
     wait_for node_serves "$from"
     wait_for node_serves "$to"
-    while list_keys "$from"; do
+    most=1
+    while list_keys "$from" "$most"; do
       measure_keys
       check_memory "$size"
       if [ -n "$risks" ]; then
