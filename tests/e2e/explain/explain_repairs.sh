@@ -126,7 +126,7 @@ down() { sed "s/^\($(id 2) [^ ]*\) master - 0 \(.*\) connected.*/\1 master,fail 
 for mark in '' " [1-<-$(id 1)]"; do
     { node 1 " [1->-$(id 2)]"; node 3 "$mark"; node 4; } | down >state.txt
     explains 1 state.txt
-    says 'Bring back 10.7.0.2:6379' 'Decide about slot 1.* Its target is unknown'
+    says 'Bring back 10.7.0.2:6379' 'Decide about slot 1.* Its target is unknown: 10.7.0.2:6379 does not answer'
     lacks 'Finish migrating'
 done
 # --cluster check names no peers, so it shows the target only if one node imports the slot.
@@ -141,7 +141,7 @@ explains 1 state.txt
 says 'migrates it to 10.7.0.3:6379' '1\. Finish migrating slot 1'
 check 2 3 >state.txt
 explains 1 state.txt
-says '1\. Decide about slot 1.* Its target is unknown'
+says '1\. Decide about slot 1.* Its target is unknown: several primaries'
 lacks 'migrates it to\|Finish migrating'
 # The mark of an importing node can be left over from an earlier attempt.
 node 2 " [1-<-$(id 1)]" >state.txt

@@ -110,7 +110,7 @@ node_lists() {
 
 # check_node NODE REGEX: stops unless a line of its CLUSTER NODES matches.
 check_node() {
-  node_lists "$@" || abort_to_diagnose "$1 is not as diagnosed"
+  node_lists "$@" || abort_to_diagnose "$1 is not as diagnosed: its ID, role or slots differ"
 }
 
 # node_serves NODE: succeeds if the node reports cluster_state:ok.

@@ -94,6 +94,27 @@ static void append_version(const Proposal *proposal, NodeId node, Text *out)
     text_append(out, ")");
 }
 
+static void describe_unknown_target(const Proposal *proposal, uint16_t slot, Text *out)
+{
+    const Survey *survey = proposal->survey;
+    NodeId source = claimant_of(&proposal->planner, slot);
+    const OpenSlotState *mark = survey_open_slot(survey, source, slot, false);
+    text_append(out, "Its target is unknown: ");
+    if (mark)
+        text_append(out,
+                    "%s does not answer, and no list shows which node replaces it. Bring it back, "
+                    "or set the slot to `IMPORTING` at its promoted replica, and to `MIGRATING` at "
+                    "%s.",
+                    NAME(survey, mark->peer), NAME(survey, source));
+    else
+        text_append(out,
+                    "several primaries import it, and no list shows %s migrating it to one of "
+                    "them. If its `CLUSTER NODES` has no mark either, set `MIGRATING` for the one "
+                    "with the keys.",
+                    NAME(survey, source));
+    text_append(out, " `SETSLOT STABLE` would hide the keys that have moved.");
+}
+
 static void describe_stuck_migration(const Proposal *proposal, Repair *repair)
 {
     uint16_t slot = (uint16_t)proposal->subject;
@@ -101,11 +122,7 @@ static void describe_stuck_migration(const Proposal *proposal, Repair *repair)
     text_append(&repair->title, "Decide about slot %u, whose migration cannot be finished now",
                 slot);
     if (remedies_lack_target(&proposal->planner, slot)) {
-        text_append(&repair->loss,
-                    "Its target is unknown, because the input has no `CLUSTER NODES` of %s that "
-                    "names a running one. Collect that list, or bring the target back. Otherwise "
-                    "find the primary that has the moved keys, and set both marks for it.",
-                    NAME(proposal->survey, claimant_of(&proposal->planner, slot)));
+        describe_unknown_target(proposal, slot, &repair->loss);
         return;
     }
     if (target == HOST_NONE) {

@@ -157,5 +157,8 @@ void slot_loops_write_checks(RepairScript *script, const Remedy *remedy)
 void slot_loops_write_steps(RepairScript *script, const Remedy *remedy)
 {
     script->has_changed_owners = true;
+    text_append(shell_line(&script->shell),
+                ": 'The keys of each slot move in batches of MIGRATE, and only then does SETSLOT "
+                "close it. A stop leaves it open.'");
     write_loops(script, remedy, write_steps);
 }
