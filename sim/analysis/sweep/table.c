@@ -1,4 +1,4 @@
-/* table.c -- the results of a sweep for people and for spreadsheets. */
+/* table.c -- the results of a sweep as a table for the terminal. */
 #include "sim/analysis/sweep/line.h"
 #include "sim/analysis/sweep/numbers.h"
 #include "sim/analysis/sweep/series.h"
@@ -14,78 +14,6 @@
 #define NAME_WIDTH 22u /* left of the bars of the histogram */
 #define BINS       56u
 #define HIGH       8u /* steps of a bar in one line of text */
-
-/* --- for spreadsheets --- */
-
-static void put_value(Text *out, const cJSON *value)
-{
-    if (cJSON_IsNumber(value)) json_print(value, JSON_ONE_LINE, out);
-    else if (cJSON_IsString(value)) quote_csv(out, slice_of(value->valuestring));
-}
-
-static const char *const fields[2] = {"reports", "measures"};
-
-/* Adds to each object in `columns` a member for each report or measure, in the order in which they first appear. */
-static void find_columns(cJSON *const *columns, const SweepResults *sorted)
-{
-    for (uint32_t i = 0; i < sorted->lines.count; i++) {
-        cJSON *root = json_parse(sorted->lines.items[i].chars);
-        for (int kind = 0; kind < 2; kind++) {
-            const cJSON *value;
-            cJSON_ArrayForEach(value, cJSON_GetObjectItemCaseSensitive(root, fields[kind]))
-            {
-                if (!cJSON_GetObjectItemCaseSensitive(columns[kind], value->string))
-                    cJSON_AddNullToObject(columns[kind], value->string);
-            }
-        }
-        cJSON_Delete(root);
-    }
-}
-
-void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out)
-{
-    cJSON *columns[2] = {cJSON_CreateObject(), cJSON_CreateObject()};
-    find_columns(columns, sorted);
-    for (uint32_t i = 0; i < groups[0].count; i++) {
-        quote_csv(out, slice_of(groups[0].items[i].name));
-        text_append(out, ",");
-    }
-    text_append(out, "seed,end,why");
-    for (int kind = 0; kind < 2; kind++) {
-        for (const cJSON *column = columns[kind]->child; column; column = column->next) {
-            text_append(out, ",");
-            quote_csv(out, slice_of(column->string));
-        }
-    }
-    text_append(out, ",slotscope_release\n");
-    for (uint32_t i = 0; i < sorted->lines.count; i++) {
-        const SweepLine *line = &sorted->lines.items[i];
-        cJSON *root = json_parse(line->chars);
-        for (uint32_t k = 0; k < groups[line->group].count; k++) {
-            quote_csv(out, slice_of(groups[line->group].items[k].value));
-            text_append(out, ",");
-        }
-        put_value(out, cJSON_GetObjectItemCaseSensitive(root, "seed"));
-        text_append(out, ",");
-        put_value(out, cJSON_GetObjectItemCaseSensitive(root, "end"));
-        text_append(out, ",");
-        put_value(out, cJSON_GetObjectItemCaseSensitive(root, "why"));
-        for (int kind = 0; kind < 2; kind++) {
-            const cJSON *values = cJSON_GetObjectItemCaseSensitive(root, fields[kind]);
-            for (const cJSON *column = columns[kind]->child; column; column = column->next) {
-                text_append(out, ",");
-                put_value(out, cJSON_GetObjectItemCaseSensitive(values, column->string));
-            }
-        }
-        text_append(out, ",");
-        quote_csv(out, slice_of(line->release));
-        text_append(out, "\n");
-        cJSON_Delete(root);
-    }
-    for (int kind = 0; kind < 2; kind++) cJSON_Delete(columns[kind]);
-}
-
-/* --- for people --- */
 
 typedef struct Table {
     const SweepGroup *groups;

@@ -93,4 +93,19 @@ wait "$sweep"
 holds "the crash is not told" grep -q '"seed":"2","end":"crashed","why":"signal 11"' crash/results.jsonl
 holds "the others suffer from it" test "$(grep -c '"end":"held"' crash/results.jsonl)" = 3
 
+# --- each column has its own heading, and a name that occurs once stays ---
+cat >names.lua <<'END'
+for _, name in ipairs { "end", "events", "events (report)", "lost", "rate", "slotscope_release" } do report(name, "my " .. name) end
+setting("rate", 1) setting("held", 1)
+END
+wants 0 sweep names.lua --seeds 1 --vary rate=5 --vary held=7 -o names
+holds "the headings are $(head -n 1 names/results.csv)" python3 -c '
+import csv
+headings, row = csv.reader(open("names/results.csv"))
+table = dict(zip(headings, row))
+assert len(table) == len(row) and headings[:5] == ["rate", "held (setting)", "seed", "end", "why"]
+assert (table["rate"], table["end"], table["held"], table["lost"]) == ("5", "held", "0", "my lost") and table["events"].isdigit()
+assert table["events (report)"] == "my events (report)" and table["events (report) (report)"] == "my events"
+assert [table[name + " (report)"] for name in ("end", "rate", "slotscope_release")] == ["my end", "my rate", "my slotscope_release"]'
+
 verdict "sweeps"
