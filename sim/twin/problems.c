@@ -13,7 +13,8 @@ static bool is_repetition(const TwinProblem *a, const TwinProblem *b)
 {
     return a->kind == b->kind && a->span == b->span && a->place.file == b->place.file &&
            a->place.view == b->place.view && strcmp(a->address.chars, b->address.chars) == 0 &&
-           strcmp(a->id, b->id) == 0;
+           strcmp(a->id, b->id) == 0 && strcmp(a->pod.name, b->pod.name) == 0 &&
+           strcmp(a->pod.namespace_name, b->pod.namespace_name) == 0;
 }
 
 void twin_add_problem(Twin *twin, const TwinProblem *problem)

@@ -1,7 +1,7 @@
 /* problems.h -- This module stores the errors that a pasted text reports in addition to its node lists: in replies,
  * messages of tools and clients, log lines, and fields of INFO. A twin ignores them; a diagnosis must explain each one.
  *
- * A problem keeps only an address and a node ID of its line, because any line can contain a password. */
+ * A problem keeps only an address, a node ID or a pod of its line, because any line can contain a password. */
 #ifndef TWIN_PROBLEMS_H
 #define TWIN_PROBLEMS_H
 
@@ -27,6 +27,7 @@ struct TwinProblem {
     TwinPlace place; /* the reporting line; has a view only if INFO fields show the problem */
     TwinEndpoint address;
     char id[NODE_ID_SIZE + 1]; /* the failed node, for PROBLEM_NODE_FAILED and PROBLEM_FLAGGED */
+    TwinPod pod; /* the pod whose status is the problem; otherwise its name is empty */
     /* the log that reports the problem: 1 + its index in Twin.log_spans, LOG_SPAN_UNKNOWN, or 0 if not from a log */
     uint32_t span;
     bool is_probe; /* for PROBLEM_NO_CONNECTION: redis-cli failed to connect, not an application */

@@ -15,8 +15,7 @@ static bool has_pod_columns(const Words *words, uint32_t ready)
            scan_at(at[1], 0, SCAN_UPPER) && scan_is_all(at[2], SCAN_DIGITS);
 }
 
-/* A later row of the same pod, as from --watch or a second table, replaces the earlier one. */
-static void add_pod(Twin *twin, const Words *words, uint32_t ready, Slice ip)
+static TwinPod parse_pod(const Words *words, uint32_t ready, Slice ip)
 {
     TwinPod pod = {0};
     Slice name = words->items[ready - 1];
@@ -24,6 +23,12 @@ static void add_pod(Twin *twin, const Words *words, uint32_t ready, Slice ip)
     if (ready > 1) line_copy(words->items[0], pod.namespace_name, sizeof(pod.namespace_name));
     if (ip_parse(ip, &pod.ip) == IP_NAME) pod.ip = (IpText){0};
     pod.is_running = pod.ip.chars[0] && slice_is(words->items[ready + 1], "running");
+    return pod;
+}
+
+/* A later row of the same pod, as from --watch or a second table, replaces the earlier one. */
+static void add_pod(Twin *twin, TwinPod pod)
+{
     for (uint32_t i = 0; i < twin->pods.count; i++) {
         TwinPod *old = &twin->pods.items[i];
         if (strcmp(old->name, pod.name) != 0 ||
@@ -43,7 +48,10 @@ bool reading_pod(Reading *reading)
     uint32_t ip = ready + 4;
     if (ip < words->count && scan_starts(words->items[ip], "ago")) ip += 2; /* "2 (5m ago)" */
     reading->is_understood = true;
+    TwinPod pod = parse_pod(words, ready, ip < words->count ? words->items[ip] : slice_of("none"));
+    reading->pod = &pod;
     reading_find_problem(reading, words->items[ready + 1], SEVERITY_UNKNOWN, 0);
+    reading->pod = NULL;
     if (ip >= words->count) {
         reading_cite(reading, TWIN_UNUSED, reading->at, reading->at,
                      "pods without their addresses, which kubectl prints with -o wide");
@@ -51,7 +59,6 @@ bool reading_pod(Reading *reading)
     }
     account_cite_diagnostic(reading->twin, reading_place(reading, reading->at, reading->at),
                             "the table of pods", NULL);
-    if (!slice_is(words->items[ready], "ready"))
-        add_pod(reading->twin, words, ready, words->items[ip]);
+    if (!slice_is(words->items[ready], "ready")) add_pod(reading->twin, pod);
     return true;
 }

@@ -137,6 +137,7 @@ TwinProblem reading_problem(const Reading *reading, TwinProblemKind kind)
         .place = place_of_line(reading->file, reading->paste.lines.items[reading->at].number)};
     if (reading->asked != ASKED_UNKNOWN)
         problem.address = twin_endpoint(slice_of(reading_view(reading)->address));
+    if (reading->pod) problem.pod = *reading->pod;
     return problem;
 }
 

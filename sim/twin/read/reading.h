@@ -57,6 +57,7 @@ typedef struct Reading {
     TwinNodes nodes;
     ARRAY_OF(TwinPlace) list_places;
     uint64_t epoch;
+    const TwinPod *pod; /* the pod whose status is being read, or NULL */
 } Reading;
 
 /* --- sections.c --- */

@@ -106,4 +106,23 @@ lacks 'Not used'
 diagnoses healthy healthy.txt pods.txt
 says 'Not used: the table of pods'
 
+# A failing pod matters only if it can run a node.
+failing() { echo "$1 0/1 $2 7 (2m ago) 3d 203.0.113.9 worker-1 <none> <none>" >failing.txt; }
+unnamed healthy.txt | grep -v kubectl >anonymous.txt
+for phase in CrashLoopBackOff Error OOMKilled; do
+    for pod in web-7d9f8c6b5-x2k4p kafka-0 redis-exporter-5c8d7-q9z; do
+        failing "$pod" "$phase"
+        diagnoses healthy healthy.txt old.txt failing.txt
+        diagnoses healthy anonymous.txt old.txt failing.txt
+    done
+done
+failing cache-6 CrashLoopBackOff
+explains 1 healthy.txt old.txt failing.txt
+failing web-7d9f8c6b5-x2k4p Error
+diagnoses healthy anonymous.txt failing.txt
+failing kafka-0 Error
+explains 1 anonymous.txt failing.txt
+{ sed '/cache-4/s/Running/Error/' old.txt; cat failing.txt; } >table.txt
+explains 1 healthy.txt table.txt
+
 verdict "explain"

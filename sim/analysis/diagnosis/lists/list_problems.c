@@ -118,6 +118,7 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
     TwinProblemKind kind = problem->kind;
     NodeId node = list_problems_node(lists, problem);
     bool has_fault = !diagnosis_is_healthy(diagnosis);
+    if (problem->pod.name[0] && lists_pod_is_unrelated(lists, &problem->pod)) return true;
     if (kind == PROBLEM_NO_CONNECTION) return is_silence_explained(lists, problem, node);
     if (kind == PROBLEM_PARTIAL_LIST) return true;
     if (kind == PROBLEM_FLAGGED && node != NODE_NONE)

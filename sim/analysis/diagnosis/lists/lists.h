@@ -107,6 +107,8 @@ void lists_match_pods(Lists *lists);
 void lists_find_moved_nodes(Lists *lists);
 /* Returns whether the pod is not running, or a connection to its address has failed. */
 bool lists_pod_is_down(const Lists *lists, const TwinPod *pod);
+/* Returns whether the pod belongs to another workload than the nodes, so that its status says nothing about them. */
+bool lists_pod_is_unrelated(const Lists *lists, const TwinPod *pod);
 /* Returns whether the pod runs a node of this cluster at a new address, which the operator has not yet queried. */
 bool lists_is_new_pod(const Lists *lists, const TwinPod *pod);
 /* The stages that infer the state of the cluster from the pasted node lists; call them in this order. */

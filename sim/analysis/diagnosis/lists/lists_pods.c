@@ -119,6 +119,30 @@ static bool is_at_pod(const Lists *lists, NodeId node, const TwinPod *pod)
            strcmp(addr_ip(lists_addr(lists, addr)).chars, pod->ip.chars) == 0;
 }
 
+static bool runs_node(const Lists *lists, const TwinPod *pod)
+{
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        if (find_pod(lists, node) == pod || is_at_pod(lists, node, pod)) return true;
+    }
+    return false;
+}
+
+/* If the input does not show which pods run the nodes, any pod of a StatefulSet, or named after a server, may run one. */
+bool lists_pod_is_unrelated(const Lists *lists, const TwinPod *pod)
+{
+    bool has_members = false;
+    for (EACH_ITEM(TwinPod, member, &lists->twin->pods)) {
+        if (!runs_node(lists, member)) continue;
+        has_members = true;
+        if (are_siblings(member, pod) &&
+            (set_of(pod).size > 0 || strcmp(member->name, pod->name) == 0))
+            return false;
+    }
+    Slice name = slice_of(pod->name);
+    return has_members ||
+           (set_of(pod).size == 0 && !scan_has(name, "redis") && !scan_has(name, "valkey"));
+}
+
 bool lists_pod_is_down(const Lists *lists, const TwinPod *pod)
 {
     for (EACH_PROBLEM(problem, lists->twin)) {
