@@ -272,6 +272,9 @@ end
 ---@return boolean passed
 function narration.expect(condition, text, ...)
   if type(condition) == "function" then fail("expect takes a condition, not a function; call the function, as in expect(f(), ...)") end
+  if type(condition) == "string" and text ~= nil and type(text) ~= "string" then
+    fail("expect takes the condition first, and then its description; swap the arguments")
+  end
   core.note("expect", condition and 1 or 0, narration.format("expect", text == nil and "as expected" or text, ...))
   if not condition then
     require("mistakes").explain_expectation()

@@ -56,10 +56,26 @@ static bool follows(const Tokens *tokens, uint32_t index, const char *text)
     return token_is(tokens, token_before(tokens, index), text);
 }
 
+static bool is_literal(const Tokens *tokens, uint32_t index)
+{
+    return index < tokens->count && tokens->items[index].kind == KIND_VALUE;
+}
+
 static bool is_string(const Tokens *tokens, uint32_t index)
 {
-    return index < tokens->count && tokens->items[index].kind == KIND_VALUE &&
-           !scan_is_in(tokens->items[index].chars[0], SCAN_DIGITS);
+    return is_literal(tokens, index) && !scan_is_in(tokens->items[index].chars[0], SCAN_DIGITS);
+}
+
+static bool is_equality(const Tokens *tokens, uint32_t index)
+{
+    return token_is(tokens, index, "==") || token_is(tokens, index, "~=");
+}
+
+/* Returns true if the token is an operator that binds more tightly than `and` and `or`. */
+static bool binds_tightly(const Tokens *tokens, uint32_t index)
+{
+    return (token_is_binary(tokens, index) || token_is(tokens, index, "#")) &&
+           !token_is(tokens, index, "and") && !token_is(tokens, index, "or");
 }
 
 static bool is_called(const Tokens *tokens, uint32_t name)
@@ -158,12 +174,43 @@ static bool compares_node(const Tokens *tokens, uint32_t index, Mistake *mistake
     if (!follows(tokens, index, ":") || !is_listed(&tokens->items[index], RETURNS_NODE))
         return false;
     uint32_t sign = pass_call(tokens, index);
-    if (!token_is(tokens, sign, "==") && !token_is(tokens, sign, "~=")) return false;
+    if (!is_equality(tokens, sign)) return false;
     if (!is_string(tokens, token_after(tokens, sign)) ||
         follows(tokens, path_start(tokens, index), ".."))
         return false;
     error_set(&mistake->summary, "a node never equals a string");
     mistake->remedy = "compare it with a node, as in c:owner(0) == c.NODE";
+    return true;
+}
+
+/* Detects a comparison of a key's value with a number, as in c:get("n") == 1. */
+static bool compares_value(const Tokens *tokens, uint32_t index, Mistake *mistake)
+{
+    if (!follows(tokens, index, ":") || !token_is(tokens, index, "get")) return false;
+    uint32_t sign = pass_call(tokens, index), number = token_after(tokens, sign);
+    if (!is_equality(tokens, sign) || !is_literal(tokens, number) || is_string(tokens, number) ||
+        binds_tightly(tokens, token_after(tokens, number)) ||
+        binds_tightly(tokens, token_before(tokens, path_start(tokens, index))))
+        return false;
+    const Token *token = &tokens->items[number];
+    error_set(&mistake->summary,
+              "get returns a string, and \"%.*s\" does not equal the number %.*s", (int)token->size,
+              token->chars, (int)token->size, token->chars);
+    mistake->remedy = "put the number in quotes, or convert the value with tonumber";
+    return true;
+}
+
+/* Detects a text in the place of the condition, as in expect("served", c:owner(0)). */
+static bool expects_text(const Tokens *tokens, uint32_t index, Mistake *mistake)
+{
+    bool is_check = token_is(tokens, index, "expect") || token_is(tokens, index, "assert");
+    uint32_t first = token_after(tokens, index);
+    if (token_is(tokens, first, "(")) first = token_after(tokens, first);
+    if (!is_check || follows(tokens, index, ":") || !is_string(tokens, first) ||
+        token_is_binary(tokens, token_after(tokens, first)))
+        return false;
+    error_set(&mistake->summary, "this check always passes, because its condition is a text");
+    mistake->remedy = "write the condition first, and then its description";
     return true;
 }
 
@@ -270,17 +317,50 @@ static bool awaits_other_owner(const Tokens *tokens, uint32_t index, Mistake *mi
     return true;
 }
 
+/* Returns the last token of a literal, or of a node such as c.n2, that begins at token `index`; otherwise NO_TOKEN. */
+static uint32_t end_of_constant(const Tokens *tokens, uint32_t index)
+{
+    if (is_literal(tokens, index)) return index;
+    if (index >= tokens->count || index + 2 >= tokens->count || !token_is(tokens, index + 1, "."))
+        return NO_TOKEN;
+    const Token *field = &tokens->items[index + 2];
+    bool is_node = field->size > 1 && field->chars[0] == 'n' &&
+                   scan_is_all((Slice){field->chars + 1, field->size - 1}, SCAN_DIGITS);
+    return is_node && !token_is(tokens, index + 3, ":") && !token_is(tokens, index + 3, ".")
+               ? index + 2
+               : NO_TOKEN;
+}
+
+/* Detects alternatives without their own comparison, as in role == "replica" or "primary". */
+static bool lists_alternatives(const Tokens *tokens, uint32_t sign, Mistake *mistake)
+{
+    if (!is_equality(tokens, sign)) return false;
+    uint32_t first = end_of_constant(tokens, token_after(tokens, sign));
+    if (first == NO_TOKEN || !token_is(tokens, token_after(tokens, first), "or")) return false;
+    uint32_t second = end_of_constant(tokens, token_after(tokens, token_after(tokens, first)));
+    if (second == NO_TOKEN || token_is(tokens, token_after(tokens, second), "and") ||
+        binds_tightly(tokens, token_after(tokens, second)))
+        return false;
+    error_set(
+        &mistake->summary,
+        "this condition is always true, because the value after `or` is compared with nothing");
+    mistake->remedy = "repeat the comparison, as in role == \"replica\" or role == \"primary\"";
+    return true;
+}
+
 void mistakes_find(Slice source, uint32_t limit, Mistakes *found)
 {
     Finder finder = {0};
     const Tokens *tokens = &finder.tokens;
     tokens_cut(source, &finder.tokens);
     for (uint32_t i = 0; i < tokens->count && found->count < limit; i++) {
+        Mistake mistake = {.line = tokens->items[i].line};
+        if (lists_alternatives(tokens, i, &mistake)) array_push(NULL, found, mistake);
         if (tokens->items[i].kind != KIND_NAME || !is_called(tokens, i) || follows(tokens, i, "."))
             continue;
-        Mistake mistake = {.line = tokens->items[i].line};
         bool is_suspect = has_surplus(tokens, i, &mistake) || compares_node(tokens, i, &mistake) ||
-                          expects_value(tokens, i, &mistake) ||
+                          compares_value(tokens, i, &mistake) ||
+                          expects_text(tokens, i, &mistake) || expects_value(tokens, i, &mistake) ||
                           is_never_formed(tokens, i, &mistake) ||
                           awaits_other_owner(tokens, i, &mistake);
         if (is_suspect && !is_own(&finder, i)) array_push(NULL, found, mistake);

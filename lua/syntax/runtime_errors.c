@@ -2,12 +2,16 @@
 #include "lua/syntax/runtime_errors.h"
 
 #include "lua/syntax/tokens.h"
+#include "sim/base/text/scan.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define NAME_SIZE     64
 #define VARIABLES_MAX 16 /* of one line that are traced to their assignment */
+#define FIRST_INDEX   "lists begin at 1, so the first entry is [1]"
+/* Lua's name for the value of a constant index, as in list[9] */
+#define ENTRY_NAME " (field 'integer index')"
 
 /* The functions of the API that are most often the source of a nil, and what to do about it. */
 static const char *const nil_sources[][2] = {
@@ -33,9 +37,34 @@ static void read_name(const char *message, char name[NAME_SIZE])
              quote ? quote + 1 : "");
 }
 
-/* Returns the remedy for the first call on this line that can give nil, or NULL. */
+/* Returns whether the script has a loop such as "for i = 0, 2" over the variable at token `use`, before that token. */
+static bool counts_from_zero(const Tokens *tokens, uint32_t use)
+{
+    const Token *name = &tokens->items[use];
+    for (uint32_t i = use; i-- > 1;) {
+        const Token *other = &tokens->items[i];
+        if (slice_equal((Slice){other->chars, other->size}, (Slice){name->chars, name->size}) &&
+            token_is(tokens, i + 1, "="))
+            return token_is(tokens, i - 1, "for") && token_is(tokens, i + 2, "0");
+    }
+    return false;
+}
+
+static bool has_index_zero(const Tokens *tokens, int line)
+{
+    for (uint32_t i = 1; i + 1 < tokens->count; i++) {
+        if (tokens->items[i].line == line && token_is(tokens, i - 1, "[") &&
+            token_is(tokens, i + 1, "]") &&
+            (token_is(tokens, i, "0") || counts_from_zero(tokens, i)))
+            return true;
+    }
+    return false;
+}
+
+/* Returns the remedy for an index 0 or for the first call on this line that can give nil, or NULL. */
 static const char *nil_source_on(const Tokens *tokens, int line)
 {
+    if (has_index_zero(tokens, line)) return FIRST_INDEX;
     for (uint32_t i = 0; i < tokens->count; i++) {
         for (size_t k = 0; tokens->items[i].line == line && k < ARRAY_LENGTH(nil_sources); k++) {
             if (token_is(tokens, i, nil_sources[k][0]) &&
@@ -62,7 +91,7 @@ static int line_of_assignment(const Tokens *tokens, uint32_t use)
 
 /* Looks for the call that gave nil: on this line, or where one of its variables was assigned. `name` is the variable,
  * if Lua has named one. */
-static const char *remedy_for_nil(Slice source, int line, const char *name)
+static const char *remedy_for_nil(Slice source, int line, const char *name, bool is_entry)
 {
     Tokens tokens = {0};
     tokens_cut(source, &tokens);
@@ -75,8 +104,9 @@ static const char *remedy_for_nil(Slice source, int line, const char *name)
         tried++;
     }
     array_deinit(NULL, &tokens);
-    return remedy ? remedy
-                  : "a variable is not set, or a call has returned nothing; print it to see";
+    if (remedy) return remedy;
+    return is_entry ? "the list has no such entry; check its length with #"
+                    : "a variable is not set, or a call has returned nothing; print it to see";
 }
 
 static bool is_node_action(const char *name)
@@ -107,11 +137,16 @@ static void append_call_remedy(const char *message, const char *name, Text *out)
 static void append_remedy(Slice source, int line, const char *message, const char *name, Text *out)
 {
     if (strstr(message, "attempt to call")) append_call_remedy(message, name, out);
+    else if (strstr(message, "attempt to add") && strstr(message, "'string'"))
+        text_append(out,
+                    "join text with two dots, as in \"failed: \" .. count; to calculate with a "
+                    "string, convert it with tonumber or duration");
     else if (strstr(message, " function"))
         text_append(out, "a method needs a colon and parentheses, as in c:primaries()");
     else if (strstr(message, " nil") || strstr(message, "'nil'"))
         text_append(out, "%s",
-                    remedy_for_nil(source, line, strstr(message, "(field ") ? "" : name));
+                    remedy_for_nil(source, line, strstr(message, "(field ") ? "" : name,
+                                   strstr(message, ENTRY_NAME) != NULL));
     else if (strstr(message, "attempt to concatenate"))
         text_append(out, "convert the value with tostring, or pass it to a format, as in "
                          "say(\"%%s\", value)");
@@ -157,6 +192,14 @@ static void append_with_node(Slice source, int line, const char *message, Text *
     text_append(out, "%s", message);
 }
 
+static void append_index_remedy(Slice source, int line, Text *out)
+{
+    Tokens tokens = {0};
+    tokens_cut(source, &tokens);
+    if (has_index_zero(&tokens, line)) text_append(out, "; " FIRST_INDEX);
+    array_deinit(NULL, &tokens);
+}
+
 void runtime_error_explain(Slice source, int line, const char *message, Text *out)
 {
     static const char start[] = "attempt to ";
@@ -164,13 +207,15 @@ void runtime_error_explain(Slice source, int line, const char *message, Text *ou
     read_name(message, name);
     if (strncmp(message, start, strlen(start)) != 0) {
         append_with_node(source, line, message, out);
+        if (scan_ends(slice_of(message), "not nil")) append_index_remedy(source, line, out);
     } else if (strstr(message, "call a nil value (method ") && is_node_action(name)) {
         text_append(out,
                     "%s works on one node; for a list, such as c:zone(1), write "
                     "for _, n in ipairs(list) do n:%s() end",
                     name, strcmp(name, "crash") == 0 ? "kill" : name);
     } else {
-        text_append(out, "%s; ", message);
+        uint32_t size = scan_find(slice_of(message), 0, ENTRY_NAME);
+        text_append(out, "%.*s; ", (int)size, message);
         append_remedy(source, line, message, name, out);
     }
 }
