@@ -112,17 +112,31 @@ bool host_omits_command(lua_State *L, const Command *command)
     return script->change.is_paused || !is_result;
 }
 
+/* The author of a saved scenario must still learn of an error in it. */
+static void warn_of_stop(Script *script, const Task *task)
+{
+    static const char summary[] = "the script stops here, after a replayed action";
+    int line = host_line(task->thread);
+    const char *reason = "error was called without a string";
+    if (line == 0) line = task->line;
+    if (lua_isstring(task->thread, -1))
+        reason = host_after_place(script, lua_tostring(task->thread, -1), &line);
+    host_warn(script, line, summary, reason);
+    error_set(&script->replay.stop_warning, "%s:%d: warning: %s: %s", script->name, line, summary,
+              reason);
+}
+
+const char *script_stop_warning(const Script *script)
+{
+    return script->replay.stop_warning.text[0] ? script->replay.stop_warning.text : NULL;
+}
+
 bool host_excuses_failure(Script *script, const Task *task)
 {
     if (task->by_hand) return false;
     if (script->change.is_paused) return true;
     if (!script->change.has_happened || script->options.is_strict) return false;
-    /* The author of a saved scenario must still learn of an error in it. */
-    if (script->replay.is_used && lua_isstring(task->thread, -1)) {
-        int line = 0;
-        const char *reason = host_after_place(script, lua_tostring(task->thread, -1), &line);
-        host_warn(script, line, "the script stops here, after a replayed action", reason);
-    }
+    if (script->replay.is_used) warn_of_stop(script, task);
     script->change.has_stopped = true;
     script->change.stopped_at = sim_now(script->sim);
     end_narration(script, "The script does not expect this change, so its narration stops here.");

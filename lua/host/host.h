@@ -110,6 +110,7 @@ typedef struct Replay { /* the state of the scenario's replay blocks (replay_blo
     bool is_acting; /* an action of a block or of the window is running */
     /* A cluster outlives its failed script in the window. So the error is reported after the last action. */
     Error error;
+    Error stop_warning; /* see script_stop_warning */
 } Replay;
 
 typedef struct LineVisit { /* when the scenario's main code reached `line`; 0 is its end */

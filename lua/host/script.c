@@ -87,6 +87,7 @@ void host_fail(Script *script, int line, const char *format, ...)
         if ((unsigned char)*at < ' ') *at = ' '; /* one sentence, one line */
     }
     script->failed = true;
+    if (script->options.is_strict) script->replay.is_pending = false;
     script->failed_at = script->sim ? sim_now(script->sim) : 0;
     Text explained = {0};
     runtime_error_explain((Slice){text_chars(&script->source), script->source.size}, line, text,

@@ -75,7 +75,8 @@ typedef struct ScriptOptions {
      * failure. */
     uint16_t (*pick_port)(void *state, uint32_t number, Error *err);
     void *pick_port_state;
-    bool is_strict; /* an error of the script counts even after the user has changed the cluster */
+    /* For runs that give a verdict: an error of the script ends the run at once, even after an action of the user. */
+    bool is_strict;
     uint64_t unix_ms; /* the Unix time at virtual time 0; 0 selects the default */
     ScriptVariation variation;
     ScriptPause pause;
@@ -130,6 +131,8 @@ bool script_is_change(const Command *command);
 bool script_is_changed(const Script *script); /* the user has changed or paused the run */
 /* Returns when a change by the user made the script fail and stop, or SIM_TIME_NEVER. */
 SimTime script_stopped_at(const Script *script);
+/* Returns the warning, with place and error, if the script has stopped after a replayed action; otherwise NULL. */
+const char *script_stop_warning(const Script *script);
 /* Returns true if the script failed in Lua lines that the user entered, not in the scenario. */
 bool script_has_failed_by_hand(const Script *script);
 /* Exempts the user's next action from the first `count` omissions of the variation. Pass 0 after the action. */

@@ -39,6 +39,8 @@ Script *cli_open_narrated(const char *path, const ByteWriter *source, RunUse use
 bool cli_reproduces(const Trace *recorded);
 /* Warns of each --set and --profile that has had no effect. */
 void cli_warn_of_settings(Script *script, RunStatus status);
+/* Warns if an error has stopped the script of a saved scenario, whose run is shown nevertheless. */
+void cli_warn_of_stop(const Script *script);
 /* Fails with *err if the scenario has finished without reading a setting (--set). Else only warns of unused ones. */
 bool cli_check_settings(Script *script, RunStatus status, Error *err);
 /* Loads the files of --rdb into the nodes when the script first waits. Returns false and sets *err on failure. */

@@ -78,6 +78,12 @@ void cli_warn_of_settings(Script *script, RunStatus status)
         if (unused_settings_has(script, status, i, &warning)) report_warning(warning.text);
 }
 
+void cli_warn_of_stop(const Script *script)
+{
+    const char *warning = script_stop_warning(script);
+    if (warning) report_warning(warning);
+}
+
 bool cli_check_settings(Script *script, RunStatus status, Error *err)
 {
     if (status == RUN_FINISHED && !unused_settings_check(script, err)) return false;

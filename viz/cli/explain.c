@@ -54,6 +54,7 @@ static bool run_scenario(Subject *subject, Error *err)
     if (!subject->script) return false;
     RunStatus status = runner_advance(subject->script, &goal, err);
     if (!runner_is_ok(status)) return false;
+    cli_warn_of_stop(subject->script);
     if (has_time) cli_warn_of_settings(subject->script, status);
     else if (!cli_check_settings(subject->script, status, err)) return false;
     subject->sim = script_sim(subject->script);

@@ -89,6 +89,7 @@ static Script *begin(const Origin *origin, RunUse use, uint8_t level,
     ScriptOptions options = {.seed = origin->seed,
                              .has_level = level != ORIGIN_ALL,
                              .level = level,
+                             .is_strict = origin->is_strict,
                              .settings = origin->settings,
                              .setting_count = origin->setting_count,
                              .reproduce = text_chars(&origin->reproduce)};

@@ -16,6 +16,7 @@ typedef struct Origin {
     RunGoal goal; /* how far to run: to --until, or else to the end within a time limit */
     /* The scenario was generated from a trace, so its expectations are not evaluated, but pass or fail as recorded. */
     bool is_retold;
+    bool is_strict; /* as in ScriptOptions */
 } Origin;
 
 /* Reads the file that the command line names. On failure it prints the error and returns false. */

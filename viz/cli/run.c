@@ -125,6 +125,7 @@ static bool start(Run *run, const CommandLine *line, Error *err)
         run_command_line(&run->explain, "explain", line->operands.items[0],
                          needs_seed ? &options.seed : NULL, options.settings,
                          options.setting_count);
+    options.is_strict = true;
     options.reproduce = text_chars(&run->reproduce);
     RunUse use = run->trace.stream ? RUN_RECORDED : RUN_STREAMED;
     if (is_read && run->tells_story && !run->quiet)

@@ -52,7 +52,7 @@ static bool print_entry(const CourseFile *course, uint32_t index, uint64_t seed,
     const CourseScenario *scenario = &course->scenarios.items[index];
     const char *path = text_chars(&scenario->path);
     Script *script = cli_open_narrated(path, &scenario->source, RUN_RECORDED,
-                                       (ScriptOptions){.seed = seed}, err);
+                                       (ScriptOptions){.seed = seed, .is_strict = true}, err);
     RunGoal goal = {
         .until = SIM_TIME_MAX, .limit = RUN_LIMIT_LESSON, .remedy = "run it alone, with --until"};
     Part part;

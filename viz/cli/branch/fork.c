@@ -243,6 +243,7 @@ int cmd_fork(const CommandLine *line)
         fine = output_check(line->values[OPTION_OUTPUT].text, &err);
     if (fine && (!is_shown || trace->given || line->values[OPTION_BY_RULE].given)) {
         fine = play(&fork, 0, &err) && play(&fork, 1, &err);
+        if (fine && !is_shown) cli_warn_of_stop(fork.futures[0]);
         if (fine && !is_shown) warn_of_settings(&fork);
         if (fine) level_out(&fork);
         fine = fine && tell(&fork, line, &err);

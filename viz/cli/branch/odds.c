@@ -132,6 +132,7 @@ static bool play_run(Search *search, uint32_t runs, bool *holds, Error *err)
     if (!search->run) return false;
     RunStatus status = runner_advance(search->run, &search->origin.goal, err);
     if (!runner_is_ok(status)) return false;
+    cli_warn_of_stop(search->run);
     cli_warn_of_settings(search->run, status);
     ending_numbers(script_sim(search->run), &numbers);
     bool fine = condition_check(search->condition, &numbers, err);

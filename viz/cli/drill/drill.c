@@ -57,6 +57,7 @@ static void prepare(Drilling *drilling, uint64_t seed)
     ScriptOptions options = {.seed = seed,
                              .has_level = true,
                              .level = 1,
+                             .is_strict = true,
                              .settings = drilling->settings,
                              .setting_count = drilling->setting_count};
     RunGoal goal = {

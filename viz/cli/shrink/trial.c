@@ -107,6 +107,7 @@ Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Fa
 {
     Origin origin = *trial->origin;
     origin.seed = seed;
+    origin.is_strict = true; /* as in `run`, which must fail on the result in the same way */
     origin.source = (ByteWriter){0};
     bytes_put_raw(&origin.source, text_chars(text), text->size + 1);
     origin.source.size--; /* the NUL is not counted */

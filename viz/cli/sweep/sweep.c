@@ -47,6 +47,7 @@ static Script *open_run(Sweeping *sweep, const SweepGroup *group, uint64_t seed,
     ScriptOptions options = {.seed = seed,
                              .has_level = wants_traffic(runs),
                              .level = 2,
+                             .is_strict = true,
                              .settings = sweep->settings,
                              .setting_count = plan_settings(&runs->plan, group, sweep->settings)};
     return cli_open_run(runs->path, &runs->source, RUN_MEASURED, options, err);
