@@ -19,7 +19,7 @@ end
 ---@param options ReplayOptions
 function replay.replay(options)
   check.options(options, { seed = "number", settings = "table", actions = "table", ends = "any" }, "replay")
-  if options.seed and not core.has_saved_seed() then fail "replay: to set the seed, begin the file with replay { seed = NUMBER" end
+  if options.seed then core.save_seed(options.seed) end
   for name, value in pairs(options.settings or {}) do
     if core.save_setting(tostring(name), tostring(value)) and name == "profile" then
       local err = core.rules(tostring(value))

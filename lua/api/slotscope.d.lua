@@ -2002,8 +2002,8 @@ function reseed(number) end
 function profile(options) end
 
 ---@class ReplayOptions
----@field seed? integer # The inputs of the run, unless the command line gives its own. `seed` must be the first field.
----@field settings? table<string, string> # The inputs of the run, unless the command line gives its own. `seed` must be the first field.
+---@field seed? integer # The inputs of the run, unless the command line gives its own. `sweep` and `drill` choose their own seeds.
+---@field settings? table<string, string> # The inputs of the run, unless the command line gives its own. `sweep` and `drill` choose their own seeds.
 ---@field actions? table[] # A list of `{ time, function }`. Each function receives the first cluster, and must use `spawn` if it waits.
 ---@field ends? DurationLike # The run lasts at least until this time.
 

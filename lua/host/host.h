@@ -104,8 +104,12 @@ typedef struct SavedSetting { /* a setting of a replay block; Lua owns the strin
 
 typedef struct Replay { /* the state of the scenario's replay blocks (replay_block.h) */
     ARRAY_OF(SavedSetting) settings;
-    bool is_used;    /* an action has been replayed */
-    bool is_pending; /* an action remains, and is due at `due` */
+    uint64_t seed; /* of the first block that has one */
+    bool has_seed;
+    bool is_seed_closed; /* the run has begun, so it is too late for a block to set the seed */
+    bool seeks_seed;     /* the script runs only for replay_block_seed */
+    bool is_used;        /* an action has been replayed */
+    bool is_pending;     /* an action remains, and is due at `due` */
     SimTime due;
     bool is_acting; /* an action of a block or of the window is running */
     /* A cluster outlives its failed script in the window. So the error is reported after the last action. */
@@ -277,6 +281,8 @@ Slice host_varied_conf(lua_State *L, int arg);
  * and sets *err if it raises an error. */
 bool host_call_by_hand(Script *script, lua_CFunction function, void *argument, Error *err);
 
+/* Call this once no later block can set the seed. If the script runs only to find its seed, this raises an error. */
+void host_close_seed(lua_State *L);
 void host_replay_action(Script *script); /* performs the next action of the replay blocks */
 SavedSetting *host_saved_setting(const Script *script,
                                  const char *name); /* NULL if there is none */

@@ -2,42 +2,94 @@
 #include "lua/host/replay_block.h"
 
 #include "lua/host/host.h"
-#include "lua/syntax/source_text.h"
 #include "lua/syntax/tokens.h"
+#include "sim/base/text/scan.h"
 
+#include <errno.h>
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 /* --- the seed and the settings --- */
 
-static bool read_seed(const Tokens *tokens, uint64_t *seed)
+/* Returns false only for plain ASCII without the word, which no decoding or autocorrection can change into a call. */
+static bool may_call_replay(Slice source)
 {
-    static const char *const opening[] = {"replay", "{", "seed", "="};
-    uint32_t at = tokens->count > 0 ? 0 : NO_TOKEN;
-    if (at == 0 && tokens->items[0].kind == KIND_COMMENT) at = token_after(tokens, 0);
-    for (size_t i = 0; i < ARRAY_LENGTH(opening); i++, at = token_after(tokens, at)) {
-        if (!token_is(tokens, at, opening[i])) return false;
+    for (uint32_t i = 0; i < source.size; i++) {
+        unsigned char byte = (unsigned char)source.chars[i];
+        if (byte == 0 || byte > 127 || (byte == 'r' && scan_starts(scan_from(source, i), "replay")))
+            return true;
     }
-    if (at == NO_TOKEN || token_is_binary(tokens, token_after(tokens, at))) return false;
-    const Token *number = &tokens->items[at];
-    if (strspn(number->chars, "0123456789") != number->size) return false;
-    *seed = strtoull(number->chars, NULL, 10);
-    return true;
+    return false;
 }
 
-bool replay_block_seed(Slice source, uint64_t *seed)
+bool replay_block_seed(Slice source, const ScriptSetting *settings, uint32_t setting_count,
+                       uint64_t *seed)
 {
-    Text plain = {0};
+    if (!may_call_replay(source)) return false;
+    Error ignored; /* the real run reports it */
+    ScriptOptions options = {.seed = 1,
+                             .settings = settings,
+                             .setting_count = setting_count,
+                             .is_strict = true,
+                             .skips_keyframes = true};
+    Script *script = script_create("scenario", source.chars, source.size, &options, &ignored);
+    if (!script) return false;
+    script->replay.seeks_seed = true;
+    script_run(script, 0, &ignored);
+    bool has_seed = script->replay.has_seed;
+    if (has_seed) *seed = script->replay.seed;
+    script_destroy(script);
+    return has_seed;
+}
+
+void host_close_seed(lua_State *L)
+{
+    Replay *replay = &host_of(L)->replay;
+    replay->is_seed_closed = true;
+    if (replay->seeks_seed) host_error(L, "the search for the seed has ended");
+}
+
+/* Lua rounds a decimal numeral of 2^63 or more to a float, and wraps a hexadecimal one to a negative integer. So the
+ * exact value of such a seed, which is Lua's argument `arg`, must come from its numeral. */
+static bool read_large_seed(lua_State *L, int arg, uint64_t *seed)
+{
+    const Text *source = &host_of(L)->source;
     Tokens tokens = {0};
-    SourceProblem ignored;
-    if (source.size <= SOURCE_MAX) source_text_read(source, &plain, &ignored);
-    const char *text = text_chars(&plain);
-    if (text[0] == '#') text += strcspn(text, "\n");
-    if (strstr(text, "replay")) tokens_cut(slice_of(text), &tokens);
-    bool is_found = read_seed(&tokens, seed);
+    bool is_found = false;
+    tokens_cut((Slice){text_chars(source), source->size}, &tokens);
+    for (uint32_t i = 0; i < tokens.count && !is_found; i++) {
+        const Token *token = &tokens.items[i];
+        if (token->kind != KIND_VALUE) continue;
+        char *end;
+        errno = 0;
+        *seed = strtoull(token->chars, &end, lua_isinteger(L, arg) ? 16 : 10);
+        is_found = errno == 0 && end == token->chars + token->size &&
+                   (lua_isinteger(L, arg) ? *seed == (uint64_t)lua_tointeger(L, arg)
+                                          : (lua_Number)*seed == lua_tonumber(L, arg));
+    }
     array_deinit(NULL, &tokens);
-    text_deinit(&plain);
     return is_found;
+}
+
+/* core.save_seed(number): stores the seed, unless an earlier block has one */
+static int l_save_seed(lua_State *L)
+{
+    Script *script = host_of(L);
+    Replay *replay = &script->replay;
+    if (replay->has_seed) return 0;
+    if (replay->is_seed_closed || sim_now(script->sim) > 0)
+        return host_error(L, "replay: the seed cannot be set once the run has begun; move this "
+                             "call to the top of the file");
+    int is_integer;
+    lua_Integer number = lua_tointegerx(L, 1, &is_integer);
+    if (is_integer && number >= 0) replay->seed = (uint64_t)number;
+    else if (!read_large_seed(L, 1, &replay->seed))
+        return host_error(L, "replay: the seed must be an integer from 0 to %" PRIu64 ", not %s",
+                          UINT64_MAX, luaL_tolstring(L, 1, NULL));
+    replay->has_seed = true;
+    host_close_seed(L);
+    return 0;
 }
 
 SavedSetting *host_saved_setting(const Script *script, const char *name)
@@ -47,14 +99,6 @@ SavedSetting *host_saved_setting(const Script *script, const char *name)
         if (strcmp(setting->name, name) == 0) return setting;
     }
     return NULL;
-}
-
-/* core.has_saved_seed() -> whether replay_block_seed finds a seed in this scenario */
-static int l_has_saved_seed(lua_State *L)
-{
-    uint64_t seed;
-    lua_pushboolean(L, replay_block_seed(slice_of(text_chars(&host_of(L)->source)), &seed));
-    return 1;
 }
 
 /* core.save_setting(name, value) -> true, unless the command line or an earlier block has this setting */
@@ -156,7 +200,7 @@ static int l_is_acting(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_replay_functions[] = {{"has_saved_seed", l_has_saved_seed},
+const luaL_Reg core_replay_functions[] = {{"save_seed", l_save_seed},
                                           {"save_setting", l_save_setting},
                                           {"replay_at", l_replay_at},
                                           {"user_fault", l_user_fault},

@@ -7,9 +7,10 @@
 
 #include "lua/host/script.h"
 
-/* If a scenario in any encoding begins with `replay { seed = N`, sets *seed and returns true. The seed is read from the
- * text, because the simulator needs it before the script runs. */
-bool replay_block_seed(Slice source, uint64_t *seed);
+/* If a scenario calls `replay` with a seed, sets *seed and returns true. The simulator needs the seed before the script
+ * runs, so this runs a separate copy of the script, up to that call or to its first command for the simulator. */
+bool replay_block_seed(Slice source, const ScriptSetting *settings, uint32_t setting_count,
+                       uint64_t *seed);
 /* Runs a line of the window as script_do does, but as an action of the block would run. */
 bool replay_block_act(Script *script, const char *line, Error *err);
 /* Returns the ID for the user's next network fault. */

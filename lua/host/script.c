@@ -131,6 +131,7 @@ bool host_try(lua_State *L, const Command *command, uint32_t *number, Error *err
     host_charge(L, COMMAND_STEPS + command->text.size);
     Script *script = host_of(L);
     Command typed;
+    if (command->kind != CMD_NOTE) host_close_seed(L);
     host_date_lines(L, command);
     if (is_typed(L, command)) {
         typed = *command;

@@ -131,7 +131,7 @@ static bool is_repeated(void)
     frame(&bench);
     CU_ASSERT(listing_export(app, &saved.err));
     Slice text = slice_of(text_chars(&panel->text));
-    replay_block_seed(text, &options.seed);
+    replay_block_seed(text, NULL, 0, &options.seed);
     saved.script = runner_open(app->source.name, text, RUN_RECORDED, options, &saved.err);
     bool is_same =
         saved.script && runner_is_ok(runner_advance_to(

@@ -207,8 +207,8 @@ static void append_settings(const SourceOptions *options, Text *out)
 static void add_block(Writer *writer, bool has_settings, bool has_actions)
 {
     const Source *source = writer->source;
-    uint64_t seed = 1;
-    bool has_seed = replay_block_seed(slice_of(source->text), &seed) || source->options.seed != 1;
+    uint64_t seed = source->has_saved_seed ? source->saved_seed : 1;
+    bool has_seed = source->has_saved_seed || source->options.seed != 1;
     has_settings &= source->options.setting_count > 0;
     if (!has_actions && !has_settings && seed == source->options.seed) return;
     text_append(&writer->line, "replay {\n");

@@ -167,6 +167,7 @@ static int view(Options *options)
     options->app.shell = &shell;
     if (!options->exam && options->port == 0)
         start_init(&start, &shell, options->app.source.seed, text_chars(&options->progress_path));
+    start.is_seed_given = !options->app.source.is_default_seed;
     start.log = stdout;
     if (options->exam) {
         status = view_exam(&shell, options);

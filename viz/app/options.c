@@ -95,7 +95,7 @@ static bool read_branch(const CommandLine *line, Options *o, Error *err)
     Text lua = {0};
     bool ok = true;
     if (is_command(line, "fork")) {
-        ok = cli_branch_change(line, &lua, &o->app.source.seed, err);
+        ok = cli_branch_change(line, &lua, err);
         o->render = o->pictures.output != NULL;
         if (!o->pictures.times) o->pictures.times = "best";
     } else if (line->values[OPTION_DO].given) {
@@ -293,8 +293,8 @@ bool options_parse(int argc, char *const *argv, CommandLine *line, Options *o, E
     if (line->wants_help) return true;
     const OptionValue *v = line->values;
     *o = (Options){.line = line,
-                   .app = {.source = {.seed = v[OPTION_SEED].number,
-                                      .is_default_seed = !v[OPTION_SEED].given,
+                   .app = {.source = {.seed = cli_seed_is_change(line) ? 1 : v[OPTION_SEED].number,
+                                      .is_default_seed = !cli_gives_seed(line),
                                       .has_level = v[OPTION_LEVEL].given,
                                       .level = (uint8_t)v[OPTION_LEVEL].number,
                                       .setting_count = line->settings.count},

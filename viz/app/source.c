@@ -102,7 +102,11 @@ static bool take_script(Source *source, const char *name, char *text, size_t siz
     memcpy(source->settings, options->settings, sizeof(options->settings));
     snprintf(source->name, sizeof(source->name), "%s", name);
     mend_text(source);
-    if (options->is_default_seed) replay_block_seed(slice_of(source->text), &source->options.seed);
+    source->has_saved_seed =
+        replay_block_seed((Slice){source->text, (uint32_t)source->text_size}, source->settings,
+                          options->setting_count, &source->saved_seed);
+    if (options->is_default_seed && source->has_saved_seed)
+        source->options.seed = source->saved_seed;
     return start_script(source, err);
 }
 

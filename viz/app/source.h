@@ -42,10 +42,12 @@ typedef struct HandCommand {
 } HandCommand;
 
 typedef struct Source {
-    Script *script;     /* NULL for a trace file */
-    Trace *file;        /* NULL for a live run */
-    const Trace *trace; /* the trace of the script or file; source_again replaces it */
-    ReplayGuard *guard; /* for a trace file: tries replays in a child process, as they may crash */
+    Script *script;      /* NULL for a trace file */
+    Trace *file;         /* NULL for a live run */
+    const Trace *trace;  /* the trace of the script or file; source_again replaces it */
+    ReplayGuard *guard;  /* for a trace file: tries replays in a child process, as they may crash */
+    bool has_saved_seed; /* the scenario has a replay block with the seed `saved_seed` */
+    uint64_t saved_seed;
     ScriptStatus status;
     SimTime script_end; /* the time up to which the script has run */
     bool has_begun;     /* the script has completed its work at time 0 */

@@ -27,7 +27,9 @@ int cli_start_view(const CommandLine *line);
 int cli_refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Returns the options for a script that the command line gives: its seed, the trace's level of detail, and settings. */
 ScriptOptions cli_run_options(const CommandLine *line);
-/* Returns the value of --seed, or else the seed with which the scenario was saved, or else 1. */
+/* Sets *seed to the value of --seed, or else to the seed with which the scenario was saved. Returns false, and leaves
+ * *seed unchanged, if there is neither. cli_seed then returns 1. */
+bool cli_find_seed(const CommandLine *line, const ByteWriter *source, uint64_t *seed);
 uint64_t cli_seed(const CommandLine *line, const ByteWriter *source);
 /* Compiles a scenario for a run whose trace spills its old records to a temporary file. */
 Script *cli_open_run(const char *path, const ByteWriter *source, RunUse use, ScriptOptions options,

@@ -42,12 +42,19 @@ ScriptOptions cli_run_options(const CommandLine *line)
                            .setting_count = line->settings.count};
 }
 
+bool cli_find_seed(const CommandLine *line, const ByteWriter *source, uint64_t *seed)
+{
+    if (!cli_gives_seed(line))
+        return replay_block_seed((Slice){(const char *)source->bytes, (uint32_t)source->size},
+                                 line->settings.items, line->settings.count, seed);
+    *seed = line->values[OPTION_SEED].number;
+    return true;
+}
+
 uint64_t cli_seed(const CommandLine *line, const ByteWriter *source)
 {
-    uint64_t seed = 1;
-    if (line->values[OPTION_SEED].given) return line->values[OPTION_SEED].number;
-    replay_block_seed((Slice){(const char *)source->bytes, (uint32_t)source->size}, &seed);
-    return seed;
+    uint64_t seed;
+    return cli_find_seed(line, source, &seed) ? seed : 1;
 }
 
 Script *cli_open_run(const char *path, const ByteWriter *source, RunUse use, ScriptOptions options,

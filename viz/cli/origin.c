@@ -64,16 +64,10 @@ bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size
     }
     if (origin->is_retold && !cli_seed_is_change(line))
         unused_options_warn(line, UNUSED_BRANCHED_TRACE, text_chars(&origin->path));
-    origin_set_seed(origin, origin->is_retold ? origin->seed : cli_seed(line, &origin->source));
+    if (!origin->is_retold) origin->seed = cli_seed(line, &origin->source);
+    run_command_line(&origin->reproduce, "run", text_chars(&origin->path), &origin->seed,
+                     origin->settings, origin->setting_count);
     return true;
-}
-
-void origin_set_seed(Origin *origin, uint64_t seed)
-{
-    origin->seed = seed;
-    text_clear(&origin->reproduce);
-    run_command_line(&origin->reproduce, "run", text_chars(&origin->path), &seed, origin->settings,
-                     origin->setting_count);
 }
 
 void origin_deinit(Origin *origin)

@@ -23,7 +23,6 @@ typedef struct Origin {
 bool origin_read(Origin *origin, const CommandLine *line);
 /* Reads the operand, up to `text_size_max` bytes of text. For a scenario, the caller must enforce SCRIPT_SIZE_MAX. */
 bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size_max);
-void origin_set_seed(Origin *origin, uint64_t seed); /* overrides the seed of the command line */
 void origin_deinit(Origin *origin);
 #define ORIGIN_ALL 3 /* the trace level that includes bus messages, unless the cluster is large */
 /* Creates a run at time 0, whose trace has this level of detail. Returns NULL and sets *err on a script error. */

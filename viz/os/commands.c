@@ -233,14 +233,17 @@ bool cli_seed_is_change(const CommandLine *line)
            !values[OPTION_BRANCH_PROFILE].given;
 }
 
-bool cli_branch_change(const CommandLine *line, Text *lua, uint64_t *seed, Error *err)
+bool cli_gives_seed(const CommandLine *line)
+{
+    return line->values[OPTION_SEED].given && !cli_seed_is_change(line);
+}
+
+bool cli_branch_change(const CommandLine *line, Text *lua, Error *err)
 {
     const OptionValue *reseed = &line->values[OPTION_RESEED];
     const char *code = line->values[OPTION_DO].text;
     if (!append_profile(line, lua, err)) return false;
-    bool is_seed_alone = cli_seed_is_change(line);
-    *seed = is_seed_alone ? 1 : line->values[OPTION_SEED].number;
-    if (is_seed_alone) reseed = &line->values[OPTION_SEED];
+    if (cli_seed_is_change(line)) reseed = &line->values[OPTION_SEED];
     if (reseed->given)
         text_append(lua, "%sreseed(%" PRIu64 ")", lua->size > 0 ? " " : "",
                     reseed->number % UINT32_MAX);

@@ -93,11 +93,13 @@ void web_restart_clock(void)
 
 /* --- opening --- */
 
-/* Before page_open. `settings` are lines of name=value, as --set takes them. */
-EXPORT void page_set_options(uint32_t seed_low, uint32_t seed_high, const char *settings)
+/* Before page_open. `settings` are lines of name=value, as --set takes them. Unless the user has chosen the seed,
+ * a saved scenario plays its own. */
+EXPORT void page_set_options(uint32_t seed_low, uint32_t seed_high, const char *settings,
+                             bool is_seed_chosen)
 {
     options = (AppOptions){.source.seed = (uint64_t)seed_high << 32 | seed_low};
-    options.source.is_default_seed = options.source.seed == 1;
+    options.source.is_default_seed = !is_seed_chosen;
     text_clear(&setting_texts);
     text_append(&setting_texts, "%s", settings);
     char *at = setting_texts.size > 0 ? (char *)(uintptr_t)text_chars(&setting_texts) : NULL;

@@ -29,7 +29,7 @@ function traceOf(slotscope: Slotscope, path: string, seed: number): Buffer {
     name = slotscope._malloc(256);
   slotscope.HEAPU8.set(source, room);
   slotscope.stringToUTF8("", name, 256);
-  slotscope._page_set_options(seed, 0, name);
+  slotscope._page_set_options(seed, 0, name, 1);
   slotscope.stringToUTF8(path, name, 256);
   if (!slotscope._page_open(name, room, source.length))
     throw new Error(slotscope.UTF8ToString(slotscope._page_problem()));

@@ -234,10 +234,7 @@ int cmd_fork(const CommandLine *line)
     if (!origin_read(&fork.origin, line)) return EXIT_BAD_INPUT;
     bool is_shown = line->values[OPTION_VIEW].given || line->values[OPTION_OUTPUT].given;
     if (!is_shown) unused_options_warn(line, UNUSED_NO_PICTURE, NULL);
-    uint64_t seed = 1;
-    bool fine = cli_branch_change(line, &fork.change, &seed, &err);
-    if (!fork.origin.is_retold && line->values[OPTION_SEED].given)
-        origin_set_seed(&fork.origin, seed); /* a trace has its own */
+    bool fine = cli_branch_change(line, &fork.change, &err);
     fine = fine && (!trace->given || check_traces(trace->text, &err));
     if (fine && line->values[OPTION_OUTPUT].given)
         fine = output_check(line->values[OPTION_OUTPUT].text, &err);

@@ -20,7 +20,7 @@ bool assignment_add(Assignment *assignment, const char *path, const ByteWriter *
     ScriptOptions options = cli_run_options(assignment->line);
     Slice text = {(const char *)source->bytes, (uint32_t)source->size};
     clock_t begun = clock();
-    if (!assignment->line->values[OPTION_SEED].given) options.seed = 1;
+    options.seed = cli_seed(assignment->line, source);
     array_push(NULL, &assignment->scenarios, (Assigned){.append_plain = grading_append_plain});
     Assigned *added = &assignment->scenarios.items[assignment->scenarios.count - 1];
     if (!assigned_play(added, path, text, options, goal, err)) return false;

@@ -220,7 +220,6 @@ static bool start(Serving *serving, Error *err)
     serving->out = serving->outcome.has_command ? stderr : stdout;
     serving->printer = (Printer){.width = cli_width(),
                                  .colour = cli_wants_colour() && isatty(fileno(serving->out))};
-    serve_command_line(serving->line, plan->seed, &serving->reproduce);
     if (plan->is_assignment) {
         if (!serve_assignment_open(serving, err)) return false;
     } else if (serving->outcome.has_command) {

@@ -17,7 +17,7 @@
 typedef struct ServePlan {
     bool has_file;
     bool is_generated; /* there is no scenario file; a ready cluster is built from the options */
-    uint64_t seed;     /* the value of --seed; with --chaos, the default is random */
+    uint64_t seed;     /* from --seed or a saved scenario; with --chaos, the default is random */
     const char *const *command; /* the user's program and its arguments, given after `--` */
     uint32_t command_count;     /* the number of words in `command`; 0 if there is no program */
     bool is_assignment;         /* the scenario grades the program */

@@ -28,19 +28,25 @@ static void describe_cluster(const OptionValue *values, Text *source)
                 values[OPTION_NODE_TIMEOUT].number / SIM_MS);
 }
 
-static Script *create_script(const Serving *serving, const ScriptOptions *options, Error *err)
+/* The seed of a saved scenario replaces that of the plan, so the command that repeats the run is written here. */
+static Script *create_script(Serving *serving, ScriptOptions options, Error *err)
 {
-    const char *path = text_chars(&serving->scenario.path);
+    bool is_generated = serving->plan.is_generated;
+    const char *path = is_generated ? "serve" : text_chars(&serving->scenario.path);
     Script *script = NULL;
     ByteWriter file = {0};
     Text source = {0};
     RunUse use = serving->record.stream ? RUN_RECORDED : RUN_STREAMED;
-    if (serving->plan.is_generated) {
+    if (is_generated) {
         describe_cluster(serving->line->values, &source);
         bytes_put_raw(&file, source.chars, source.size);
-        script = cli_open_run("serve", &file, use, *options, err);
-    } else if (file_read_scenario(path, &file, err)) {
-        script = cli_open_run(path, &file, use, *options, err);
+    }
+    if (is_generated || file_read_scenario(path, &file, err)) {
+        cli_find_seed(serving->line, &file, &serving->plan.seed);
+        serve_command_line(serving->line, serving->plan.seed, &serving->reproduce);
+        options.seed = serving->plan.seed;
+        options.reproduce = text_chars(&serving->reproduce);
+        script = cli_open_run(path, &file, use, options, err);
     }
     bytes_deinit(&file);
     text_deinit(&source);
@@ -52,12 +58,10 @@ bool serve_scenario_start(Serving *serving, Error *err)
     const CommandLine *line = serving->line;
     struct timespec now;
     clock_gettime(CLOCK_REALTIME, &now);
-    ScriptOptions options = {.seed = serving->plan.seed,
-                             .has_level = true,
+    ScriptOptions options = {.has_level = true,
                              .level = 1,
                              .settings = line->settings.items,
                              .setting_count = line->settings.count,
-                             .reproduce = text_chars(&serving->reproduce),
                              .real_ip = serving->plan.node_ip,
                              .real_port = (uint16_t)line->values[OPTION_PORT].number,
                              .real_name = serving->plan.node_name,
@@ -66,7 +70,7 @@ bool serve_scenario_start(Serving *serving, Error *err)
                              .is_strict = true,
                              .unix_ms =
                                  (uint64_t)now.tv_sec * 1000 + (uint64_t)now.tv_nsec / 1000000};
-    serving->script = create_script(serving, &options, err);
+    serving->script = create_script(serving, options, err);
     if (!serving->script) return false;
     warnings_check_source(serving->script);
     serve_scenario_run(serving, 1); /* afterwards, the scenario's first nodes exist */

@@ -222,6 +222,7 @@ static bool add_run(Page *page, const CommandLine *line, Error *err)
     snprintf(number, sizeof(number), "%" PRIu64, seed);
     cJSON_AddStringToObject(page->run, "name", name);
     cJSON_AddStringToObject(page->run, "seed", number); /* a number of JSON is too small for it */
+    if (cli_gives_seed(line)) cJSON_AddTrueToObject(page->run, "isSeedGiven");
     cJSON_AddNumberToObject(page->run, "from", (double)values[OPTION_FROM].number / 1e9);
     if (values[OPTION_GUIDE].given)
         cJSON_AddStringToObject(page->run, "guide", values[OPTION_GUIDE].text);

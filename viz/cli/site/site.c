@@ -67,12 +67,18 @@ static void count_points(SiteRun *run, const WorkQuestions *questions)
     run->is_counted = true;
 }
 
+/* Returns the options with which the page of a scenario plays it. */
+static ScriptOptions options_of(const CourseScenario *scenario)
+{
+    return (ScriptOptions){.seed = cli_seed(&(CommandLine){0}, &scenario->source)};
+}
+
 /* Plays a lesson to its end, so that the teacher sees a late error before the students do. Other scenarios are not
  * played, because they may be endless. */
 static bool check_lesson(const CourseScenario *scenario, SiteRun *run, Error *err)
 {
     Script *script = cli_open_run(text_chars(&scenario->path), &scenario->source, RUN_STREAMED,
-                                  (ScriptOptions){.seed = 1}, err);
+                                  options_of(scenario), err);
     if (!script) return false;
     RunGoal goal = {.until = SIM_TIME_MAX,
                     .limit = RUN_LIMIT_ANALYSIS,
@@ -99,7 +105,7 @@ static bool count_entry(SiteRun *run, Error *err)
 {
     const CourseScenario *scenario = &run->course->scenarios.items[run->entry];
     Script *script = cli_open_run(text_chars(&scenario->path), &scenario->source, RUN_MEASURED,
-                                  (ScriptOptions){.seed = 1}, err);
+                                  options_of(scenario), err);
     if (!script) return false;
     WorkQuestions questions = {0}, others = {0};
     Parts parts = {0};

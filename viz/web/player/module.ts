@@ -14,7 +14,7 @@ export interface Slotscope {
   lengthBytesUTF8(text: string): number;
   _malloc(size: number): number;
   _free(pointer: number): void;
-  _page_set_options(seedLow: number, seedHigh: number, settings: number): void;
+  _page_set_options(seedLow: number, seedHigh: number, settings: number, isSeedChosen: number): void;
   _page_open(name: number, bytes: number, size: number): number;
   _page_set_watchdog(isOn: number): void;
   _page_problem(): number;
@@ -217,11 +217,11 @@ export function isSameRun(a: Run, b: Run): boolean {
   return key(a) === key(b);
 }
 
-/** Opens a run. Returns an error message, or "". */
-export function openRun(slotscope: Slotscope, run: Run): string {
+/** Opens a run. Returns an error message, or "". Unless the seed is chosen, a saved scenario plays its own. */
+export function openRun(slotscope: Slotscope, run: Run, isSeedChosen: boolean): string {
   const settings = [...run.settings].map(([name, value]) => `${name}=${value}`).join("\n");
   withText(slotscope, settings, (pointer) =>
-    slotscope._page_set_options(Number(run.seed & 0xffffffffn), Number(run.seed >> 32n), pointer),
+    slotscope._page_set_options(Number(run.seed & 0xffffffffn), Number(run.seed >> 32n), pointer, Number(isSeedChosen)),
   );
   const bytes = run.trace ?? new TextEncoder().encode(run.text ?? "");
   const pointer = slotscope._malloc(bytes.length + 1);

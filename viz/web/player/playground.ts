@@ -234,7 +234,8 @@ export class Playground {
       { data, original } = this.session,
       name = fileNameOf(shown, original);
     const title = text === data.text ? data.title : titleOf(shown);
-    this.owner.announce(await savePage({ name, title, text, seed, settings, from: 0, beat: 1 }));
+    const isSeedGiven = this.session.isSeedChosen(runOf(shown));
+    this.owner.announce(await savePage({ name, title, text, seed, isSeedGiven, settings, from: 0, beat: 1 }));
   }
 
   // --- running ---

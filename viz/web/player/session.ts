@@ -11,6 +11,7 @@ export interface RunData {
   text?: string;
   trace?: string;
   seed: string;
+  isSeedGiven?: boolean; // the author of the page has chosen the seed, so it applies to a saved scenario even if it is 1
   settings: Record<string, string>;
   from: number;
   beat?: number; // the beat at which the page opens; if absent, it opens on the run screen, paused at `from`
@@ -52,6 +53,13 @@ export class Session {
     };
   }
 
+  /** The playground and its links have the seed 1 by default, so there it does not replace that of a saved scenario.
+   * For the page's own script, 1 is a choice if the page was made with it, or if it replaces the page's seed. */
+  isSeedChosen({ text, seed }: Run): boolean {
+    const { data } = this;
+    return seed !== 1n || (text === data.text && (data.isSeedGiven === true || data.seed !== "1"));
+  }
+
   /** Opens a run with the work from a link, if any. Returns "", or an error message, in which case the previous run
    * stays, unless the new one only lacks the page's part. */
   open(run: Run, work = ""): string {
@@ -59,7 +67,7 @@ export class Session {
       isOriginal = run.text === this.original.text;
     slotscope._page_set_watchdog(Number(!isOriginal || work !== ""));
     if (this.data.numbered === false) slotscope._page_hide_numbers();
-    const problem = openRun(slotscope, run);
+    const problem = openRun(slotscope, run, this.isSeedChosen(run));
     if (problem !== "") return problem;
     this.run = run;
     const { isShared } = this;

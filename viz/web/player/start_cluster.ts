@@ -43,7 +43,7 @@ export class StartCluster {
 
   private open(): void {
     const { name, text, seed } = this.data;
-    openRun(this.slotscope, { name, text, seed: BigInt(seed), settings: new Map() });
+    openRun(this.slotscope, { name, text, seed: BigInt(seed), settings: new Map() }, true);
     this.slotscope._page_set_shape(Shape.Start);
     this.slotscope._page_show_cluster();
     this.figure.forgetSize();

@@ -159,9 +159,10 @@ static bool select_entry(Start *start, Error *err)
 /* Opens start->path. A lesson opens at `beat`, or at its first one if it no longer has that many beats. */
 static bool open_run(Start *start, uint32_t beat, bool is_entry)
 {
-    AppOptions options = {
-        .source = {.seed = start->seed, .is_default_seed = start->seed == 1, .reads_lazily = true},
-        .shell = start->shell};
+    AppOptions options = {.source = {.seed = start->seed,
+                                     .is_default_seed = !start->is_seed_given,
+                                     .reads_lazily = true},
+                          .shell = start->shell};
     Error err = {{0}};
     const char *path = text_chars(&start->path);
     if (!is_entry) course_file_deinit(&start->playing);

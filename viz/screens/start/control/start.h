@@ -17,8 +17,9 @@ typedef struct Start {
     /* The scenario of each lesson, indexed by lesson number; NULL if its file is missing. */
     const Scenario *lessons[COURSE_NUMBER_MAX + 1];
     Text progress_path;
-    FILE *log;     /* receives the Lua lines of the actions in a run; may be NULL */
-    uint64_t seed; /* the seed for every run that is opened */
+    FILE *log;          /* receives the Lua lines of the actions in a run; may be NULL */
+    uint64_t seed;      /* the seed for every run that is opened */
+    bool is_seed_given; /* the command line has given it, so it also applies to a saved scenario */
 
     ScriptSetting setup[SETUP_ROWS]; /* the settings of the last free play */
     uint32_t setup_count;
