@@ -98,7 +98,7 @@ typedef struct ScriptChange { /* what user actions have done to the script (chan
 } ScriptChange;
 
 typedef struct SavedSetting { /* a setting of a replay block; Lua owns the strings */
-    const char *name, *value;
+    ScriptSetting setting;
     bool is_used;
 } SavedSetting;
 

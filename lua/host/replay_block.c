@@ -95,8 +95,8 @@ static int l_save_seed(lua_State *L)
 SavedSetting *host_saved_setting(const Script *script, const char *name)
 {
     for (uint32_t i = 0; i < script->replay.settings.count; i++) {
-        SavedSetting *setting = &script->replay.settings.items[i];
-        if (strcmp(setting->name, name) == 0) return setting;
+        SavedSetting *saved = &script->replay.settings.items[i];
+        if (strcmp(saved->setting.name, name) == 0) return saved;
     }
     return NULL;
 }
@@ -105,7 +105,7 @@ SavedSetting *host_saved_setting(const Script *script, const char *name)
 static int l_save_setting(lua_State *L)
 {
     Script *script = host_of(L);
-    SavedSetting setting = {luaL_checkstring(L, 1), luaL_checkstring(L, 2), false};
+    ScriptSetting setting = {luaL_checkstring(L, 1), luaL_checkstring(L, 2)};
     for (uint32_t i = 0; i < script->options.setting_count; i++) {
         if (strcmp(script->options.settings[i].name, setting.name) == 0) return 0;
     }
@@ -113,7 +113,7 @@ static int l_save_setting(lua_State *L)
     if (script->replay.settings.count == SCRIPT_SETTINGS_MAX)
         return host_error(L, "replay: more than %u settings", (unsigned)SCRIPT_SETTINGS_MAX);
     while (lua_gettop(L) > 0) luaL_ref(L, LUA_REGISTRYINDEX); /* keeps both strings alive */
-    array_push(NULL, &script->replay.settings, setting);
+    array_push(NULL, &script->replay.settings, ((SavedSetting){.setting = setting}));
     lua_pushboolean(L, true);
     return 1;
 }

@@ -524,21 +524,36 @@ bool script_has_checks(const Script *script)
     return false;
 }
 
+bool script_is_saved_setting(const Script *script, uint32_t index)
+{
+    return index >= script->options.setting_count;
+}
+
+static const SavedSetting *saved_setting_at(const Script *script, uint32_t index)
+{
+    uint32_t at = index - script->options.setting_count;
+    return at < script->replay.settings.count ? &script->replay.settings.items[at] : NULL;
+}
+
 bool script_uses_setting(const Script *script, uint32_t index)
 {
-    return index >= 64 || (script->settings_used >> index & 1);
+    if (!script_is_saved_setting(script, index))
+        return index >= 64 || (script->settings_used >> index & 1);
+    const SavedSetting *saved = saved_setting_at(script, index);
+    return saved && saved->is_used;
 }
 
 const ScriptSetting *script_setting(const Script *script, uint32_t index)
 {
-    return index < script->options.setting_count ? &script->options.settings[index] : NULL;
+    if (!script_is_saved_setting(script, index)) return &script->options.settings[index];
+    const SavedSetting *saved = saved_setting_at(script, index);
+    return saved ? &saved->setting : NULL;
 }
 
 const char *script_unused_setting(const Script *script)
 {
-    uint32_t count = script->options.setting_count;
-    for (uint32_t i = 0; i < count; i++) {
-        const ScriptSetting *setting = &script->options.settings[i];
+    const ScriptSetting *setting;
+    for (uint32_t i = 0; (setting = script_setting(script, i)) != NULL; i++) {
         if (setting->value && !script_uses_setting(script, i)) return setting->name;
     }
     return NULL;

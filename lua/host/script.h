@@ -188,9 +188,10 @@ int script_line_at(const Script *script, uint64_t seq, SimTime time);
 SimTime script_failed_at(const Script *script); /* virtual time, or SIM_TIME_NEVER */
 /* Returns the name of the first setting that the script has not read so far, which is probably misspelt; or NULL. */
 const char *script_unused_setting(const Script *script);
-/* Returns true if the script has read the setting with this index in ScriptOptions.settings. */
-bool script_uses_setting(const Script *script, uint32_t index);
-const ScriptSetting *script_setting(const Script *script, uint32_t index); /* NULL after the last */
+/* Returns a setting by its index, or NULL after the last. Those of ScriptOptions come before those of replay blocks. */
+const ScriptSetting *script_setting(const Script *script, uint32_t index);
+bool script_is_saved_setting(const Script *script, uint32_t index); /* it is from a replay block */
+bool script_uses_setting(const Script *script, uint32_t index);     /* the script has read it */
 /* Returns the --profile option if the script never read it and no node runs that server version; otherwise NULL. */
 const ScriptSetting *script_overridden_profile(const Script *script);
 

@@ -103,7 +103,7 @@ void warnings_print_runs(const Source *const *sources, uint32_t count)
     }
     const char *stop = scenario ? script_stop_warning(scenario->script) : NULL;
     if (stop) report_warning(stop);
-    for (uint32_t i = 0; scenario && i < scenario->options.setting_count; i++)
+    for (uint32_t i = 0; scenario && script_setting(scenario->script, i); i++)
         if (all_ignore(sources, count, i) && source_ignores_setting(scenario, i, &warning))
             report_warning(warning.text);
 }

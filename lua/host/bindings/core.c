@@ -327,7 +327,7 @@ static int l_setting(lua_State *L)
     SavedSetting *saved = host_saved_setting(script, name);
     if (!saved) return 0;
     saved->is_used = true;
-    lua_pushstring(L, saved->value);
+    lua_pushstring(L, saved->setting.value);
     return 1;
 }
 

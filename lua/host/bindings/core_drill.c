@@ -20,7 +20,7 @@ const char *host_after(const Script *script, After after)
         return !setting->value && script->is_warming_up ? "" : setting->value;
     }
     const SavedSetting *saved = host_saved_setting(script, after_words[after]);
-    return saved && !saved->is_used ? saved->value : NULL;
+    return saved && !saved->is_used ? saved->setting.value : NULL;
 }
 
 static Service *services_of(Script *script)

@@ -140,15 +140,28 @@ void line_add_unread(Text *line, const char *setting)
     finish(root, line);
 }
 
-bool line_has_unread(const char *line, const char *setting)
+bool line_unread_at(const char *line, uint32_t index, Text *setting)
 {
     if (!strstr(line, "\"unread\"")) return false; /* saves parsing most lines */
     cJSON *root = json_parse(line);
-    /* Older results have only "unread". */
-    bool has = strcmp(json_text(root, "unread"), setting) == 0;
     const cJSON *all = cJSON_GetObjectItemCaseSensitive(root, "all_unread");
-    for (const cJSON *item = all ? all->child : NULL; item && !has; item = item->next)
-        has = cJSON_IsString(item) && strcmp(item->valuestring, setting) == 0;
+    const char *name = cJSON_GetStringValue(cJSON_GetArrayItem(all, (int)index));
+    /* Older results have only "unread". */
+    if (!all && index == 0)
+        name = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, "unread"));
+    bool is_found = name != NULL;
+    text_clear(setting);
+    if (is_found) text_append(setting, "%s", name);
     cJSON_Delete(root);
+    return is_found;
+}
+
+bool line_has_unread(const char *line, const char *setting)
+{
+    Text name = {0};
+    bool has = false;
+    for (uint32_t i = 0; !has && line_unread_at(line, i, &name); i++)
+        has = strcmp(text_chars(&name), setting) == 0;
+    text_deinit(&name);
     return has;
 }

@@ -21,6 +21,8 @@ void line_write_end(const SweepGroup *group, uint64_t seed, const char *end, con
 
 /* Adds to the JSON result line of a finished run the name of a --set setting that its script never read. */
 void line_add_unread(Text *line, const char *setting);
+/* Sets *setting to the name of the unread setting with this index in a run's result line. False after the last. */
+bool line_unread_at(const char *line, uint32_t index, Text *setting);
 /* Returns whether a run's JSON result line says that the script never read `setting`. */
 bool line_has_unread(const char *line, const char *setting);
 

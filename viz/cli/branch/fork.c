@@ -66,7 +66,7 @@ static bool play(Fork *fork, int future, Error *err)
 static void warn_of_settings(const Fork *fork)
 {
     Error warning;
-    for (uint32_t i = 0; i < fork->origin.setting_count; i++)
+    for (uint32_t i = 0; script_setting(fork->futures[0], i); i++)
         if (unused_settings_has(fork->futures[1], RUN_STOPPED, i, &warning) &&
             unused_settings_has(fork->futures[0], fork->ends[0], i, &warning))
             report_warning(warning.text);

@@ -80,20 +80,27 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *r
 /* A setting that only some runs read is legitimate; one that none reads is probably misspelt. */
 static void warn_of_unread(const Runs *runs)
 {
+    if (runs->results.lines.count == 0) return;
     RunSetting settings[RUN_SETTINGS_MAX];
     uint32_t count = plan_settings(&runs->plan, &runs->plan.groups.items[0], settings);
     const SweepLine *lines = runs->results.lines.items;
     SimTime until = runs->plan.until;
     bool have_ended = until == PLAN_LONGEST || until == SIM_TIME_MAX;
     Error warning;
-    for (uint32_t i = 0; i < count; i++) {
-        bool is_unread = runs->results.lines.count > 0;
-        for (uint32_t k = 0; is_unread && k < runs->results.lines.count; k++)
-            is_unread = line_has_unread(lines[k].chars, settings[i].name);
+    Text name = {0};
+    for (uint32_t i = 0; line_unread_at(lines[0].chars, i, &name); i++) {
+        bool is_unread = strcmp(text_chars(&name), UNREAD_PROFILE) != 0;
+        for (uint32_t k = 1; is_unread && k < runs->results.lines.count; k++)
+            is_unread = line_has_unread(lines[k].chars, text_chars(&name));
         if (!is_unread) continue;
-        unused_settings_describe(settings[i].name, have_ended ? SIM_TIME_NEVER : until, &warning);
+        SettingOrigin origin = SETTING_OF_REPLAY;
+        for (uint32_t k = 0; k < count; k++)
+            if (strcmp(settings[k].name, text_chars(&name)) == 0) origin = SETTING_OF_OPTION;
+        unused_settings_describe(origin, text_chars(&name), have_ended ? SIM_TIME_NEVER : until,
+                                 &warning);
         report_warning(warning.text);
     }
+    text_deinit(&name);
 }
 
 /* One such run is enough: its row has the name of a version that it did not simulate. */
