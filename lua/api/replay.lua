@@ -11,6 +11,7 @@ local pending = {} ---@type { time: integer, run: function? }[] the next action 
 ---@param run function?
 local function schedule(time, run)
   local action, place = { time = duration.to_ns(time, "replay"), run = run }, #pending + 1
+  core.replay_at(action.time) -- refuses a time that no run can reach
   while place > 1 and pending[place - 1].time < action.time do place = place - 1 end
   table.insert(pending, place, action)
   core.replay_at(pending[#pending].time)
@@ -38,9 +39,30 @@ function replay.replay(options)
   end
 end
 
--- The globals of an action. It gets the built-in functions even if the scenario has replaced one, such as `terminal`.
-local globals = setmetatable({}, { __metatable = false, __newindex = core.scenario_globals,
-  __index = function(_, name) return rawget(require "init", name) or core.scenario_globals[name] end })
+---Returns whether the source declares a local variable with this name. This only selects the advice of an error.
+---@param name any
+---@return boolean
+local function is_declared(name)
+  for list in core.source():gmatch "local%s+([%w_, ]+)" do
+    for declared in list:gmatch "[%w_]+" do
+      if declared == name then return true end
+    end
+  end
+  return false
+end
+
+---Returns a global for an action. It gets the built-in functions even if the scenario has replaced one, such as `terminal`.
+---@param name any
+---@return any
+local function global_of_action(_, name)
+  local value = rawget(require "init", name) or rawget(core.scenario_globals, name)
+  if value == nil and (name == "c" or name == "n1" or is_declared(name)) then
+    fail("undefined variable %s; an action cannot see the local variables below it, so write function(c) to get the first cluster, "
+      .. "or find(\"n1\") to get a host", shown(name))
+  end
+  return value or core.scenario_globals[name]
+end
+local globals = setmetatable({}, { __metatable = false, __newindex = core.scenario_globals, __index = global_of_action })
 
 ---@param action function
 ---@param ... any

@@ -165,8 +165,11 @@ void host_replay_action(Script *script)
 static int l_replay_at(lua_State *L)
 {
     Replay *replay = &host_of(L)->replay;
-    replay->is_pending = !lua_isnoneornil(L, 1);
-    if (replay->is_pending) replay->due = host_check_span(L, 1);
+    bool is_pending = !lua_isnoneornil(L, 1);
+    SimTime due = is_pending ? host_check_span(L, 1) : 0, now = sim_now(host_of(L)->sim);
+    if (due > now) host_time_after(L, due - now); /* raises an error beyond the longest run */
+    replay->is_pending = is_pending;
+    replay->due = due;
     return 0;
 }
 
