@@ -130,6 +130,9 @@ static bool is_repeated(void)
     bool is_running = app->source.status == SCRIPT_RUNNING;
     frame(&bench);
     CU_ASSERT(listing_export(app, &saved.err));
+    /* A script ends amid the events of its last moment. The window and the saved scenario both go on from there. */
+    if (!is_running && !app->run.screen.is_endless && source_end(&app->source) < app->run.run_until)
+        source_run(&app->source, source_end(&app->source) + 1);
     Slice text = slice_of(text_chars(&panel->text));
     replay_block_seed(text, NULL, 0, &options.seed);
     saved.script = runner_open(app->source.name, text, RUN_RECORDED, options, &saved.err);
@@ -416,6 +419,8 @@ static void actions_in_a_scenario_are_one_block_above_it(void)
     go(&bench, 2 * SIM_SEC);
     app->ui.paused = true;
     bench_command(&bench, RUN_RESTART, 0);
+    CU_ASSERT(source_end(&app->source) < 47 * SIM_SEC);
+    CU_ASSERT_PTR_NOT_NULL(strstr(listing(), "ends = \"47s\"")); /* before it is simulated */
     run_complete(app);
 
     static const char block[] =

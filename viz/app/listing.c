@@ -70,9 +70,9 @@ static bool is_heal(const Source *source, uint32_t first)
            action_end(source, first) > first + 1;
 }
 
-static SimTime end_of(const Source *source)
+static SimTime round_up(SimTime time)
 {
-    return (source_end(source) + RUN_ACTION_GRAIN - 1) / RUN_ACTION_GRAIN * RUN_ACTION_GRAIN;
+    return (time + RUN_ACTION_GRAIN - 1) / RUN_ACTION_GRAIN * RUN_ACTION_GRAIN;
 }
 
 /* --- the lines of free play --- */
@@ -138,7 +138,7 @@ static void add_wait(Writer *writer, SimTime until)
 /* A wait of no time lets the tasks of an action begin before the next one, as they do in the view. */
 static void add_later_actions(Writer *writer)
 {
-    SimTime origin = writer->app->run.origin.time, end = end_of(writer->source);
+    SimTime origin = writer->app->run.origin.time, end = round_up(source_end(writer->source));
     if (origin > writer->now) add_wait(writer, origin);
     for (SimTime time; (time = next_time(writer)) != SIM_TIME_NEVER;) {
         const HandCommand *entry = &writer->source->by_hand.items[writer->next];
@@ -203,6 +203,14 @@ static void append_settings(const SourceOptions *options, Text *out)
     if (options->setting_count > 0) text_append(out, " },\n");
 }
 
+/* Returns how long the run will last at least, even if it is not yet simulated that far; 0 if the script decides. */
+static SimTime planned_end(const App *app)
+{
+    SimTime reached = app->source.status == SCRIPT_RUNNING ? 0 : source_end(&app->source);
+    SimTime wanted = app->run.screen.is_endless ? 0 : app->run.run_until;
+    return round_up(reached > wanted ? reached : wanted);
+}
+
 /* Adds nothing if the script alone gives this run. */
 static void add_block(Writer *writer, bool has_settings, bool has_actions)
 {
@@ -220,9 +228,10 @@ static void add_block(Writer *writer, bool has_settings, bool has_actions)
         while (writer->next < source->by_hand.count) add_action_row(writer);
         text_append(&writer->line, "  },\n");
     }
-    if (has_actions && source->status != SCRIPT_RUNNING) {
+    SimTime end = planned_end(writer->app);
+    if (has_actions && end > 0) {
         text_append(&writer->line, "  ends = ");
-        line_span(end_of(source), &writer->line);
+        line_span(end, &writer->line);
         text_append(&writer->line, ",\n");
     }
     text_append(&writer->line, "};"); /* the script may begin with a parenthesis */
