@@ -2009,6 +2009,9 @@ function profile(options) end
 
 ---Repeats what you did in the window. *Save as* writes this call as the first statement of a scenario. The scenario's own `heal()` does
 ---not end the partitions of these actions, which are `fault(1000000)` and the following.
+---
+---An error of the script after an action fails `run`, `sweep`, `drill`, `shrink` and `serve`, like any other. The window, slides, pages,
+---`explain`, `fork` and `odds` show the rest of the run, with a warning. A lesson stops at its first action, without an error.
 ---@param options ReplayOptions
 function replay(options) end
 
