@@ -27,8 +27,8 @@ local MODULES = {
 }
 -- Modules that are loaded on demand, because most runs need few of them. Each entry is a module's name, followed by the globals whose first call loads it.
 local DEFERRED_GLOBALS = { { "lesson", "beat", "backstage", "branch", "figure", "takeaway" }, { "nemesis", "nemesis" }, { "lab.goals", "goal" },
-  { "real_clients", "real_clients", "drop_reply", "ask" }, { "terminal.session", "terminal" }, { "turns", "knob", "challenge" }, { "exercises", "exercise" },
-  { "replay", "replay" } }
+  { "real_clients", "real_clients", "drop_reply", "ask", "allow_commands", "command_counts" }, { "terminal.session", "terminal" },
+  { "turns", "knob", "challenge" }, { "exercises", "exercise" }, { "replay", "replay" } }
 local LAB_FUNCTIONS = { "assume", "continue", "evidence", "failed", "miss", "progress", "solve", "value", "waiting" }
 local DEFERRED_METHODS = { -- methods of a cluster whose modules are loaded on the first call
   { modules = { "admin.membership" }, "add_node", "check", "create", "del_node", "info", "operation" },
@@ -42,7 +42,8 @@ local DEFERRED_METHODS = { -- methods of a cluster whose modules are loaded on t
 local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true,
   lab = true, goal = true, replay = true,
   beat = true, backstage = true, branch = true, figure = true, takeaway = true, about = true, knob = true, challenge = true,
-  drop_message = true, delay_message = true, real_clients = true, drop_reply = true, terminal = true, ask = true }
+  drop_message = true, delay_message = true, real_clients = true, drop_reply = true, terminal = true, ask = true,
+  allow_commands = true, command_counts = true }
 
 local UNAVAILABLE = {
   os = "scenarios cannot access the operating system; now() returns the virtual time",

@@ -57,4 +57,27 @@ function real_clients.ask(line, timeout)
   end
 end
 
+---@param names string[]
+function real_clients.allow_commands(names)
+  local example, text = "allow_commands { \"GET\", \"CLUSTER SLOTS\" }", ""
+  check.table(names, "allow_commands", example)
+  for _, name in pairs(names) do
+    if type(name) ~= "string" or not name:find "^[%w_-]+ ?[%w_-]*$" then
+      fail("allow_commands expects names of commands, as in %s, not %s", example, shown(name))
+    end
+    text = text .. name:gsub(" ", "|") .. " "
+  end
+  local why = core.allow_commands(text)
+  if why then fail("allow_commands: %s", (why:gsub("|", " "))) end
+end
+
+---@return CommandCount[]
+function real_clients.command_counts()
+  local counts = core.command_counts() or fail("command_counts: call allow_commands first")
+  for _, each in ipairs(counts) do
+    each.node, each.host, each.command = registry.by_host[each.host], nil, each.command:upper():gsub("|", " ")
+  end
+  return counts
+end
+
 return real_clients

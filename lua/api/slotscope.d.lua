@@ -1306,6 +1306,23 @@ function drop_reply(options) end
 ---@return string? problem Why there is no answer.
 function ask(line, timeout) end
 
+---Lets real programs use only these commands, as in `allow_commands { "GET", "CLUSTER SLOTS" }`. A name such as `"CLUSTER"` includes its
+---subcommands. Any other command gets the error `NOPERM`, also in a transaction or a script.
+---@param names string[]
+function allow_commands(names) end
+
+---@class CommandCount
+---@field node Node # The node that got the command
+---@field command string # Its name in capitals, such as `"CLUSTER SLOTS"`
+---@field key? string # Its first key. It is `nil` for a script, for a key of more than 128 bytes, and after the first 1,000 entries.
+---@field error? string # `"NOPERM"`, `"MOVED"`, `"ASK"`, `"TRYAGAIN"`, `"CLUSTERDOWN"` or `"CROSSSLOT"`; `nil` if the node executed it
+---@field count integer # How often this happened
+
+---Returns what the nodes have done with the commands of real programs since the last call, including those in transactions and scripts.
+---The counting begins with `allow_commands`, and a program cannot reset it.
+---@return CommandCount[]
+function command_counts() end
+
 --[=[
 ## Operations
 

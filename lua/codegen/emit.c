@@ -208,6 +208,7 @@ void emit_command(ScriptWriter *writer, uint32_t index)
     case CMD_AUDIT:        /* it only observes real clients */
     case CMD_REAL_CLIENTS: /* what the commands of these clients say already */
     case CMD_GATE_BACKLOG: /* the connections of a script read everything */
+    case CMD_ALLOW_COMMANDS:
     case CMD_FIRST_PID:
     case CMD_NEXT_PID:    /* only for programs outside */
     case CMD_WATCH:       /* `figure` asks for it again */

@@ -110,6 +110,8 @@ typedef struct Client {
     ClientTotals totals;
     RequestUsage usage;
     ReceiptState receipt;
+    struct AllowList *allow_list; /* NULL unless this is a real client (allow_list.h) */
+    HostId server_host;           /* the host for which allow_list counts the client's commands */
     ARRAY_OF(Pending) queued;
     ARRAY_OF(Watched) watched;
     Blobs channels, patterns, shard_channels;

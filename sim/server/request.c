@@ -2,6 +2,7 @@
  * (protocol.md §1.4; Redis: processCommand, call). */
 #include "sim/base/assert.h"
 #include "sim/config/rule.h"
+#include "sim/server/allow_list.h"
 #include "sim/server/cost/cost.h"
 #include "sim/server/migration/foreign.h"
 #include "sim/server/cost/price.h"
@@ -94,6 +95,13 @@ static bool refuse_unknown(Request *request)
     reply_error(reply, "ERR unknown command '%.*s', with args beginning with: %s", shown(name),
                 name.chars, text_chars(&words));
     text_deinit(&words);
+    return true;
+}
+
+static bool refuse_unlisted(Request *request)
+{
+    if (!allow_list_refuses(request)) return false;
+    reject(request, ALLOW_LIST_ERROR);
     return true;
 }
 
@@ -225,6 +233,7 @@ static bool refuse_redirect(Request *request)
     RedirectCommand one = {request->row, request->argv, request->argc, request->flags};
     RedirectAnswer answer = exec ? ask_for_queued(request) : ask_redirect(request, &one, 1);
     if (answer.what == REDIRECT_LOCAL) return false;
+    allow_list_count(request, answer.what);
     if (answer.what == REDIRECT_MOVED || answer.what == REDIRECT_ASK) {
         server_endpoint(server, answer.node, client->side, &endpoint);
     }
@@ -365,13 +374,14 @@ static bool refuse_monitor(Request *request)
 /* The first refusal that applies; afterwards an open transaction is marked. */
 static bool refuse(Request *request)
 {
-    bool is_refused =
-        refuse_http(request) || refuse_unknown(request) || refuse_arity(request) ||
-        refuse_stranger(request) || refuse_unsimulated(request) || refuse_in_multi(request) ||
-        refuse_permission(request) || refuse_without_cluster(request) || refuse_redirect(request) ||
-        refuse_memory(request) || refuse_disk(request) || refuse_few_replicas(request) ||
-        refuse_readonly(request) || refuse_in_subscription(request) || refuse_stale(request) ||
-        refuse_loading(request) || refuse_busy(request) || refuse_monitor(request);
+    bool is_refused = refuse_http(request) || refuse_unknown(request) || refuse_unlisted(request) ||
+                      refuse_arity(request) || refuse_stranger(request) ||
+                      refuse_unsimulated(request) || refuse_in_multi(request) ||
+                      refuse_permission(request) || refuse_without_cluster(request) ||
+                      refuse_redirect(request) || refuse_memory(request) || refuse_disk(request) ||
+                      refuse_few_replicas(request) || refuse_readonly(request) ||
+                      refuse_in_subscription(request) || refuse_stale(request) ||
+                      refuse_loading(request) || refuse_busy(request) || refuse_monitor(request);
     if (!is_refused) return false;
     callstats_rejected(request);
     multi_fail(request->client);
@@ -591,6 +601,7 @@ void request_run(Request *request, Text *stream, uint32_t *commands)
                               request->client != server->primary && !request->client->imports;
     origin->is_restore = command_is(request->row, COMMAND_RESTORE_ASKING) ||
                          command_is(request->row, COMMAND_RESTORE);
+    allow_list_count(request, REDIRECT_LOCAL);
     run(request, stream, commands);
     origin->is_client_write = false;
     if (is_audited) receipts_end_command(request, server->persist.dirty != dirty);

@@ -1,5 +1,7 @@
-/* core_ask.c -- the Lua bindings for `ask` in lua/api/real_clients.lua; see script_ask.h. */
+/* core_ask.c -- the Lua bindings with which lua/api/real_clients.lua tests a program; see script_ask.h. */
 #include "lua/host/host.h"
+#include "sim/server/allow_list.h"
+#include "sim/world/external/gate.h"
 
 #include <stdio.h>
 
@@ -42,4 +44,43 @@ static int l_answer(lua_State *L)
     return 2;
 }
 
-const luaL_Reg core_ask_functions[] = {{"ask", l_ask}, {"answer", l_answer}, {NULL, NULL}};
+/* core.allow_commands(names, each followed by a space) -> nothing, or why not */
+static int l_allow_commands(lua_State *L)
+{
+    Error err = {{0}};
+    Command command = {.kind = CMD_ALLOW_COMMANDS, .host = HOST_NONE};
+    command.text = slice_of(luaL_checkstring(L, 1));
+    if (host_try(L, &command, NULL, &err)) return 0;
+    lua_pushstring(L, err.text);
+    return 1;
+}
+
+/* core.command_counts() -> a list of { host, command, key, error, count } since the last call; nothing without an allow
+ * list */
+static int l_command_counts(lua_State *L)
+{
+    AllowList *list = sim_gate_allow_list(host_of(L)->sim);
+    if (!list->is_on) return 0;
+    lua_newtable(L);
+    for (uint32_t i = 0; i < list->counts.count; i++) {
+        const CommandCount *each = &list->counts.items[i];
+        lua_newtable(L);
+        host_set_integer(L, "host", each->host);
+        host_set_text(L, "command", each->row->name);
+        host_set_integer(L, "count", each->count);
+        if (each->error[0]) host_set_text(L, "error", each->error);
+        if (each->has_key) {
+            lua_pushlstring(L, each->key, each->key_size);
+            lua_setfield(L, -2, "key");
+        }
+        lua_rawseti(L, -2, (lua_Integer)i + 1);
+    }
+    array_clear(&list->counts);
+    return 1;
+}
+
+const luaL_Reg core_ask_functions[] = {{"ask", l_ask},
+                                       {"answer", l_answer},
+                                       {"allow_commands", l_allow_commands},
+                                       {"command_counts", l_command_counts},
+                                       {NULL, NULL}};

@@ -1,5 +1,6 @@
 /* script_refusal.c -- which commands of a script each version refuses, and how (protocol.md §1.7, §13.9). */
 #include "sim/config/rule.h"
+#include "sim/server/allow_list.h"
 #include "sim/server/scripting/scripting_internal.h"
 
 static bool is_valkey(const Request *request)
@@ -194,7 +195,9 @@ static const char *check_owner(Call *call)
         redirect_decide(server->parts.node, server_keys(server, request->client), call->run->now_ms,
                         &query, server->mem);
     call->slot = answer.slot;
-    return answer.what == REDIRECT_LOCAL ? NULL : redirect_error(request, answer.what);
+    if (answer.what == REDIRECT_LOCAL) return NULL;
+    allow_list_count(request, answer.what);
+    return redirect_error(request, answer.what);
 }
 
 /* Refuses keys outside the slot of the script's first key, unless the script has no "#!" line or allows that. */
@@ -221,6 +224,7 @@ const char *script_refusal(Request *request)
         check_noscript, check_memory, check_acl,    check_owner, check_read_only, check_replicas,
         check_disk,     check_role,   mark_written, check_stale, check_same_slot, NULL};
     if (!request->row) return unknown_error(request);
+    if (allow_list_refuses(request)) return "-" ALLOW_LIST_ERROR;
     if (!newer_arity_ok(request->env->rules, request->row, request->argc))
         return arity_error(request);
     Server *server = request->server;
