@@ -100,8 +100,10 @@ static void grade(Serving *serving)
 {
     const Source *source = &serving->app->source;
     if (!serving->assignment || serving->is_graded) return;
-    assignment_turn(serving->assignment, source->script);
-    if (source->status != SCRIPT_RUNNING)
+    Error problem;
+    if (!assignment_turn(serving->assignment, source->script, &problem))
+        finish_grading(serving, problem.text);
+    else if (source->status != SCRIPT_RUNNING)
         finish_grading(serving, source->status == SCRIPT_FAILED ? source->failure.text : "");
 }
 

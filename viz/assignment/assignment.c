@@ -100,17 +100,20 @@ static bool may_send(const Assignment *self, SimTime now)
            (now >= self->stages.said_at + READING_SPAN && now >= self->sent_at + REQUEST_GAP);
 }
 
-void assignment_turn(Assignment *self, Script *script)
+bool assignment_turn(Assignment *self, Script *script, Error *problem)
 {
     const Sim *sim = script_sim(script);
     ProgramExchange *exchange = script_exchange(script);
     stages_read(&self->stages, sim_trace(sim), &self->printer);
     flush_verdicts(self);
     if (exchange->state == EXCHANGE_SENT) program_receive(&self->program, exchange, sim_now(sim));
-    if (exchange->state != EXCHANGE_REQUESTED || !may_send(self, sim_now(sim))) return;
+    if (launch_has_failed(self->program.launch))
+        return error_set(problem, "the program could not be started; check the command after --");
+    if (exchange->state != EXCHANGE_REQUESTED || !may_send(self, sim_now(sim))) return true;
     if (!self->has_started) start_program(self, sim);
     program_send(&self->program, exchange, sim_now(sim));
     self->sent_at = sim_now(sim);
+    return true;
 }
 
 /* --- the end --- */

@@ -80,10 +80,7 @@ static void fail_flood(ProgramExchange *exchange, OutputLines lines)
 
 static void fail_exit(ProgramExchange *exchange, int status)
 {
-    if (status == LAUNCH_NOT_FOUND || status == LAUNCH_NOT_EXECUTABLE)
-        fail(exchange, "Your program could not be started (status %d). Check the command after --.",
-             status);
-    else if (status > LAUNCH_SIGNAL)
+    if (status > LAUNCH_SIGNAL)
         fail(exchange, "Your program crashed or was killed (signal %d) before it answered.",
              status - LAUNCH_SIGNAL);
     else

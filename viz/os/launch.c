@@ -30,9 +30,10 @@ struct Launch {
     int lifeline;      /* a pipe to the guard process, which sees EOF on it if this process dies */
     int terminal;      /* the controlling terminal, or -1 */
     int input, output; /* the pipes to and from a piped command, or -1 */
+    int failure;       /* a pipe on which a piped command reports that exec has failed, or -1 */
     Text variables;    /* environment variables for the command: NUL-terminated names and values */
     Pids spared;       /* descendants that the command did not start, and that must not be killed */
-    bool forwards_signals, has_ended;
+    bool forwards_signals, has_ended, has_failed;
     bool has_terminal, waits_for_terminal;
     int status;
     struct sigaction previous[ARRAY_LENGTH(forwarded)];
@@ -114,13 +115,13 @@ static bool receive_variables(int pipe)
     return is_complete;
 }
 
-static _Noreturn void become_command(int pipe, const char *const *words, uint32_t count)
+static _Noreturn void become_command(const Launch *launch, const char *const *words, uint32_t count)
 {
     signal(SIGPIPE, SIG_DFL); /* main() ignores SIGPIPE and SIGXFSZ; the command must not */
     signal(SIGXFSZ, SIG_DFL);
     /* A shell starts background jobs with SIGINT ignored. slotscope obeys it anyway, so the command should too. */
     signal(SIGINT, SIG_DFL);
-    if (!receive_variables(pipe)) _exit(LAUNCH_NOT_EXECUTABLE);
+    if (!receive_variables(launch->start)) _exit(LAUNCH_NOT_EXECUTABLE);
     char **arguments = mem_alloc(NULL, (count + 1) * sizeof(*arguments));
     memcpy(arguments, words, count * sizeof(*arguments));
     execvp(words[0], arguments);
@@ -135,6 +136,7 @@ static _Noreturn void become_command(int pipe, const char *const *words, uint32_
     else
         report_print(stderr, "slotscope: command \"%s\" cannot be executed: %s\n",
                      text_chars(&shown), strerror(reason));
+    while (launch->failure >= 0 && write(launch->failure, "", 1) < 0 && errno == EINTR) continue;
     _exit(is_missing ? LAUNCH_NOT_FOUND : LAUNCH_NOT_EXECUTABLE);
 }
 
@@ -175,11 +177,18 @@ static pid_t fork_with_pipe(int *end)
 /* Like fork_with_pipe, and connects the child's standard input and output to this process. */
 static pid_t fork_piped(Launch *launch)
 {
-    int input[2], output[2];
+    int input[2], output[2], report[2];
     if (pipe(input) != 0) return -1;
     bool has_output = pipe(output) == 0;
-    pid_t pid = has_output ? fork_with_pipe(&launch->start) : -1;
+    bool has_report = has_output && pipe(report) == 0;
+    pid_t pid = has_report ? fork_with_pipe(&launch->start) : -1;
     int failure = errno;
+    if (has_report) {
+        close(report[pid != 0]);
+        launch->failure = report[pid == 0];
+        fcntl(launch->failure, F_SETFD, FD_CLOEXEC);
+        fcntl(launch->failure, F_SETFL, O_NONBLOCK);
+    }
     if (pid == 0) {
         dup2(input[0], STDIN_FILENO);
         dup2(output[1], STDOUT_FILENO);
@@ -201,10 +210,11 @@ Launch *launch_prepare(const char *const *words, uint32_t count, LaunchStreams s
 {
     Launch *launch = mem_alloc(NULL, sizeof(*launch));
     launch->start = launch->lifeline = launch->terminal = launch->input = launch->output = -1;
+    launch->failure = -1;
     handle(SIGCHLD, on_child);
     process_tree_adopt(&launch->spared);
     launch->pid = streams == LAUNCH_PIPED ? fork_piped(launch) : fork_with_pipe(&launch->start);
-    if (launch->pid == 0) become_command(launch->start, words, count);
+    if (launch->pid == 0) become_command(launch, words, count);
     launch->guard = launch->pid > 0 ? fork_with_pipe(&launch->lifeline) : -1;
     if (launch->guard == 0) become_guard(launch->lifeline, launch);
     if (launch->guard > 0) {
@@ -302,6 +312,13 @@ void launch_read(Launch *launch, Text *output, uint32_t most)
     }
 }
 
+bool launch_has_failed(Launch *launch)
+{
+    char byte;
+    if (read(launch->failure, &byte, 1) == 1) launch->has_failed = true;
+    return launch->has_failed;
+}
+
 static void take_change(Launch *launch, int change)
 {
     if (!WIFSTOPPED(change)) {
@@ -345,6 +362,7 @@ bool launch_finish(Launch *launch)
     }
     close_pipes(launch);
     if (launch->start >= 0) close(launch->start);
+    if (launch->failure >= 0) close(launch->failure);
     if (launch->lifeline >= 0) close(launch->lifeline);
     if (launch->terminal >= 0) close(launch->terminal);
     text_deinit(&launch->variables);

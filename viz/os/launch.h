@@ -34,6 +34,10 @@ void launch_close_input(Launch *launch);
 void launch_read(Launch *launch, Text *output,
                  uint32_t most); /* appends, until it has `most` bytes */
 
+/* For LAUNCH_PIPED: returns true if the command could not be executed. The status does not show that, because a command
+ * can also exit with 126 or 127 itself. */
+bool launch_has_failed(Launch *launch);
+
 /* Returns true if the command has ended; call it regularly. *status is then as in a shell: the exit status, 126 (cannot
  * be executed), 127 (not found), or 128 plus the number of the signal. */
 bool launch_poll(Launch *launch, int *status);

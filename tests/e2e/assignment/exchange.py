@@ -43,6 +43,12 @@ def names_cause(client: list[str], cause: str) -> None:
     assert not (grading.child and is_running(grading.child)), "a process was left behind"
 
 
+def cannot_start(program: str) -> None:
+    grading = grade([program, "x.py"])
+    assert (grading.status, grading.results) == (2, ["error"]) and "could not be started" in grading.messages[0], grading
+    assert program in grading.err and "passed" not in grading.out, grading
+
+
 def accepts_windows_text() -> None:
     grading = grade(python("other.py", "Windows"), "--set", "stage=1")
     assert (grading.status, grading.results) == (0, ["pass"]) and "debug" in grading.err, grading
@@ -96,10 +102,12 @@ def main() -> None:
     for client, cause in [
         (["yes"], "floods its output"),
         (["cat", "/dev/zero"], "floods its output"),
-        (["no-such-program"], "could not be started"),
+        (["sh", "-c", "exit 127"], "exited with status 127"),
         ([sys.executable, str(Path("scenarios/assignment/starter.py").resolve())], "Load the slot map"),
     ]:
         checks[" ".join(client)] = partial(names_cause, client, cause)
+    for program in ("no-such-program", "/dev/null"):
+        checks[program] = partial(cannot_start, program)
     for check in (accepts_windows_text, grades_own_scenario, reports_error_of_scenario, keeps_own_function, ends_at_interrupt):
         checks[check.__name__] = check
     for line, sentence in [

@@ -24,7 +24,7 @@ int serve_assignment_run(Serving *serving)
     Error problem = {{0}}, err = {{0}};
     while (!scenario->is_over && !interrupt_signal &&
            gateway_turn(serving->gateway, TURN_MS, &problem))
-        assignment_turn(serving->assignment, serving->script);
+        if (!assignment_turn(serving->assignment, serving->script, &problem)) break;
     if (scenario->error.text[0]) problem = scenario->error;
     else if (interrupt_signal) error_set(&problem, "interrupted before all stages were graded");
     int status = assignment_finish(serving->assignment, serving->script, problem.text);
