@@ -26,6 +26,14 @@ CAUSES = {
     "QuotesAnswers": "without quotes",
     "WithoutNetwork": "does not have the value",
 }
+FORBIDDEN = {
+    "CONFIG RESETSTAT": "CONFIG RESETSTAT",
+    "*3\r\n$7\r\ncLuStEr\r\n$7\r\nKeySlot\r\n$1\r\na": "CLUSTER KEYSLOT",
+    '"\\x66lushall"': "FLUSHALL",
+    "MULTI\r\nconfig set cluster-require-full-coverage no\r\nEXEC": "CONFIG SET",
+    """EVAL "return redis.pcall('cluster', 'keyslot', 'a')" 0""": "CLUSTER KEYSLOT",
+    "CLIENT PAUSE 60000": "CLIENT PAUSE",
+}
 OWN = """
 local c = cluster { primaries = 3, formed = true }
 step "Echo"
@@ -41,6 +49,12 @@ def names_cause(client: list[str], cause: str) -> None:
     assert (grading.status, grading.results) == (1, ["failure"]) and cause in grading.text, grading
     assert len(grading.out) < 1500, grading
     assert not (grading.child and is_running(grading.child)), "a process was left behind"
+
+
+def refuses_command(request: str, name: str) -> None:
+    grading = grade(python("wrong.py", "Sends", request), "--set", "stage=1")
+    assert (grading.status, grading.messages) == (1, [f"You sent {name}, which the assignment does not allow."]), grading
+    assert "-NOPERM the scenario does not allow" in grading.err, grading
 
 
 def cannot_start(program: str) -> None:
@@ -106,6 +120,8 @@ def main() -> None:
         ([sys.executable, str(Path("scenarios/assignment/starter.py").resolve())], "Load the slot map"),
     ]:
         checks[" ".join(client)] = partial(names_cause, client, cause)
+    for request, name in FORBIDDEN.items():
+        checks[repr(request)] = partial(refuses_command, request, name)
     for program in ("no-such-program", "/dev/null"):
         checks[program] = partial(cannot_start, program)
     for check in (accepts_windows_text, grades_own_scenario, reports_error_of_scenario, keeps_own_function, ends_at_interrupt):

@@ -22,6 +22,14 @@ WRONG = [
     (1, "LastBrace", "Only the first hash tag counts"),
     (1, "EmptyTag", "If the first hash tag is empty"),
     (1, "HashesCharacters", "UTF-8 bytes"),
+    (1, "OmitsLastSlot", "the last slot of the range"),
+    (1, "OmitsFirstSlot", "the first slot of the range"),
+    (1, "PrintsNone", "Print nil for a null reply"),
+    (1, "OmitsNilInMget", "The right answer is nil v"),
+    (1, "AsksAllNodes", "a node that does not own the slot"),
+    (1, "ProbesInScript", "a node that does not own the slot"),
+    (1, "ProbesWithCrossslot", "keys of different slots"),
+    (1, "ReadsReplicas", "No primary executed the GET"),
     (2, "IgnoresMoved", "After MOVED, send the request to the node"),
     (2, "ForgetsMoved", "redirected 10 times"),
     (2, "LoadsEachTime", "loaded the slot map 20 times"),
@@ -31,6 +39,7 @@ WRONG = [
     (3, "StoresAsk", "Do not store it in your slot map"),
     (3, "FailsOnTryagain", "After TRYAGAIN, pause"),
     (3, "SplitsMget", "split the MGET"),
+    (3, "SplitsMgetLater", "split the MGET"),
     (4, "OnlyFirstSeed", "load the slot map from any other node"),
     (4, "FailsOnClusterdown", "After CLUSTERDOWN, pause and retry"),
     (4, "NoPause", "Pause at least 20 ms"),
@@ -39,7 +48,13 @@ WRONG = [
     (5, "RepeatsIncrAfterTimeout", "After a timeout, INCR may have been executed"),
     (5, "DeniesIncr", "The INCR took effect"),
     (5, "FailsOnRedirectedIncr", "A redirected INCR was not executed"),
+    (5, "IncrAsGetAndSet", "You wrote the counter with SET"),
+    (5, "GuessesIncr", "You guessed the result"),
+    (5, "AlwaysUnknown", "the right answer is 41"),
+    (5, "WritesBeforeIncr", "You sent INCR again"),
 ]
+# These clients make their mistake in every stage.
+FAIL_EVERY_STAGE = ("AsksAllNodes", "ProbesInScript", "ReadsReplicas")
 # The task page states these results.
 LIBRARIES = {
     "redis-py": (python("with_redis_py.py"), find_spec("redis"), {4: "gave up", 5: "sent INCR again"}),
@@ -75,12 +90,13 @@ def main() -> None:
         checks[f"reference.py, seed {seed}"] = partial(passes_all, python("reference.py"), seed)
         if has_node:
             checks[f"reference.js, seed {seed}"] = partial(passes_all, ["node", str(CLIENTS / "reference.js")], seed)
-    for seed, name in enumerate(("Lazy", "Reloads", "Slow"), 2):
+    for seed, name in enumerate(("Lazy", "Reloads", "Slow", "Transactions", "Idempotent"), 2):
         checks[name] = partial(passes_all, python("other.py", name), seed)
+    checks["BlocksNode"] = partial(stage_alone, python("wrong.py", "BlocksNode"), 1, "A script blocks its node")
     for stage in range(1, 6):
         checks[f"reference.py, stage {stage}"] = partial(stage_alone, python("reference.py"), stage, None)
         for own, name, _ in WRONG if IS_THOROUGH else []:
-            if own < stage:
+            if own < stage and name not in FAIL_EVERY_STAGE:
                 checks[f"{name}, stage {stage}"] = partial(stage_alone, python("wrong.py", name), stage, None)
     for name, (client, is_installed, failures) in LIBRARIES.items():
         if not is_installed or not has_node:

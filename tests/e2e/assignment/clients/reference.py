@@ -77,6 +77,9 @@ class Reference:
     def may_repeat(self, words: list[str]) -> bool:
         return words[0] != "INCR"
 
+    def send(self, connection: Any, words: list[str]) -> Any:
+        return connection.call(*words)
+
     def execute(self, words: list[str]) -> str:
         slot = self.slot(words[1])
         asked: Address | None = None
@@ -89,7 +92,7 @@ class Reference:
                 if asked:
                     self.send_asking(connection)
                 is_sent, asked = True, None
-                return str(STARTER["format_reply"](connection.call(*words)))
+                return str(STARTER["format_reply"](self.send(connection, words)))
             except STARTER["ReplyError"] as error:
                 kind, *rest = str(error).split()
                 if not self.follows(kind, words):

@@ -9,7 +9,7 @@ async function main() {
   for await (const line of readline.createInterface({ input: process.stdin })) {
     const [command, ...words] = line.split(" ");
     try {
-      console.log([await cluster.call(command.toLowerCase(), ...words)].flat().join(" "));
+      console.log([await cluster.call(command.toLowerCase(), ...words)].flat().map((value) => value ?? "nil").join(" "));
     } catch (error) {
       console.log(`ERROR ${error}`);
     }

@@ -10,6 +10,7 @@ client = cluster.RedisCluster(startup_nodes=[cluster.ClusterNode(host, int(port)
 for line in sys.stdin.buffer:
     try:
         reply = client.execute_command(*line.decode().split())
-        print("OK" if reply is True else " ".join(reply) if isinstance(reply, list) else reply, flush=True)
+        values = reply if isinstance(reply, list) else ["OK" if reply is True else reply]
+        print(*("nil" if value is None else value for value in values), flush=True)
     except Exception as error:
         print("ERROR", *str(error).split(), flush=True)

@@ -8,9 +8,10 @@ import re
 import subprocess
 import sys
 import time
+from contextlib import suppress
 from typing import Any
 
-from reference import Address, Reference
+from reference import STARTER, Address, Reference
 
 # Stage 1
 
@@ -35,6 +36,82 @@ class EmptyTag(Reference):
 class HashesCharacters(Reference):
     def slot(self, key: str) -> int:
         return binascii.crc_hqx(self.tag(key.encode("latin-1")), 0) % 16384
+
+
+class OmitsLastSlot(Reference):
+    omitted = (5460, 10922, 16383)
+
+    def start(self) -> None:
+        super().start()
+        for slot in self.omitted:
+            del self.owners[slot]
+
+
+class OmitsFirstSlot(OmitsLastSlot):
+    omitted = (0, 5461, 10923)
+
+
+class PrintsNone(Reference):
+    def answer(self, text: str) -> None:
+        super().answer(text.replace("nil", "None"))
+
+
+class OmitsNilInMget(Reference):
+    def answer(self, text: str) -> None:
+        super().answer(text.replace("nil ", ""))
+
+
+class AsksAllNodes(Reference):
+    def probe(self, connection: Any, key: str) -> None:
+        connection.call("GET", key)
+
+    def execute(self, words: list[str]) -> str:
+        for address in self.seeds:
+            with suppress(STARTER["ReplyError"]):
+                self.probe(self.connect(address), words[1])
+        return super().execute(words)
+
+
+class ProbesInScript(AsksAllNodes):
+    def probe(self, connection: Any, key: str) -> None:
+        connection.call("EVAL", "redis.pcall('GET', ARGV[1])", "0", key)
+
+
+class ProbesWithCrossslot(Reference):
+    def send(self, connection: Any, words: list[str]) -> Any:
+        with suppress(STARTER["ReplyError"]):
+            if words[1].startswith("user:"):
+                connection.call("MGET", words[1], "other")
+        return super().send(connection, words)
+
+
+class ReadsReplicas(Reference):
+    def send(self, connection: Any, words: list[str]) -> Any:
+        if words[0] == "GET":
+            _, _, _, replica = next(each for each in connection.call("CLUSTER", "SLOTS") if each[0] <= self.slot(words[1]) <= each[1])
+            connection = self.connect((replica[0], replica[1]))
+            connection.call("READONLY")
+            time.sleep(0.1)
+        return super().send(connection, words)
+
+
+class Sends(Reference):
+    """It first sends its second argument to n1."""
+
+    def start(self) -> None:
+        connection = STARTER["Connection"](self.seeds[0])
+        connection.socket.sendall(sys.argv[2].encode() + b"\r\nQUIT\r\n")
+        print(connection.replies.read().decode(), file=sys.stderr)
+        super().start()
+
+
+class BlocksNode(Reference):
+    def execute(self, words: list[str]) -> str:
+        reply = super().execute(words)
+        if words[0] == "GET":
+            STARTER["Connection"](self.seeds[0]).socket.sendall(b"EVAL 'while true do end' 0\r\n")
+            time.sleep(0.1)
+        return reply
 
 
 # Stage 2
@@ -102,9 +179,16 @@ class FailsOnTryagain(Reference):
 
 class SplitsMget(Reference):
     def execute(self, words: list[str]) -> str:
-        if words[0] != "MGET":
+        if words[0] != "MGET" or words[1].endswith("missing"):
             return super().execute(words)
         return " ".join(self.execute(["GET", key]) for key in words[1:])
+
+
+class SplitsMgetLater(SplitsMget):
+    def execute(self, words: list[str]) -> str:
+        if words[0] == "MGET" and not words[1].endswith("missing"):
+            Reference.execute(self, words)
+        return super().execute(words)
 
 
 # Stage 4
@@ -151,6 +235,39 @@ class DeniesIncr(Reference):
 class FailsOnRedirectedIncr(Reference):
     def follows(self, kind: str, words: list[str]) -> bool:
         return words[0] != "INCR" and super().follows(kind, words)
+
+
+class IncrAsGetAndSet(Reference):
+    def execute(self, words: list[str]) -> str:
+        if words[0] != "INCR":
+            return super().execute(words)
+        count = str(int(super().execute(["GET", words[1]])) + 1)
+        super().execute(["SET", words[1], count])
+        return count
+
+
+class GuessesIncr(Reference):
+    previous = "0"
+
+    def answer(self, text: str) -> None:
+        self.previous = str(int(self.previous) + 1) if text == "UNKNOWN" else text
+        super().answer(self.previous)
+
+
+class AlwaysUnknown(Reference):
+    def execute(self, words: list[str]) -> str:
+        reply = super().execute(words)
+        return "UNKNOWN" if words[0] == "INCR" else reply
+
+
+class WritesBeforeIncr(RepeatsIncr):
+    """Its write to another key takes the reset that is meant for the INCR."""
+
+    def execute(self, words: list[str]) -> str:
+        if words[0] == "INCR":
+            self.patience = 1
+            super().execute(["SET", f"{{{words[1]}}}:other", "1"])
+        return super().execute(words)
 
 
 # Mistakes that have nothing to do with the cluster
