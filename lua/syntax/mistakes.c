@@ -11,8 +11,8 @@
  * Those that take any number or reject surplus arguments are omitted, and a method of several classes has its greatest
  * number. tests/e2e/cli/lua_warnings.py compares both tables with lua/api/slotscope.d.lua. */
 static const char *const functions[PARAMETERS_MAX + 1] = {
-    [0] = " bus_bytes now ",
-    [1] = " backstage branch challenge client cluster delay_message drop_message "
+    [0] = " bus_bytes command_counts now ",
+    [1] = " allow_commands backstage branch challenge client cluster delay_message drop_message "
           "drop_reply duration exercise fault figure find goal hash_of heal knob nemesis node "
           "pace predict profile real_clients replay reseed slot_of takeaway wait ",
     [2] = " about ask at every invariant on publish report setting terminal wait_until ",
