@@ -164,6 +164,7 @@ struct Script {
     const ScriptSetting *given_profile;
     bool has_given_profile;
     size_t memory;
+    bool has_refused_memory; /* an allocation has failed at MEMORY_MAX */
     Pool pool;
     struct ScriptImage *image; /* a saved state from which the script can restart; or NULL */
     bool is_inside;            /* the script's Lua code is running, so its limits apply */

@@ -32,6 +32,7 @@ static void *allocate(void *state, void *block, size_t old_size, size_t new_size
     }
     if (script->is_inside && new_size > old && script->memory - old + new_size > MEMORY_MAX) {
         script->steps += script->memory / BYTES_A_STEP; /* Lua collects all garbage now */
+        script->has_refused_memory = true;
         return NULL;
     }
     if (new_size > 1024) script->steps += new_size / BYTES_A_STEP;

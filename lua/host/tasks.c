@@ -220,10 +220,8 @@ static void fail(Script *script, const Task *task, int status)
         host_fail(script, line, "stack overflow; check for infinite recursion");
         return;
     }
-    /* A coroutine or a function of C may have handed it on as any other mistake. */
-    bool is_memory =
-        lua_isstring(thread, -1) && strstr(lua_tostring(thread, -1), "not enough memory");
-    if (status == LUA_ERRMEM || is_memory) {
+    /* Lua also gives this status to an error of the scenario that has the same text as its own. */
+    if (status == LUA_ERRMEM && script->has_refused_memory) {
         host_fail(script, line, "the scenario exceeds the memory limit of %zu MiB",
                   MEMORY_MAX >> 20);
         return;

@@ -1,0 +1,2 @@
+-- expect: :2: not enough memory
+assert(false, "not enough memory")
