@@ -354,7 +354,21 @@ static void a_range_of_durations_is_shown_with_round_ends_inside_it(void)
 
     choose(&bench, TURN_SOLVE, 0);
 
-    CU_ASSERT(says(&bench, "Answers from 660 ms to 3.1 s are correct."));
+    CU_ASSERT(says(&bench, "The answer is 660 ms to 3.1 s."));
+    bench_close(&bench);
+}
+
+static void an_answer_in_words_is_not_shown_as_a_range(void)
+{
+    Bench bench;
+    bench_open(&bench, "beat 'First.' exercise { 'e', question = 'What follows MOVED?',\n"
+                       "  type = 'word', answer = 'go to n2', why = 'W' }\n");
+    CU_ASSERT_TRUE_FATAL(lesson_show(&bench.app, 1));
+    settle(&bench);
+
+    choose(&bench, TURN_SOLVE, 0);
+
+    CU_ASSERT(says(&bench, "The answer is go to n2."));
     bench_close(&bench);
 }
 
@@ -449,6 +463,7 @@ void test_lesson_turns_suite(void)
     CU_ADD_TEST(suite, tries_stay_on_a_fixed_scale);
     CU_ADD_TEST(suite, an_exercise_is_checked_in_the_window);
     CU_ADD_TEST(suite, a_range_of_durations_is_shown_with_round_ends_inside_it);
+    CU_ADD_TEST(suite, an_answer_in_words_is_not_shown_as_a_range);
     CU_ADD_TEST(suite, cases_are_answered_one_by_one_and_then_played);
     CU_ADD_TEST(suite, a_recording_shows_its_first_try_and_makes_no_other);
     CU_ADD_TEST(suite, unequal_stops_lie_at_their_values);

@@ -367,11 +367,8 @@ static void solve(App *app)
     app->lesson.turn.is_own = false;
     if (turn->turn.kind != TURN_CARDS) learner_add_to_turn(app, (WorkEntry){.kind = WORK_SOLUTION});
     if (turn->turn.kind == TURN_EXERCISE) {
-        FigureText key = figure_text(solution);
-        bool is_range = strstr(key.chars, " to ") != NULL;
-        set_message(turn, is_range ? "**Answers from " : "**The answer is ", key.chars);
-        text_append(&turn->message, "%s.** %.*s", is_range ? " are correct" : "", (int)why.size,
-                    why.chars);
+        set_message(turn, "**The answer is ", figure_text(solution).chars);
+        text_append(&turn->message, ".** %.*s", (int)why.size, why.chars);
     } else if (turn->turn.kind != TURN_CARDS) {
         show_no_try(app);
         turn->is_solution = true;
