@@ -4,6 +4,7 @@
 #include "lua/host/script_restart.h"
 #include "lua/syntax/autocorrect.h"
 #include "lua/syntax/runtime_errors.h"
+#include "lua/syntax/tokens.h"
 #include "sim/base/text/scan.h"
 #include "sim/twin/settings.h"
 #include "sim/world/query/terminal.h"
@@ -519,10 +520,14 @@ Sim *script_sim(Script *script)
 
 bool script_has_checks(const Script *script)
 {
-    static const char *const words[] = {"expect", "invariant", "assert", "error"};
-    for (size_t i = 0; i < ARRAY_LENGTH(words); i++)
-        if (strstr(text_chars(&script->source), words[i])) return true;
-    return false;
+    static const char *const names[] = {"expect", "invariant", "assert", "error", "_ENV"};
+    Tokens tokens = {0};
+    bool has_checks = false;
+    tokens_cut((Slice){text_chars(&script->source), script->source.size}, &tokens);
+    for (uint32_t i = 0; i < tokens.count && !has_checks; i++)
+        has_checks = token_is_any(&tokens, i, names, ARRAY_LENGTH(names));
+    array_deinit(NULL, &tokens);
+    return has_checks;
 }
 
 bool script_is_saved_setting(const Script *script, uint32_t index)

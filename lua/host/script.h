@@ -176,7 +176,8 @@ typedef struct ScriptWarning {
 const ScriptWarning *script_warnings(const Script *script, uint32_t *count);
 /* Returns true if the script is a lesson, that is, if its source calls the built-in `beat`. */
 bool script_has_beats(const Script *script);
-/* Returns true if the source mentions expect, invariant, assert or error. Otherwise the script checks nothing. */
+/* Returns true if the code, without its comments and strings, names expect, invariant, assert or error, or can reach
+ * them through _ENV. Otherwise the script checks nothing. */
 bool script_has_checks(const Script *script);
 /* Returns the number of calls of `beat` and `predict` in the source of a lesson. A run may have more or fewer beats. */
 uint32_t script_beat_estimate(const Script *script);

@@ -195,6 +195,8 @@ class Scenario(Serve):
     def test_an_endless_scenario_passes_only_without_expectations(self) -> None:
         endless = 'node "cluster-enabled no"\nwhile true do wait "1min" end\n'
         self.assertIn("the rest was not run", self.serve(0, self.scenario(endless), "--", "true"))
+        remark = '-- We expect no error.\nsay "No errors."'
+        self.assertIn("the rest was not run", self.serve(0, self.scenario(endless + remark), "--", "true"))
         self.assertIn("has not ended", self.serve(1, self.scenario(endless + "expect(true)"), "--", "true"))
 
     def test_a_failure_gives_a_status_without_a_command(self) -> None:
