@@ -24,6 +24,8 @@ static void begin(Metrics *measure, const TraceRecord *record, AnnotationKind ki
     memcpy(mark.text, text, utf8_prefix(slice_of(text), sizeof(mark.text) - 1));
     bool lost_power =
         record->type == TRACE_PROCESS_EXITED && record->u.PROCESS_EXITED.reason == EXIT_POWER;
+    mark.is_kill = !mark.is_planned && record->type == TRACE_PROCESS_EXITED &&
+                   record->u.PROCESS_EXITED.reason == EXIT_KILLED;
     if (lasts)
         array_push(NULL, &measure->open_marks, (MarkPlace){measure->marks.count, of, lost_power});
     array_push(NULL, &measure->marks, mark);
@@ -44,9 +46,11 @@ static void end(Metrics *measure, const TraceRecord *record)
         mark->to = record->time;
         /* A process that is back within a second was most likely restarted on purpose. */
         if (fault && fault->kind == FAULT_EXIT && !place.lost_power &&
-            mark->to - mark->from < SIM_SEC)
+            mark->to - mark->from < SIM_SEC) {
+            mark->is_kill = false;
             snprintf(mark->text, sizeof(mark->text), "%s restarts",
                      measure->facts.outline.hosts.items[mark->host].name);
+        }
         array_remove(&measure->open_marks, i);
     }
 }

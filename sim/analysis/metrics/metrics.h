@@ -75,6 +75,7 @@ typedef struct Annotation {
     HostId host;     /* the host of a process fault or of a failover; otherwise HOST_NONE */
     char text[64];   /* the label, such as "n1 killed" */
     bool is_planned; /* for a fault: the process was stopped on purpose, as for a restart */
+    bool is_kill;    /* the label says that the process of `host` was killed */
 } Annotation;
 
 typedef struct Metrics Metrics;

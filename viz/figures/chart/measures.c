@@ -338,13 +338,14 @@ static void draw_total(const Chart *self, Measure measure, Point at)
     else if (measure == ERRORS) symbol_success(diagram, (Point){x, at.y}, 12);
 }
 
-/* Returns an event's label, with "killed" (the word of the metrics) replaced by "crashes" (that of the lessons). */
-static FigureText event_text(const Annotation *event)
+/* Returns an event's label. Where the metrics say "killed", the lessons say "crashes". */
+static FigureText event_text(const Chart *self, const Annotation *event)
 {
     FigureText text = figure_text(trace_text(event->text));
-    char *word = strstr(text.chars, " killed");
-    if (word && event->kind == ANNOTATION_FAULT)
-        snprintf(word, sizeof(text.chars) - (size_t)(word - text.chars), " crashes");
+    const TraceState *state = &self->input->model->state;
+    if (event->is_kill && event->host < state->hosts.count)
+        snprintf(text.chars, sizeof(text.chars), "%s crashes",
+                 state->hosts.items[event->host].name);
     return text;
 }
 
@@ -409,7 +410,7 @@ static void draw_events(const Chart *self, Rect area)
     SIM_ASSERT(last < EVENT_ROWS_MAX);
     for (uint32_t i = 0; i < events.count; i++) {
         const Annotation *event = &events.items[i];
-        FigureText text = event_text(event);
+        FigureText text = event_text(self, event);
         bool lasts = event->kind == ANNOTATION_OPERATION;
         float x = x_of(self, event->from), width = diagram_text_width(diagram, style, text.chars);
         float end = lasts ? x_of(self, event->to < now ? event->to : now) : x;
