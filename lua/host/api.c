@@ -78,6 +78,9 @@ static void push_core(lua_State *L)
     host_set_text(L, "operation_killed", OPERATION_KILLED);
     host_set_text(L, "operation_paused", OPERATION_PAUSED);
     host_set_text(L, "operation_stops", OPERATION_STOPS);
+    host_set_text(L, "no_reply_format", "%s" OPERATION_NO_REPLY "%s (%s)");
+    host_set_text(L, "error_reply_format",
+                  "%s" OPERATION_REPLY_BEGIN "%s" OPERATION_REPLY_END "%s");
 }
 
 bool api_open(lua_State *L, Error *err)

@@ -15,9 +15,9 @@ resp.failures = { refused = "connection refused", lost = "connection closed", la
 ---@return string
 function resp.describe_error(name, err, command)
   for _, failure in pairs(resp.failures) do
-    if err == failure then return format("%s did not reply to %s (%s)", name, command, err) end
+    if err == failure then return format(core.no_reply_format, name, command, err) end
   end
-  return format("%s replied \"%s\" to %s", name, err or "nothing", command)
+  return format(core.error_reply_format, name, err or "nothing", command)
 end
 
 -- The metatable of array replies, which print as in redis-cli: '1) "a"'. A nil element is false.

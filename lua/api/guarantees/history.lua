@@ -104,7 +104,7 @@ end
 function READERS.OPERATION_ENDED(past, event)
   if event.operation ~= past.operation then return end
   past.is_interrupted = not event.done
-  if event.why:find("NOREPLICAS.*SETSLOT " .. past.slot .. " ") then past.has_partial_setslot = true end
+  if core.unreplicated_setslot(event.why) == past.slot then past.has_partial_setslot = true end
 end
 
 -- Tracks the key's `keeper`, the primary that is responsible for it. The key is lost when the keeper deletes it, or is succeeded by a node without

@@ -2,6 +2,7 @@
 #include "lua/host/host.h"
 #include "sim/trace/record.h"
 #include "sim/trace/report_change.h"
+#include "sim/trace/narration/steps.h"
 #include "sim/trace/narration/told.h"
 #include "sim/world/query/details.h"
 
@@ -267,7 +268,17 @@ static int l_record_has_slot(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_event_functions[] = {{"types", l_types},
+/* core.unreplicated_setslot(why of an OPERATION_ENDED) -> the slot whose CLUSTER SETSLOT got NOREPLICAS, or false */
+static int l_unreplicated_setslot(lua_State *L)
+{
+    StepFailure failure = steps_read_failure(trace_text(luaL_checkstring(L, 1)));
+    if (failure.kind == STEP_FAILURE_SETSLOT_NO_REPLICAS) lua_pushinteger(L, failure.slot);
+    else lua_pushboolean(L, false);
+    return 1;
+}
+
+const luaL_Reg core_event_functions[] = {{"unreplicated_setslot", l_unreplicated_setslot},
+                                         {"types", l_types},
                                          {"on", l_on},
                                          {"off", l_off},
                                          {"record", l_record},

@@ -5,6 +5,7 @@
 
 #include "sim/base/text/emphasis.h"
 #include "sim/base/text/scan.h"
+#include "sim/trace/narration/steps.h"
 #include "sim/trace/real_end.h"
 
 #define QUOTE_MAX 60U /* the longest error of a server that a caption quotes */
@@ -157,10 +158,7 @@ static bool read_error(const Episodes *self, const RunEvent *event, EventClause 
         quotes += why.size > LINE_LENGTH && why.chars[size] == '"';
     if (size > 0 && why.chars[size - 1] == '.') size--;
     /* The simulated tool reports "(connection closed)" even if the machine has lost power, so a caption omits it. */
-    const char *detail = memchr(why.chars, '(', size);
-    if (detail &&
-        scan_has((Slice){why.chars, (uint32_t)(detail - why.chars)}, " did not reply to "))
-        size = (uint32_t)(detail - why.chars) - 1;
+    size = steps_read_failure((TraceText){why.chars, size}).brief_size;
     append_with_names(&self->facts->outline, (Slice){why.chars, size}, &clause->buffer);
     clause->values.text = text_chars(&clause->buffer);
     return size > 0 && size <= LINE_LENGTH;

@@ -2,8 +2,10 @@
 #include "sim/analysis/episodes/caption.h"
 
 #include "sim/analysis/facts/sides.h"
-#include "sim/base/text/scan.h"
 #include "sim/config/rule.h"
+#include "sim/trace/narration/steps.h"
+
+#include <string.h>
 
 /* Returns whether the run has switched this protocol rule off, for the cluster or for any node. */
 static bool is_disabled(const Captioning *self, Rule rule)
@@ -27,18 +29,15 @@ static Sentence rule_of_migration(const Captioning *self, const RunEvent *event)
     const SlotMigration *migration = &self->episodes->facts->migrations.list.items[event->number];
     bool is_atomic = array_until(&migration->atomic, self->at.seq) > 0;
     TraceRecord record;
-    Slice why = {0};
     if (event->verb == VERB_MIGRATE && is_atomic) return SENTENCE_BY_SNAPSHOT;
     if (event->verb == VERB_MIGRATE)
         return array_until(&migration->moves, self->at.seq) > 0 ? SENTENCE_KEY_BY_KEY
                                                                 : SENTENCE_NONE;
     trace_get(self->episodes->trace, event->at.seq, &record);
-    if (record.type == TRACE_OPERATION_ENDED)
-        why = (Slice){record.u.OPERATION_ENDED.why.chars, record.u.OPERATION_ENDED.why.size};
-    if (scan_has(why, "did not reply to CLUSTER SETSLOT") && scan_has(why, " NODE "))
-        return SENTENCE_INFORMS_ALL;
-    return scan_has(why, "NOREPLICAS") && scan_has(why, "SETSLOT") ? SENTENCE_SETSLOT_WAITS
-                                                                   : SENTENCE_NONE;
+    if (record.type != TRACE_OPERATION_ENDED) return SENTENCE_NONE;
+    StepFailureKind failure = steps_read_failure(record.u.OPERATION_ENDED.why).kind;
+    if (failure == STEP_FAILURE_NODE_UNANSWERED) return SENTENCE_INFORMS_ALL;
+    return failure == STEP_FAILURE_SETSLOT_NO_REPLICAS ? SENTENCE_SETSLOT_WAITS : SENTENCE_NONE;
 }
 
 bool rule_text_of(const Captioning *self, const RunEvent *event)

@@ -1,24 +1,58 @@
 /* steps.c -- see steps.h. */
 #include "sim/trace/narration/steps.h"
 
+#include "sim/base/keyslot.h"
+#include "sim/base/text/scan.h"
 #include "sim/trace/narration/picture.h"
 
 #include <string.h>
 
-static bool ends_with(TraceText text, const char *end)
-{
-    size_t size = strlen(end);
-    return text.size >= size && memcmp(text.chars + text.size - size, end, size) == 0;
-}
+#define OLD_OPERATION_PAUSED "somebody lets it go on" /* OPERATION_PAUSED in older traces */
 
 StepWait steps_read_wait(TraceText waits)
 {
-    StepWait wait = {.condition = waits, .then_stops = ends_with(waits, OPERATION_STOPS)};
+    Slice text = {waits.chars, waits.size};
+    StepWait wait = {.condition = waits,
+                     .is_paused =
+                         slice_is(text, OPERATION_PAUSED) || slice_is(text, OLD_OPERATION_PAUSED),
+                     .then_stops = scan_ends(text, OPERATION_STOPS)};
     if (wait.then_stops) wait.condition.size -= (uint32_t)strlen(OPERATION_STOPS);
-    /* Older traces have the second text. */
-    wait.is_paused =
-        ends_with(waits, OPERATION_PAUSED) || ends_with(waits, "somebody lets it go on");
     return wait;
+}
+
+/* Returns what follows the first `separator` in the text, which is empty if there is none. */
+static Slice after(Slice text, const char *separator)
+{
+    uint32_t at = scan_find(text, 0, separator);
+    return scan_from(text, at < text.size ? at + (uint32_t)strlen(separator) : text.size);
+}
+
+static uint32_t leading_slot(Slice text)
+{
+    uint32_t digits = scan_over(text, 0, SCAN_DIGITS), slot = 0;
+    for (uint32_t i = 0; i < digits && slot < SLOT_COUNT; i++)
+        slot = slot * 10 + (uint32_t)(text.chars[i] - '0');
+    return digits > 0 && slot < SLOT_COUNT ? slot : SLOT_COUNT;
+}
+
+StepFailure steps_read_failure(TraceText why)
+{
+    static const char setslot[] = "CLUSTER SETSLOT";
+    StepFailure failure = {.slot = SLOT_COUNT, .brief_size = why.size};
+    Slice text = {why.chars, why.size};
+    Slice reply = after(text, OPERATION_REPLY_BEGIN);
+    bool is_answered = reply.size > 0;
+    Slice command =
+        is_answered ? after(reply, OPERATION_REPLY_END) : after(text, OPERATION_NO_REPLY);
+    if (!is_answered) failure.brief_size -= command.size - scan_find(command, 0, " (");
+    if (!scan_starts(command, setslot)) return failure;
+    Slice arguments = scan_trim(after(command, setslot), " ");
+    failure.slot = leading_slot(arguments);
+    if (is_answered && scan_starts(reply, "NOREPLICAS"))
+        failure.kind = STEP_FAILURE_SETSLOT_NO_REPLICAS;
+    if (!is_answered && scan_starts(after(arguments, " "), "NODE "))
+        failure.kind = STEP_FAILURE_NODE_UNANSWERED;
+    return failure;
 }
 
 uint32_t steps_count(TraceText steps)

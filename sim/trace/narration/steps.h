@@ -22,6 +22,11 @@
 #define OPERATION_PAUSED "it is resumed"           /* what a paused operation waits for */
 /* Ends the text of what an operation waits for, if the operation was asked to stop after its present step. */
 #define OPERATION_STOPS "; then it stops"
+/* OPERATION_ENDED.why reports a failed command as NODE OPERATION_NO_REPLY COMMAND (CAUSE), or as
+ * NODE OPERATION_REPLY_BEGIN ERROR OPERATION_REPLY_END COMMAND. */
+#define OPERATION_NO_REPLY    " did not reply to "
+#define OPERATION_REPLY_BEGIN " replied \""
+#define OPERATION_REPLY_END   "\" to "
 
 typedef enum StepKind {
     STEP_OTHER,
@@ -47,6 +52,22 @@ typedef struct StepWait {
 } StepWait;
 
 StepWait steps_read_wait(TraceText waits);
+
+typedef enum StepFailureKind {
+    STEP_FAILURE_OTHER,
+    STEP_FAILURE_NODE_UNANSWERED,    /* CLUSTER SETSLOT ... NODE got no reply */
+    STEP_FAILURE_SETSLOT_NO_REPLICAS /* CLUSTER SETSLOT got the error NOREPLICAS */
+} StepFailureKind;
+
+/* The parsed field `why` of an OPERATION_ENDED record. */
+typedef struct StepFailure {
+    StepFailureKind kind;
+    uint32_t slot; /* of a failed CLUSTER SETSLOT; otherwise SLOT_COUNT */
+    /* The size of `why` without the cause of a missing reply, if it has one. */
+    uint32_t brief_size;
+} StepFailure;
+
+StepFailure steps_read_failure(TraceText why);
 
 uint32_t steps_count(TraceText steps);
 /* Parses step `number`, counted from 1. Returns false if there is no such step. */

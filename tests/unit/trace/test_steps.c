@@ -31,8 +31,34 @@ static void steps_are_read(void)
     CU_ASSERT_EQUAL(steps_count(text_of("")), 0);
 }
 
+static void failures_are_read(void)
+{
+    const char *silent = "n2 did not reply to CLUSTER SETSLOT 12 NODE 9f (connection closed)";
+    StepFailure failure = steps_read_failure(text_of(silent));
+    CU_ASSERT_TRUE(failure.kind == STEP_FAILURE_NODE_UNANSWERED && failure.slot == 12);
+    CU_ASSERT_EQUAL(failure.brief_size, strlen(silent) - strlen(" (connection closed)"));
+
+    failure = steps_read_failure(
+        text_of("n2 replied \"NOREPLICAS Not enough\" to CLUSTER SETSLOT 7 NODE 9f"));
+    CU_ASSERT_TRUE(failure.kind == STEP_FAILURE_SETSLOT_NO_REPLICAS && failure.slot == 7);
+
+    const char *quoting =
+        "n2 replied \"ERR NOREPLICAS did not reply to SETSLOT (a key)\" to MIGRATE";
+    failure = steps_read_failure(text_of(quoting));
+    CU_ASSERT_TRUE(failure.kind == STEP_FAILURE_OTHER && failure.brief_size == strlen(quoting));
+    CU_ASSERT_EQUAL(steps_read_failure(text_of("")).brief_size, 0);
+}
+
+static void only_a_pause_is_read_as_one(void)
+{
+    CU_ASSERT_TRUE(steps_read_wait(text_of(OPERATION_PAUSED)).is_paused);
+    CU_ASSERT_FALSE(steps_read_wait(text_of("n1 says that " OPERATION_PAUSED)).is_paused);
+}
+
 void test_steps_suite(void)
 {
     CU_pSuite suite = CU_add_suite("trace: steps", NULL, NULL);
     CU_add_test(suite, "steps are read", steps_are_read);
+    CU_add_test(suite, "failures are read", failures_are_read);
+    CU_add_test(suite, "only a pause is read as one", only_a_pause_is_read_as_one);
 }
