@@ -14,7 +14,7 @@ local function explains(defect, violation, past)
   local node, symptom = registry.by_host[defect.host], violation.symptom
   if defect.id == "sub-replica" then return symptom == "chain" and violation.node == node end
   if defect.id == "lost-slot" and symptom == "chain" then return violation.other:primary() == node end -- this defect of `node` left a replica following a replica of `node`
-  if defect.id == "lowered-epoch" then return violation.text:find("config epoch of " .. node.name .. "$") end
+  if defect.id == "lowered-epoch" then return violation.is_about_epoch and violation.subject == node end
   if defect.id == "stale-open-slot" then return symptom == "open" and violation.slot == defect.slot end
   if defect.id == "dropped-import" then return past.loss and past.loss.time == defect.time and not past.loss.is_at_start end
   if defect.id == "unsynced-promotion" then return past.successor and past.successor.time == defect.time end
@@ -97,9 +97,8 @@ end
 ---@param past table
 ---@return string?
 local function of_disagreement(violation, past)
-  for node, state in pairs(past.nodes) do
-    if state.primary and node:role() == "primary" and violation.text:find(" of " .. node.name .. "$") then return "unelected-primary" end
-  end
+  local state = violation.subject and past.nodes[violation.subject]
+  if state and state.primary and violation.subject:role() == "primary" then return "unelected-primary" end
 end
 
 local BY_SYMPTOM = { open = of_open_slot, unassigned = of_slot_map, ["wrong-owner"] = of_slot_map, ["misplaced-key"] = of_misplaced_key,

@@ -1,5 +1,6 @@
 -- This module finds violations: states that a cluster must not have once its faults have ended. It reads the current state and the invariants;
 -- causes.lua finds the causes. A violation has a `symptom` and a `text`, and names what it concerns in `node`, `other`, `slot` and `key`.
+-- A disagreement has `subject`, the node about which another is wrong, and `is_about_epoch`.
 local core = require "core"
 local tables = require "base.tables"
 local registry = require "hosts.registry"
@@ -65,7 +66,10 @@ function violations.of_topology(cluster)
   end
   if not cluster:converged() then
     find_in_slot_maps(cluster, found)
-    found[1] = found[1] or { symptom = "disagreement", text = cluster:disagreement() }
+    if not found[1] then
+      local text, host, is_about_epoch = core.disagreement(registry.scope(cluster, "disagreement"))
+      found[1] = { symptom = "disagreement", text = text, subject = host and registry.by_host[host], is_about_epoch = is_about_epoch }
+    end
   end
   find_in_replication(cluster, found)
   return found

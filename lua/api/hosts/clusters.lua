@@ -197,7 +197,7 @@ end
 ---@param self Cluster
 ---@return string?
 function cluster_methods.disagreement(self)
-  return core.disagreement(registry.scope(self, "disagreement"))
+  return (core.disagreement(registry.scope(self, "disagreement")))
 end
 
 local function chosen(self, method, keep) return tables.filter(registry.nodes_of(self, method), keep) end

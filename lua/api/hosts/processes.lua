@@ -15,8 +15,8 @@ processes.status_after = { start = "running", kill = "dead", power_off = "dead",
 ---@param host integer
 function processes.control(what, host)
   local found = core.status(host)
-  local err = core.process(what, host)
-  if err and (found == registry.expected_status[host] or err:find("it is starting", 1, true)) then fail("%s", err) end
+  local err, is_booting = core.process(what, host)
+  if err and (found == registry.expected_status[host] or is_booting) then fail("%s", err) end
   if core.is_acting() then return end
   registry.expected_status[host] = processes.status_after[what] or registry.expected_status[host]
 end

@@ -8,6 +8,7 @@
 #include "sim/config/ports.h"
 #include "sim/server/server.h"
 #include "sim/world/observe/logs.h"
+#include "sim/world/query/details.h"
 
 #include <string.h>
 
@@ -252,8 +253,8 @@ static int submit_or_say(lua_State *L, const Command *command)
     return 1;
 }
 
-/* core.process(what, host) -> nil, or why not: start, kill, power_off, wipe, freeze, thaw,
- * terminate, delete_data */
+/* core.process(what, host) -> nil, or why not and whether the host is booting: start, kill, power_off, wipe,
+ * freeze, thaw, terminate, delete_data */
 static int l_process(lua_State *L)
 {
     static const char *const words[] = {"start", "kill",      "power_off",   "wipe", "freeze",
@@ -263,8 +264,9 @@ static int l_process(lua_State *L)
     int what = luaL_checkoption(L, 1, NULL, words);
     Command command = {.kind = kinds[what], .host = host_check_host(L, 2)};
     command.u.power = what == 2;
-    int results = submit_or_say(L, &command);
-    return results > 0 ? results : host_return_costly(L, 0);
+    if (submit_or_say(L, &command) == 0) return host_return_costly(L, 0);
+    lua_pushboolean(L, sim_host_is_booting(host_of(L)->sim, command.host));
+    return 2;
 }
 
 /* core.skips_restart(host) -> whether this branch omits the restart, because it is or undoes an omitted fault */

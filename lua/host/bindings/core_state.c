@@ -223,15 +223,20 @@ static int l_converged(lua_State *L)
     return 1;
 }
 
-/* core.disagreement([hosts]) -> nil, or the first reason why the cluster has not converged */
+/* core.disagreement([hosts]) -> nil, or the first reason why the cluster has not converged. If a node is wrong
+ * about another, the other's host follows, and whether the matter is its config epoch. */
 static int l_disagreement(lua_State *L)
 {
-    Text *why = host_scratch(L);
+    Disagreement why = {.text = host_scratch(L)};
     uint64_t hosts[BITSET_WORDS_HOSTS];
     bool is_one = host_check_cluster(L, 1, hosts);
     charge_agreement(L);
-    if (sim_converged_among(host_of(L)->sim, is_one ? hosts : NULL, why)) return push_nil(L);
-    return push_word(L, text_chars(why));
+    if (sim_nodes_agree(host_of(L)->sim, is_one ? hosts : NULL, &why)) return push_nil(L);
+    push_word(L, text_chars(why.text));
+    if (!why.is_about_host) return 1;
+    lua_pushinteger(L, why.host);
+    lua_pushboolean(L, why.is_about_epoch);
+    return 3;
 }
 
 const luaL_Reg core_state_functions[] = {{"state", l_state},

@@ -73,21 +73,28 @@ HostId sim_owner(const Sim *sim, uint16_t slot)
 
 /* --- agreement --- */
 
-static bool differs(Text *why, const char *format, ...) __attribute__((format(printf, 2, 3)));
-static bool differs(Text *why, const char *format, ...)
+static bool differs(Disagreement *why, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+static bool differs(Disagreement *why, const char *format, ...)
 {
     char line[160];
     va_list args;
-    if (!why) return false;
+    if (!why || !why->text) return false;
     va_start(args, format);
     vsnprintf(line, sizeof(line), format, args);
     va_end(args);
-    text_append(why, "%s", line);
+    text_append(why->text, "%s", line);
     return false;
 }
 
+static bool differs_about(Disagreement *why, const Host *host, const char *what, const Host *other)
+{
+    if (why) why->is_about_host = true;
+    return differs(why, "%s is wrong about the %s of %s", host->name, what, other->name);
+}
+
 /* What one process thinks of another's process, against what that one thinks of itself. */
-static bool agrees_about(const Host *host, const Host *other, Text *why)
+static bool agrees_about(const Host *host, const Host *other, Disagreement *why)
 {
     const Node *node = host->node;
     if (!peer_known(node, other->identity))
@@ -97,15 +104,15 @@ static bool agrees_about(const Host *host, const Host *other, Text *why)
     if (peer->flags & (FLAG_PFAIL | FLAG_FAIL))
         return differs(why, "%s flags %s as PFAIL or FAIL", host->name, other->name);
     if ((peer->flags & FLAG_PRIMARY) != (self->flags & FLAG_PRIMARY)) {
-        return differs(why, "%s is wrong about the role of %s", host->name, other->name);
+        return differs_about(why, host, "role", other);
     }
-    if (peer->slots != self->slots)
-        return differs(why, "%s is wrong about the slots of %s", host->name, other->name);
+    if (peer->slots != self->slots) return differs_about(why, host, "slots", other);
     if ((self->flags & FLAG_PRIMARY) && peer->epoch != self->epoch) {
-        return differs(why, "%s is wrong about the config epoch of %s", host->name, other->name);
+        if (why) why->is_about_epoch = true;
+        return differs_about(why, host, "config epoch", other);
     }
     if ((self->flags & FLAG_REPLICA) && peer->primary != self->primary) {
-        return differs(why, "%s is wrong about the primary of %s", host->name, other->name);
+        return differs_about(why, host, "primary", other);
     }
     if (node != other->node && peer->link_state != PLINK_CONNECTED) {
         return differs(why, "%s has no connection to %s", host->name, other->name);
@@ -113,7 +120,7 @@ static bool agrees_about(const Host *host, const Host *other, Text *why)
     return true;
 }
 
-static bool same_owners(const Host *host, const Host *first, Text *why)
+static bool same_owners(const Host *host, const Host *first, Disagreement *why)
 {
     const NodeId *a = host->node->owner, *b = first->node->owner;
     if (a == b || memcmp(a, b, SLOT_COUNT * sizeof(*a)) == 0) return true;
@@ -126,17 +133,20 @@ static bool is_in_cluster(const Host *host)
     return host->status == PROCESS_RUNNING && host->config.cluster_enabled;
 }
 
-static bool agrees_with_all(const Sim *sim, const Host *host, const uint64_t *hosts, Text *why)
+static bool agrees_with_all(const Sim *sim, const Host *host, const uint64_t *hosts,
+                            Disagreement *why)
 {
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Host *other = &sim->hosts.items[i];
-        if (is_asked(hosts, i) && is_in_cluster(other) && !agrees_about(host, other, why))
+        if (is_asked(hosts, i) && is_in_cluster(other) && !agrees_about(host, other, why)) {
+            why->host = (HostId)i;
             return false;
+        }
     }
     return true;
 }
 
-bool sim_converged_among(const Sim *sim, const uint64_t *hosts, Text *why)
+bool sim_nodes_agree(const Sim *sim, const uint64_t *hosts, Disagreement *why)
 {
     const Host *first = NULL;
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
@@ -150,6 +160,11 @@ bool sim_converged_among(const Sim *sim, const uint64_t *hosts, Text *why)
         if (!same_owners(host, first, why) || !agrees_with_all(sim, host, hosts, why)) return false;
     }
     return first || differs(why, "%s process is running%s", "no", "");
+}
+
+bool sim_converged_among(const Sim *sim, const uint64_t *hosts, Text *why)
+{
+    return sim_nodes_agree(sim, hosts, &(Disagreement){.text = why});
 }
 
 bool sim_converged(const Sim *sim, Text *why)

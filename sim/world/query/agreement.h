@@ -13,6 +13,17 @@ typedef struct Agreement {
     uint32_t host, other; /* the two hosts that disagreed last; they are checked first */
 } Agreement;
 
+/* The first reason why the nodes do not agree. */
+typedef struct Disagreement {
+    Text *text; /* the caller's buffer, to which the reason is appended; may be NULL */
+    /* A node is wrong about the role, slots, config epoch or primary of `host`. */
+    bool is_about_host;
+    bool is_about_epoch;
+    HostId host;
+} Disagreement;
+
+/* Works like sim_converged_among, but gives the reason as data too. The flags of *why must be false. */
+bool sim_nodes_agree(const Sim *sim, const uint64_t *hosts, Disagreement *why);
 /* Returns whether the nodes agree on the cluster's state, as sim_converged_among does, but caches its work in *last. */
 bool sim_converged_again(const Sim *sim, const uint64_t *hosts, Agreement *last);
 /* Returns true if a network fault cuts some hosts off from others. Faults of a single kind of port do not count. */

@@ -24,6 +24,11 @@ static void read_process(const Sim *sim, const Host *host, HostDetails *details)
     details->minority_ms = host->node->minority_ms;
 }
 
+bool sim_host_is_booting(const Sim *sim, HostId host)
+{
+    return host < sim->hosts.count && sim->hosts.items[host].booting;
+}
+
 void sim_host_details(const Sim *sim, HostDetails *details)
 {
     for (uint32_t i = 0; i < sim->hosts.count; i++) {

@@ -41,6 +41,8 @@ bool sim_has_slot(const Sim *sim, SlotsId slots, uint16_t slot);
  * sets. Its SlotsIds must be looked up in sim_slot_sets. */
 void sim_truth_in_brief(const Sim *sim, TraceState *state);
 const BitPool *sim_slot_sets(const Sim *sim);
+/* Returns true if the process of this host is about to start. */
+bool sim_host_is_booting(const Sim *sim, HostId host);
 void sim_host_details(const Sim *sim, HostDetails *details); /* fills one element for each host */
 /* Appends the MIGRATING and IMPORTING states that a replica has copied from its primary (protocol.md §13.5), unsorted
  * and without their key counts. `marks` is allocated outside the simulator's Mem. */
