@@ -35,31 +35,69 @@ local function measure(cluster, method)
   if not measured[cluster] then
     measured[cluster], measured_count = measured_count, measured_count + 1
   end
-  local level, lag = core.measure(measured[cluster], hosts)
-  if level == 0 then fail("measures: trace level 0 does not record requests; run with --level 1") end
-  return measured[cluster], { lag = lag, bus_bytes = level >= 2 }
+  local trace = core.measure(measured[cluster], hosts)
+  if trace.level == 0 then fail("measures: trace level 0 does not record requests; run with --level 1") end
+  return measured[cluster], trace, hosts
 end
 
 local times = { "p50", "p99", "without_service", "outage" }
 
--- Converts the metrics of a cluster, node, client or slot to a table for the scenario. Reading a field that this `kind` lacks, or
--- that the trace level does not record, raises an error that says so.
-local function measures_of(row, recorded, kind)
+---@class MeasuredTraffic
+---@field replayed table<string, fun(whose: integer|"all"): any> for each measure that the trace omits, a function that computes it
+---@field listed string[] those of them that `pairs` and `print` include, because the trace of `slotscope run` has them
+
+---A sweep records less than a single run, but the measures must be equal. So a replay with a higher trace level computes `lag` and `bus_bytes`
+---if the trace omits them. It starts only when the scenario reads one of them.
+---@param number integer of the cluster
+---@param trace table the result of core.measure
+---@param hosts integer[]?
+---@param from integer
+---@param to integer
+---@return MeasuredTraffic
+local function traffic_of(number, trace, hosts, from, to)
+  local replayed, rows = {}, {}
+  ---@param level integer
+  ---@param whose integer|"all"
+  ---@return table
+  local function row_at(level, whose)
+    rows[level] = rows[level] or core.measured_in_replay(number, hosts, from, to, level, trace.time, trace.events, trace.commands)
+    return rows[level][whose]
+  end
+  if trace.level < 2 then
+    replayed.bus_bytes = function(whose) return row_at(2, whose).bus_bytes end
+  end
+  if trace.level < trace.default_level or not trace.has_lag then
+    replayed.lag = function(whose) return duration.from_ns(row_at(trace.default_level, whose).lag) end
+  end
+  return { replayed = replayed, listed = trace.default_level == 2 and tables.names_of(replayed) or { replayed.lag and "lag" } }
+end
+
+---Converts the metrics of a cluster, node, client or slot to a table for the scenario. Reading a field that this `kind` lacks raises an error.
+---@param row table
+---@param kind "cluster"|"node"|"client"|"slot"
+---@param traffic MeasuredTraffic? for a cluster or a node
+---@return table
+local function measures_of(row, kind, traffic)
+  local whose = kind == "node" and row.number or "all"
   for _, name in ipairs(times) do row[name] = duration.from_ns(row[name]) end
   row.number = nil
-  local has_traffic = kind == "cluster" or kind == "node"
-  row.lag = has_traffic and recorded.lag and duration.from_ns(row.lag) or nil
-  if not has_traffic or not recorded.bus_bytes then row.bus_bytes = nil end
+  row.lag = traffic and not traffic.replayed.lag and duration.from_ns(row.lag) or nil
+  if not traffic or traffic.replayed.bus_bytes then row.bus_bytes = nil end
   if kind == "slot" then row.refused, row.closed = nil, nil end
   if kind == "slot" or kind == "node" then row.outage = nil end
-  if not has_traffic then row.discarded = nil end
-  return setmetatable(row, { __index = function(_, key)
+  if not traffic then row.discarded = nil end
+  local meta = { __index = function(_, key)
     if type(key) ~= "string" then return nil end
-    if has_traffic and recorded[key] == false then
-      fail("the measures have no %s: trace level 1 does not record it; run with --level 2", key)
-    end
+    if traffic and traffic.replayed[key] then return traffic.replayed[key](whose) end
+    tables.complete(row)
     fail("the measures of a %s have no %s%s", kind, shown(key), errors.hint(key, tables.names_of(row)))
-  end })
+  end }
+  if traffic then
+    meta[tables.COMPLETE] = function()
+      for _, name in ipairs(traffic.listed) do row[name] = row[name] end
+    end
+  end
+  return setmetatable(row, meta)
 end
 
 ---@param self Cluster
@@ -68,31 +106,32 @@ end
 function cluster_methods.measures(self, options)
   registry.nodes_of(self, "measures")
   local from, to = measured_time(options)
-  local number, recorded = measure(self, "measures")
+  local number, trace, hosts = measure(self, "measures")
+  local traffic = traffic_of(number, trace, hosts, from, to)
   local all = core.measured(number, from, to)
   all.clients, all.nodes, all.slots = {}, {}, core.measured_each(number, from, to, "slot")
   for _, row in ipairs(core.measured_each(number, from, to, "client")) do
     row.client = registry.by_host[row.number]
     local is_own = registry.cluster_count == 1 or clients.cluster_of[row.client] == self
     if is_own and not registry.real_programs[row.number] then
-      all.clients[#all.clients + 1] = measures_of(row, recorded, "client")
+      all.clients[#all.clients + 1] = measures_of(row, "client")
     end
   end
   for _, row in ipairs(core.measured_programs(number, from, to)) do
     row.client = require("real_clients").real_clients(row.program)
-    all.clients[#all.clients + 1] = measures_of(row, recorded, "client")
+    all.clients[#all.clients + 1] = measures_of(row, "client")
   end
   local own = {}
   for _, each in ipairs(registry.nodes_of(self, "measures")) do own[each] = true end
   for _, row in ipairs(core.measured_each(number, from, to, "node")) do
     row.node = registry.by_host[row.number]
-    if own[row.node] then all.nodes[#all.nodes + 1] = measures_of(row, recorded, "node") end
+    if own[row.node] then all.nodes[#all.nodes + 1] = measures_of(row, "node", traffic) end
   end
   for _, row in ipairs(all.slots) do
     row.slot = row.number
-    measures_of(row, recorded, "slot")
+    measures_of(row, "slot")
   end
-  return measures_of(all, recorded, "cluster")
+  return measures_of(all, "cluster", traffic)
 end
 
 -- The key under which the metrics of real clients are kept, in place of a cluster. They are measured at all nodes. The program "" means all programs.
@@ -105,10 +144,10 @@ local function measure_program(program, from, to)
   end
   core.measure(number, nodes)
   for _, row in ipairs(core.measured_programs(number, from, to)) do
-    if row.program == program then return measures_of(row, {}, "client") end
+    if row.program == program then return measures_of(row, "client") end
   end
-  if program == "" then return measures_of(core.measured(number, from, to), {}, "client") end
-  return measures_of(core.measured(number, from, from), {}, "client") -- an empty interval: the program has sent nothing
+  if program == "" then return measures_of(core.measured(number, from, to), "client") end
+  return measures_of(core.measured(number, from, from), "client") -- an empty interval: the program has sent nothing
 end
 
 ---@param self Client
@@ -119,6 +158,6 @@ function client_methods.measures(self, options)
   if program then return measure_program(program, measured_time(options)) end
   clients.workload_of(self, "measures")
   local from, to = measured_time(options)
-  local number, recorded = measure(clients.cluster_of[self], "measures")
-  return measures_of(core.measured(number, from, to, "client", registry.client_hosts[self]), recorded, "client")
+  local number = measure(clients.cluster_of[self], "measures")
+  return measures_of(core.measured(number, from, to, "client", registry.client_hosts[self]), "client")
 end

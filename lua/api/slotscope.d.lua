@@ -1810,7 +1810,7 @@ function report(name, value) end
 ---@field refused? integer # Connections that a server refused or closed
 ---@field closed? integer # Connections that a server refused or closed
 ---@field lag? Duration # The longest time for which a replica lacked a write of its primary
----@field bus_bytes? integer # The bytes sent on the cluster bus, if the trace has level 2
+---@field bus_bytes? integer # The bytes sent on the cluster bus. If the trace omits this or `lag`, as in a sweep, reading the field replays the run, which takes time.
 ---@field client? Client # What an entry of a list describes. `program` is the name of a real client.
 ---@field program? string # What an entry of a list describes. `program` is the name of a real client.
 ---@field node? Node # What an entry of a list describes. `program` is the name of a real client.

@@ -19,6 +19,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/rng.h"
 #include "sim/trace/fault.h"
+#include "sim/world/live_replay.h"
 #include "sim/world/query/agreement.h"
 #include "sim/world/query/service.h"
 
@@ -146,6 +147,13 @@ typedef struct Round {
     bool awaits_events; /* the simulator was suspended between events so that the window can draw */
 } Round;
 
+typedef ARRAY_OF(Metrics *) ClusterMetrics; /* one for each cluster that was measured */
+
+typedef struct MeasuredReplay {
+    LiveReplay replay; /* its `sim` is NULL until the scenario needs it */
+    ClusterMetrics measures;
+} MeasuredReplay;
+
 struct Script {
     lua_State *L;
     Sim *sim;
@@ -198,8 +206,10 @@ struct Script {
     int table_text; /* a Lua registry reference to the function that formats a table in errors */
     bool reveals; /* the scenario calls reveal() itself, so answers are not shown before the end */
     ProgramExchange exchange;
-    bool asks;                /* the script is served, and its source calls `ask` */
-    uint32_t beat_estimate;   /* the beats counted in the source; 0: the script is not a lesson */
+    bool asks;              /* the script is served, and its source calls `ask` */
+    uint32_t beat_estimate; /* the beats counted in the source; 0: the script is not a lesson */
+    /* The trace level is 1 unless an option sets it. What a scenario observes follows this, and not the actual level. */
+    bool defaults_to_level_1;
     bool is_lab, has_learner; /* the scenario is a lab; its goals wait for a learner */
     uint64_t settings_hash; /* a hash of the server settings that were last written to the trace */
     int at_end; /* a registry reference to the function to call when all tasks have ended, or 0 */
@@ -217,8 +227,9 @@ struct Script {
     LedgerQuery ledger_query;
     Error error;
     Text source; /* the scenario's text as it was compiled, after decoding and autocorrection */
-    ARRAY_OF(Metrics *) measures; /* one for each cluster that was measured */
-    MetricsRows measured;         /* the rows that were last computed from `measures` */
+    ClusterMetrics measures;
+    MeasuredReplay replays[2]; /* with trace levels 1 and 2, for measures that the trace omits */
+    MetricsRows measured;      /* the rows that were last computed from `measures` */
     Ledger *ledger; /* the latest check for lost writes; kept here so a Lua error cannot leak it */
     Diagnosis diagnosis; /* the last diagnosis; kept here so that a Lua error cannot leak it */
     Text scratch; /* a buffer for strings that are passed to Lua; a Lua error cannot leak it */
@@ -327,7 +338,9 @@ void host_end_script(Script *script);
 const char *host_after_place(const Script *script, const char *text, int *line);
 
 /* Returns true if the script's on(event, fn) handlers get this record. They get no routine messages, such as pings. */
-bool event_concerns(const TraceRecord *record);
+bool event_concerns(const Script *script, const TraceRecord *record);
+/* Releases the metrics that the scenario has asked for, and their replays. */
+void host_end_measures(Script *script);
 
 /* Restricts the globals of the scenario, and pushes a separate table of globals for lua/api. */
 void sandbox_open(lua_State *L);

@@ -461,10 +461,7 @@ static void end_run(Script *script)
     array_deinit(NULL, &script->faults);
     array_deinit(NULL, &script->warnings);
     mem_free(NULL, script->served, SERVICES * sizeof(*script->served));
-    for (uint32_t i = 0; i < script->measures.count; i++)
-        metrics_destroy(script->measures.items[i]);
-    array_deinit(NULL, &script->measures);
-    array_deinit(NULL, &script->measured);
+    host_end_measures(script);
     array_deinit(NULL, &script->tasks);
     array_deinit(NULL, &script->visits);
     array_deinit(NULL, &script->dates);

@@ -329,7 +329,7 @@ static bool start_handlers(Script *script, const TraceRecord *record, const Repo
     for (uint32_t i = 0; i < script->handlers.count; i++) {
         const Handler *handler = &script->handlers.items[i];
         if (handler->type != record->type || record->seq <= handler->after) continue;
-        if (!event_concerns(record)) continue;
+        if (!event_concerns(script, record)) continue;
         lua_rawgeti(script->L, LUA_REGISTRYINDEX, handler->function);
         lua_pushinteger(script->L, (lua_Integer)record->seq);
         if (report) {

@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 #include "sim/world/external/gate.h"
 #include "sim/world/fast/refusals.h"
+#include "sim/world/live_replay.h"
 
 #include <string.h>
 
@@ -110,6 +111,46 @@ bool sim_replay_commands(Sim *sim, const Trace *recorded, uint32_t *next, SimTim
         if (!replay_command(sim, &replaying, *next, until, &over, err)) return false;
         if (over) break;
     }
+    return true;
+}
+
+RunPosition live_replay_position_of(Sim *run)
+{
+    refusals_expand_all(run); /* makes the count of events exact */
+    return (RunPosition){run->now, sim_event_count(run), trace_command_count(run->trace)};
+}
+
+LiveReplay live_replay_begin(const Sim *run, uint8_t level)
+{
+    SimConfig config = run->config, first = sim_config_of(run->trace);
+    config.seed = first.seed; /* commands may have changed the seed and the rules since the start */
+    config.rules = first.rules;
+    memcpy(config.profile, first.profile, sizeof(config.profile));
+    config.trace_level = level;
+    config.skips_keyframes = true;
+    Sim *sim = sim_create(&config, NULL);
+    SIM_ASSERT(sim != NULL);
+    assert_set_context(&run->assert_context);
+    return (LiveReplay){.sim = sim};
+}
+
+bool live_replay_has_passed(const LiveReplay *replay, RunPosition position)
+{
+    return replay->position.time > position.time || replay->position.events > position.events ||
+           replay->position.commands > position.commands;
+}
+
+bool live_replay_advance(LiveReplay *replay, const Sim *run, RunPosition position, Error *err)
+{
+    Replaying replaying = {.recorded = run->trace};
+    bool over = false;
+    SIM_ASSERT(!live_replay_has_passed(replay, position));
+    for (uint32_t *next = &replay->position.commands; *next < position.commands; ++*next) {
+        if (!replay_command(replay->sim, &replaying, *next, SIM_TIME_MAX, &over, err)) return false;
+    }
+    world_run_to_event(replay->sim, position.events, position.time);
+    trace_set_end(replay->sim->trace, position.time);
+    replay->position = position;
     return true;
 }
 

@@ -58,6 +58,7 @@ local function text_of(value, room, open, depth)
   if type(value) ~= "table" then return tostring(value) end
   local meta = core.meta(value)
   if meta and rawget(meta, "__tostring") then return errors.shortened(tostring(value), STRING_MAX) end
+  tables.complete(value)
   if next(value) == nil then return "{}" end
   if open[value] or depth > DEPTH_MAX then return "{...}" end
   local parts, keys, count = {}, keys_of(value, math.max(room // 2, 0))

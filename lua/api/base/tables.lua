@@ -61,9 +61,21 @@ function tables.key_before(a, b)
   return value_a < value_b
 end
 
+-- A metatable has a function under this key if some fields of its table are computed only on demand. The function stores them in the table.
+tables.COMPLETE = {}
+
+---Makes sure that a table has all its fields, before they are listed.
+---@param t table
+function tables.complete(t)
+  local meta = core.meta(t)
+  local complete = meta and rawget(meta, tables.COMPLETE)
+  if complete then complete() end
+end
+
 ---@param t table
 ---@return any[]
 function tables.sorted_keys(t)
+  tables.complete(t)
   local keys, count, in_order = {}, 0, true
   for key in next, t do
     count = count + 1

@@ -16,8 +16,10 @@ static bool is_offered(TraceType type)
     return trace_type_level(type) < 2 || type == TRACE_MSG_SENT || type == TRACE_MSG_RECEIVED;
 }
 
-bool event_concerns(const TraceRecord *record)
+bool event_concerns(const Script *script, const TraceRecord *record)
 {
+    /* A trace of level 2 lacks this record, so it must not appear only because a command has lowered the level. */
+    if (record->type == TRACE_REPLICA_BEHIND) return script->defaults_to_level_1;
     if (record->type == TRACE_MSG_SENT) return record->u.MSG_SENT.rare;
     if (record->type != TRACE_MSG_RECEIVED) return true;
     MsgKind kind = record->u.MSG_RECEIVED.kind;

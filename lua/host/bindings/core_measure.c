@@ -5,28 +5,67 @@
 
 #include <string.h>
 
-static Metrics *measure_of(lua_State *L, uint32_t cluster)
+static Metrics *metrics_at(ClusterMetrics *all, uint32_t cluster)
 {
-    Script *script = host_of(L);
-    while (script->measures.count <= cluster) array_push(NULL, &script->measures, metrics_create());
-    return script->measures.items[cluster];
+    while (all->count <= cluster) array_push(NULL, all, metrics_create());
+    return all->items[cluster];
 }
 
-/* core.measure(cluster number [, hosts]) -> the level of the trace, and whether it tells lag. Brings its
- * measures up to now; of what is new only the records of these nodes and clients count. */
-static int l_measure(lua_State *L)
+static Metrics *measure_of(lua_State *L, uint32_t cluster)
+{
+    return metrics_at(&host_of(L)->measures, cluster);
+}
+
+static void release_metrics(ClusterMetrics *all)
+{
+    for (uint32_t i = 0; i < all->count; i++) metrics_destroy(all->items[i]);
+    array_deinit(NULL, all);
+}
+
+static void release_replay(MeasuredReplay *measured)
+{
+    release_metrics(&measured->measures);
+    sim_destroy(measured->replay.sim);
+    *measured = (MeasuredReplay){0};
+}
+
+void host_end_measures(Script *script)
+{
+    release_metrics(&script->measures);
+    for (size_t i = 0; i < ARRAY_LENGTH(script->replays); i++) release_replay(&script->replays[i]);
+    array_deinit(NULL, &script->measured);
+}
+
+/* Brings the metrics of a cluster up to the end of the trace of `sim`. Arguments 1 and 2 are the cluster's number and
+ * its hosts, or nil; of the new records, only those of these nodes and clients count. */
+static Metrics *update_metrics(lua_State *L, ClusterMetrics *all, Sim *sim)
 {
     uint64_t hosts[BITSET_WORDS_HOSTS];
-    const Trace *trace = sim_trace(host_of(L)->sim);
-    Metrics *measure = measure_of(L, (uint32_t)luaL_checkinteger(L, 1));
+    Metrics *measure = metrics_at(all, (uint32_t)luaL_checkinteger(L, 1));
     bool is_one = host_check_cluster(L, 2, hosts);
     metrics_limit(measure, is_one ? hosts : NULL);
-    sim_audit_flush(host_of(L)->sim);
-    metrics_read(measure, trace);
-    host_charge_query(L, 100 + sim_now(host_of(L)->sim) / SIM_SEC * 10, STEPS_MAX / 4 / HOSTS_MAX);
-    lua_pushinteger(L, trace_header(trace)->level);
-    lua_pushboolean(L, sim_tells_lag(host_of(L)->sim));
-    return 2;
+    sim_audit_flush(sim);
+    metrics_read(measure, sim_trace(sim));
+    return measure;
+}
+
+/* core.measure(cluster number [, hosts]) -> {level, default_level, has_lag, time, events, commands}: what the trace
+ * records, and the position of the run. Brings the cluster's measures up to now. */
+static int l_measure(lua_State *L)
+{
+    Script *script = host_of(L);
+    update_metrics(L, &script->measures, script->sim);
+    host_charge_query(L, 100 + sim_now(script->sim) / SIM_SEC * 10, STEPS_MAX / 4 / HOSTS_MAX);
+    RunPosition position = live_replay_position_of(script->sim);
+    lua_createtable(L, 0, 6);
+    host_set_integer(L, "level", trace_header(sim_trace(script->sim))->level);
+    host_set_integer(L, "default_level", script->defaults_to_level_1 ? 1 : 2);
+    lua_pushboolean(L, sim_tells_lag(script->sim));
+    lua_setfield(L, -2, "has_lag");
+    host_set_integer(L, "time", position.time);
+    host_set_integer(L, "events", position.events);
+    host_set_integer(L, "commands", position.commands);
+    return 1;
 }
 
 static void push_row(lua_State *L, const MetricsRow *row)
@@ -94,7 +133,42 @@ static int l_measured_programs(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_measure_functions[] = {{"measured_programs", l_measured_programs},
+/* core.measured_in_replay(cluster number, hosts, from, to, level, time, events, commands) -> the rows of the nodes by
+ * host, and that of the cluster in `all`, as they would have been at that position of the run with that trace level */
+static int l_measured_in_replay(lua_State *L)
+{
+    Script *script = host_of(L);
+    Error err = {{0}};
+    SimTime from = host_check_span(L, 3), to = host_check_span(L, 4);
+    lua_Integer level = luaL_checkinteger(L, 5);
+    luaL_argcheck(L, level == 1 || level == 2, 5, "no such level");
+    RunPosition position = {host_check_span(L, 6), (uint64_t)luaL_checkinteger(L, 7),
+                            (uint32_t)luaL_checkinteger(L, 8)};
+    MeasuredReplay *measured = &script->replays[level - 1];
+    if (live_replay_has_passed(&measured->replay, position)) release_replay(measured);
+    if (!measured->replay.sim) {
+        measured->replay = live_replay_begin(script->sim, (uint8_t)level);
+        sim_tell_lag(measured->replay.sim);
+    }
+    if (!live_replay_advance(&measured->replay, script->sim, position, &err)) {
+        release_replay(measured);
+        return host_error(L, "measures: the run cannot be replayed: %s", err.text);
+    }
+    const Metrics *measure = update_metrics(L, &measured->measures, measured->replay.sim);
+    metrics_table(measure, METRIC_NODE, from, to, &script->measured);
+    lua_newtable(L);
+    for (uint32_t i = 0; i < script->measured.count; i++) {
+        push_row(L, &script->measured.items[i]);
+        lua_rawseti(L, -2, script->measured.items[i].number);
+    }
+    MetricsRow all = metrics_row(measure, METRIC_ALL, 0, from, to);
+    push_row(L, &all);
+    lua_setfield(L, -2, "all");
+    return 1;
+}
+
+const luaL_Reg core_measure_functions[] = {{"measured_in_replay", l_measured_in_replay},
+                                           {"measured_programs", l_measured_programs},
                                            {"measure", l_measure},
                                            {"measured", l_measured},
                                            {"measured_each", l_measured_each},

@@ -70,8 +70,10 @@ static int l_directives(lua_State *L)
  * otherwise. */
 static void choose_level(Script *script, lua_Integer expected)
 {
-    if (script->has_hosts || script->options.has_level) return;
-    sim_set_level(script->sim, expected > 24 || script->is_lab ? 1 : 2);
+    if (script->has_hosts) return;
+    script->defaults_to_level_1 = expected > 24 || script->is_lab;
+    if (script->options.has_level) return;
+    sim_set_level(script->sim, script->defaults_to_level_1 ? 1 : 2);
     sim_tell_lag(script->sim);
 }
 

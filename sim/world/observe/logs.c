@@ -5,7 +5,7 @@
 #include "sim/config/conffile.h"
 #include "sim/server/admin/version.h"
 #include "sim/world/process_internal.h"
-#include "sim/world/fast/refusals.h"
+#include "sim/world/live_replay.h"
 
 #include <string.h>
 
@@ -131,15 +131,6 @@ static void copy_log(Sim *sim, HostId number, const ServerLog *from)
         array_push(sim->mem, &log->entries, from->entries.items[i]);
 }
 
-/* Replays the trace of `sim` in `again`, up to the event that `sim` has reached. */
-static bool replay_until_now(Sim *again, const Sim *sim, Error *err)
-{
-    uint32_t next = 0;
-    if (!sim_replay_commands(again, sim->trace, &next, sim->now, err)) return false;
-    world_run_to_event(again, sim->event_count, sim->now);
-    return true;
-}
-
 bool sim_keep_logs(Sim *sim, Error *err)
 {
     if (sim->logs) return true;
@@ -147,15 +138,10 @@ bool sim_keep_logs(Sim *sim, Error *err)
         begin_logs(sim);
         return true;
     }
-    SimConfig config = sim->config, first = sim_config_of(sim->trace);
-    config.seed = first.seed; /* replay with the initial seed and rules */
-    config.rules = first.rules;
-    memcpy(config.profile, first.profile, sizeof(config.profile));
-    Sim *again = sim_create(&config, err);
-    if (!again) return false;
+    LiveReplay replay = live_replay_begin(sim, sim->config.trace_level);
+    Sim *again = replay.sim;
     begin_logs(again);
-    refusals_expand_all(sim);
-    bool is_done = replay_until_now(again, sim, err);
+    bool is_done = live_replay_advance(&replay, sim, live_replay_position_of(sim), err);
     if (is_done) begin_logs(sim);
     for (uint32_t i = 0; is_done && i < again->hosts.count; i++)
         if (again->hosts.items[i].log) copy_log(sim, (HostId)i, again->hosts.items[i].log);

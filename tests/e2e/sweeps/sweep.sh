@@ -80,6 +80,46 @@ holds "the endless run is not told" grep -q '"seed":"3","end":"endless"' trouble
 holds "the slow run is not told" grep -q '"seed":"5","end":"endless","why":"no end within 2 s"' trouble/results.jsonl
 holds "the others suffer" test "$(grep -c '"end":"held"' trouble/results.jsonl)" = 5
 
+# A scenario reads the same measures under every command, although the commands choose different trace levels. The first run prints
+# what it sees, and the others must see the same. With 13 shards, the cluster is so large that `run` also chooses level 1.
+cat >measures.lua <<'END'
+local c = cluster { primaries = setting("shards", 3), replicas = 1, node_timeout = "2s", formed = true }
+local seen, lag_events = {}, 0
+c:client { rate = 100 }
+on("replica_behind", function() lag_events = lag_events + 1 end)
+wait "1s"
+local early = c:measures()
+cut({ c.n1 }, c:replicas_of(c.n1))
+c.n2:kill()
+wait "1300ms"
+local late = c:measures { last = "1s" }
+for _, m in ipairs { late, late.nodes[1], early } do
+  seen[#seen + 1] = #tostring(m)
+  for name in pairs(m) do seen[#seen + 1] = #name end
+  for _, name in ipairs { "bus_" .. "bytes", "lag" } do seen[#seen + 1] = name == "lag" and m[name].ns or m[name] end
+end
+assert(c:measures()["bus_bytes"] == bus_bytes())
+if #c.nodes == 6 then seen[#seen + 1] = lag_events end
+seen = "is" .. table.concat(seen, "_")
+local wanted = setting("seen", "unknown")
+if wanted == "unknown" then print(seen) else assert(seen == wanted, seen) end
+heal()
+wait "5s"
+c.n2:restart()
+wait "5s"
+if setting("fails", 0) == 1 then expect(false, "the end is reached") end
+END
+for shards in 13 3; do
+    wants 0 run measures.lua --set shards=$shards
+    set -- --set shards=$shards --set "seen=$(grep -o 'is[0-9][0-9_]*' out)"
+    wants 0 run measures.lua --level 1 "$@"
+    wants 0 sweep measures.lua --seeds 1..1 "$@"
+done
+wants 0 shrink measures.lua --set fails=1 "$@"
+holds "shrink does not reach the end of the scenario" grep -q 'the end is reached' out
+wants 0 drill measures.lua --seeds 1..1 --faults nodes "$@"
+wants 0 odds measures.lua --when "failed > 0" --runs 10 --set fails=1 "$@"
+
 # A process that dies is replaced, and its run is named.
 cat >spin.lua <<'END'
 wait "1s"

@@ -20,13 +20,6 @@ typedef struct Sweeping {
 
 /* --- one run, in a worker process --- */
 
-/* Messages are recorded only for scenarios that ask for what only they tell. */
-static bool wants_traffic(const Runs *runs)
-{
-    const char *text = (const char *)runs->source.bytes;
-    return strstr(text, "measures") && strstr(text, ".bus_bytes");
-}
-
 static void add_unread(const Script *script, Text *line)
 {
     for (uint32_t i = 0; script_setting(script, i); i++) {
@@ -45,8 +38,6 @@ static Script *open_run(Sweeping *sweep, const SweepGroup *group, uint64_t seed,
     script_destroy(sweep->script);
     sweep->group = group;
     ScriptOptions options = {.seed = seed,
-                             .has_level = wants_traffic(runs),
-                             .level = 2,
                              .is_strict = true,
                              .settings = sweep->settings,
                              .setting_count = plan_settings(&runs->plan, group, sweep->settings)};
