@@ -31,7 +31,7 @@ FORBIDDEN = {
     "*3\r\n$7\r\ncLuStEr\r\n$7\r\nKeySlot\r\n$1\r\na": "CLUSTER KEYSLOT",
     '"\\x66lushall"': "FLUSHALL",
     "MULTI\r\nconfig set cluster-require-full-coverage no\r\nEXEC": "CONFIG SET",
-    """EVAL "return redis.pcall('cluster', 'keyslot', 'a')" 0""": "CLUSTER KEYSLOT",
+    """EVAL "return redis.pcall('cluster', 'keyslot', 'a')" 0""": "EVAL",
     "CLIENT PAUSE 60000": "CLIENT PAUSE",
 }
 OWN = """
@@ -55,6 +55,18 @@ def refuses_command(request: str, name: str) -> None:
     grading = grade(python("wrong.py", "Sends", request), "--set", "stage=1")
     assert (grading.status, grading.messages) == (1, [f"You sent {name}, which the assignment does not allow."]), grading
     assert "-NOPERM the scenario does not allow" in grading.err, grading
+
+
+def restricts_scripts() -> None:
+    """A teacher's own scenario may allow EVAL, whose calls are then restricted and counted too."""
+    scenario = """cluster { primaries = 3, formed = true } allow_commands { "EVAL", "GET", "QUIT", "CLUSTER SLOTS" }
+step "Script" ask "GET a"
+local errors = {}
+for _, each in ipairs(command_counts()) do errors[each.command] = errors[each.command] or each.error end
+expect(errors["CLUSTER KEYSLOT"] == "NOPERM" and errors.GET == "MOVED" and not errors.EVAL)"""
+    request = """EVAL "redis.pcall('cluster', 'keyslot', 'a') redis.pcall('get', 'a')" 0"""
+    grading = grade(python("wrong.py", "Sends", request), scenario=scenario)
+    assert (grading.status, grading.results) == (0, ["pass"]), grading
 
 
 def cannot_start(program: str) -> None:
@@ -124,6 +136,7 @@ def main() -> None:
         checks[repr(request)] = partial(refuses_command, request, name)
     for program in ("no-such-program", "/dev/null"):
         checks[program] = partial(cannot_start, program)
+    checks["restricts_scripts"] = restricts_scripts
     for check in (accepts_windows_text, grades_own_scenario, reports_error_of_scenario, keeps_own_function, ends_at_interrupt):
         checks[check.__name__] = check
     for line, sentence in [

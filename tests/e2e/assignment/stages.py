@@ -27,7 +27,7 @@ WRONG = [
     (1, "PrintsNone", "Print nil for a null reply"),
     (1, "OmitsNilInMget", "The right answer is nil v"),
     (1, "AsksAllNodes", "a node that does not own the slot"),
-    (1, "ProbesInScript", "a node that does not own the slot"),
+    (1, "ProbesInAdvance", "The nodes have refused"),
     (1, "ProbesWithCrossslot", "keys of different slots"),
     (1, "ReadsReplicas", "No primary executed the GET"),
     (2, "IgnoresMoved", "After MOVED, send the request to the node"),
@@ -40,6 +40,15 @@ WRONG = [
     (3, "FailsOnTryagain", "After TRYAGAIN, pause"),
     (3, "SplitsMget", "split the MGET"),
     (3, "SplitsMgetLater", "split the MGET"),
+    (3, "RemembersAsk", "without having got ASK"),
+    (3, "AlwaysAsking", "without having got ASK"),
+    (3, "WriteFailsOnAsk", "follow ASK for every command"),
+    (4, "OnlyLastSeed", "does not answer either"),
+    (4, "NeverLoadsMap", "You have not loaded the slot map"),
+    (4, "WriteFailsOnClusterdown", "After CLUSTERDOWN, pause and retry"),
+    (4, "GivesUpEarly", "for up to 10 s"),
+    (4, "LongTimeout", "You needed more than 10 s"),
+    (4, "NoPauseOnTryagain", "Pause at least 20 ms"),
     (4, "OnlyFirstSeed", "load the slot map from any other node"),
     (4, "FailsOnClusterdown", "After CLUSTERDOWN, pause and retry"),
     (4, "NoPause", "Pause at least 20 ms"),
@@ -50,11 +59,13 @@ WRONG = [
     (5, "FailsOnRedirectedIncr", "A redirected INCR was not executed"),
     (5, "IncrAsGetAndSet", "You wrote the counter with SET"),
     (5, "GuessesIncr", "You guessed the result"),
+    (5, "ReadsAfterIncr", "the answer is UNKNOWN or"),
+    (5, "WritesFraction", "The counter is 99.5 instead of 43"),
     (5, "AlwaysUnknown", "the right answer is 41"),
     (5, "WritesBeforeIncr", "You sent INCR again"),
 ]
 # These clients make their mistake in every stage.
-FAIL_EVERY_STAGE = ("AsksAllNodes", "ProbesInScript", "ReadsReplicas")
+FAIL_EVERY_STAGE = ("AsksAllNodes", "ReadsReplicas")
 # The task page states these results.
 LIBRARIES = {
     "redis-py": (python("with_redis_py.py"), find_spec("redis"), {4: "gave up", 5: "sent INCR again"}),
@@ -90,9 +101,8 @@ def main() -> None:
         checks[f"reference.py, seed {seed}"] = partial(passes_all, python("reference.py"), seed)
         if has_node:
             checks[f"reference.js, seed {seed}"] = partial(passes_all, ["node", str(CLIENTS / "reference.js")], seed)
-    for seed, name in enumerate(("Lazy", "Reloads", "Slow", "Transactions", "Idempotent"), 2):
+    for seed, name in enumerate(("Lazy", "Reloads", "Backwards", "ReadsNodes", "Slow", "Transactions", "Idempotent"), 2):
         checks[name] = partial(passes_all, python("other.py", name), seed)
-    checks["BlocksNode"] = partial(stage_alone, python("wrong.py", "BlocksNode"), 1, "A script blocks its node")
     for stage in range(1, 6):
         checks[f"reference.py, stage {stage}"] = partial(stage_alone, python("reference.py"), stage, None)
         for own, name, _ in WRONG if IS_THOROUGH else []:

@@ -33,6 +33,35 @@ class Reloads(Reference):
         return super().execute(words)
 
 
+class Backwards(Reference):
+    """It loads its map from the last address that answers."""
+
+    def map_sources(self) -> list[Address]:
+        return self.seeds[::-1]
+
+
+class ReadsNodes(Reference):
+    """It reads its map from CLUSTER NODES, and pipelines ASKING with the request."""
+
+    is_asking = False
+
+    def start(self) -> None:
+        for fields in map(str.split, self.connect(self.seeds[0]).call("CLUSTER", "NODES").splitlines()):
+            for first, last in (map(int, each.split("-")) for each in fields[8:]):
+                self.owners.update(dict.fromkeys(range(first, last + 1), STARTER["parse_address"](fields[1].split("@")[0])))
+
+    def send_asking(self, connection: Any) -> None:
+        self.is_asking = True
+
+    def send(self, connection: Any, words: list[str]) -> Any:
+        if not self.is_asking:
+            return super().send(connection, words)
+        self.is_asking = False
+        connection.socket.sendall(f"ASKING\r\n{' '.join(words)}\r\n".encode())
+        connection.read_reply()
+        return connection.read_reply()
+
+
 class Slow(Reference):
     pause = 0.9
 
@@ -71,9 +100,8 @@ class Transactions(Reference):
 
 
 class Idempotent(Reference):
-    """A script stores the result of each INCR under a token, so that the client can repeat it."""
+    """A transaction stores the result of each INCR under a token, so that the client can repeat it."""
 
-    script = "return redis.call('GET', KEYS[2]) or redis.call('SET', KEYS[2], redis.call('INCR', KEYS[1])) and redis.call('GET', KEYS[2])"
     token = 0
 
     def may_repeat(self, words: list[str]) -> bool:
@@ -86,7 +114,13 @@ class Idempotent(Reference):
     def send(self, connection: Any, words: list[str]) -> Any:
         if words[0] != "INCR":
             return super().send(connection, words)
-        return connection.call("EVAL", self.script, "2", words[1], f"{{{words[1]}}}:{self.token}")
+        token = f"{{{words[1]}}}:{self.token}"
+        while (result := connection.call("GET", token)) is None:
+            connection.call("WATCH", words[1])
+            count = int(connection.call("GET", words[1]) or 0)
+            for command in (["MULTI"], words, ["SET", token, str(count + 1)], ["EXEC"]):
+                connection.call(*command)
+        return result
 
 
 class Windows(Reference):

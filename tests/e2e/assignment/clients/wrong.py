@@ -72,9 +72,12 @@ class AsksAllNodes(Reference):
         return super().execute(words)
 
 
-class ProbesInScript(AsksAllNodes):
-    def probe(self, connection: Any, key: str) -> None:
-        connection.call("EVAL", "redis.pcall('GET', ARGV[1])", "0", key)
+class ProbesInAdvance(Reference):
+    def start(self) -> None:
+        super().start()
+        for number in range(100):
+            with suppress(STARTER["ReplyError"]):
+                self.connect(self.seeds[0]).call("GET", f"user:{number}")
 
 
 class ProbesWithCrossslot(Reference):
@@ -103,15 +106,6 @@ class Sends(Reference):
         connection.socket.sendall(sys.argv[2].encode() + b"\r\nQUIT\r\n")
         print(connection.replies.read().decode(), file=sys.stderr)
         super().start()
-
-
-class BlocksNode(Reference):
-    def execute(self, words: list[str]) -> str:
-        reply = super().execute(words)
-        if words[0] == "GET":
-            STARTER["Connection"](self.seeds[0]).socket.sendall(b"EVAL 'while true do end' 0\r\n")
-            time.sleep(0.1)
-        return reply
 
 
 # Stage 2
@@ -191,7 +185,65 @@ class SplitsMgetLater(SplitsMget):
         return super().execute(words)
 
 
+class RemembersAsk(Reference):
+    target: Address | None = None
+
+    def on_ask(self, slot: int, address: Address) -> None:
+        self.target, self.moved_key = address, self.key
+
+    def execute(self, words: list[str]) -> str:
+        self.key = words[1]
+        if self.target and words == ["GET", self.moved_key]:
+            self.send_asking(self.connect(self.target))
+            return str(self.connect(self.target).call(*words))
+        return super().execute(words)
+
+
+class AlwaysAsking(Reference):
+    def send_asking(self, connection: Any) -> None:
+        pass
+
+    def send(self, connection: Any, words: list[str]) -> Any:
+        super().send_asking(connection)
+        return super().send(connection, words)
+
+
+class WriteFailsOnAsk(Reference):
+    def follows(self, kind: str, words: list[str]) -> bool:
+        return (kind, words[0]) != ("ASK", "SET") and super().follows(kind, words)
+
+
 # Stage 4
+
+
+class OnlyLastSeed(Reference):
+    def map_sources(self) -> list[Address]:
+        return self.seeds[-1:]
+
+
+class NeverLoadsMap(Reference):
+    def load_map(self) -> None:
+        self.seeds.append(self.seeds.pop(0))
+        self.owners.clear()
+
+
+class WriteFailsOnClusterdown(Reference):
+    def follows(self, kind: str, words: list[str]) -> bool:
+        return (kind, words[0]) != ("CLUSTERDOWN", "SET") and super().follows(kind, words)
+
+
+class GivesUpEarly(Reference):
+    patience = 5
+
+
+class LongTimeout(Reference):
+    timeout, patience = 6, 30
+
+
+class NoPauseOnTryagain(Reference):
+    def follows(self, kind: str, words: list[str]) -> bool:
+        self.pause = 0 if kind == "TRYAGAIN" else Reference.pause
+        return super().follows(kind, words)
 
 
 class OnlyFirstSeed(Reference):
@@ -215,6 +267,20 @@ class NoTimeout(Reference):
 
 
 # Stage 5
+
+
+class ReadsAfterIncr(Reference):
+    def execute(self, words: list[str]) -> str:
+        answer = super().execute(words)
+        return super().execute(["GET", words[1]]) if answer == "UNKNOWN" else answer
+
+
+class WritesFraction(Reference):
+    def execute(self, words: list[str]) -> str:
+        answer = super().execute(words)
+        if (words[0], answer) == ("GET", "42"):
+            super().execute(["SET", words[1], "99.5"])
+        return answer
 
 
 class RepeatsIncr(Reference):
