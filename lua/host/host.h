@@ -208,7 +208,7 @@ struct Script {
     ProgramExchange exchange;
     bool asks;              /* the script is served, and its source calls `ask` */
     uint32_t beat_estimate; /* the beats counted in the source; 0: the script is not a lesson */
-    /* The trace level is 1 unless an option sets it. What a scenario observes follows this, and not the actual level. */
+    /* The trace level is 1 unless an option sets it. What a scenario observes depends only on this. */
     bool defaults_to_level_1;
     bool is_lab, has_learner; /* the scenario is a lab; its goals wait for a learner */
     uint64_t settings_hash; /* a hash of the server settings that were last written to the trace */

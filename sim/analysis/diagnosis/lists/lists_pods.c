@@ -127,7 +127,7 @@ static bool runs_node(const Lists *lists, const TwinPod *pod)
     return false;
 }
 
-/* If the input does not show which pods run the nodes, any pod of a StatefulSet, or named after a server, may run one. */
+/* Unless the input shows which pods run the nodes, any pod of a StatefulSet or with a server's name may run one. */
 bool lists_pod_is_unrelated(const Lists *lists, const TwinPod *pod)
 {
     bool has_members = false;

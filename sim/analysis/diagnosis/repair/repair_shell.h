@@ -2,8 +2,8 @@
  * repair_helpers.sh that those use.
  *
  * The script is one subshell, so an interactive shell reads all of it before it runs any, and survives its `exit`. Its
- * comments are arguments of the null command `:`, because an interactive zsh would run a line that begins with `#`. Each
- * call of redis-cli goes through a function, so lines that are pasted without the definitions send nothing. */
+ * comments are arguments of the null command `:`, because an interactive zsh would run a line that begins with `#`.
+ * Each call of redis-cli goes through a function, so lines that are pasted without the definitions send nothing. */
 #ifndef DIAGNOSIS_REPAIR_SHELL_H
 #define DIAGNOSIS_REPAIR_SHELL_H
 
