@@ -81,7 +81,8 @@ local function measures_of(row, kind, traffic)
   local whose = kind == "node" and row.number or "all"
   for _, name in ipairs(times) do row[name] = duration.from_ns(row[name]) end
   row.number = nil
-  row.lag = traffic and not traffic.replayed.lag and duration.from_ns(row.lag) or nil
+  local lag_ns = traffic and not traffic.replayed.lag and row.lag --[[@as integer?]]
+  row.lag = lag_ns and duration.from_ns(lag_ns) or nil
   if not traffic or traffic.replayed.bus_bytes then row.bus_bytes = nil end
   if kind == "slot" then row.refused, row.closed = nil, nil end
   if kind == "slot" or kind == "node" then row.outage = nil end

@@ -7,12 +7,12 @@ import sys
 import unittest
 from pathlib import Path
 
-BROKEN = Path(__file__).resolve().parents[2] / "real/broken"
-sys.path.append(str(BROKEN))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "real/broken"))
 
 from evidence import diagnose
 
 PROGRAM = str(Path(sys.argv[1], "slotscope").resolve())
+RECORDED = Path(__file__).resolve().parents[2] / "real/broken/recorded"
 OPENING_LINES = 30
 FUNCTION = re.compile(r"^  (\w+)\(\) \{$(.*?)^  \}$", re.MULTILINE | re.DOTALL)
 QUOTED = re.compile(r"'[^']*'|\"[^\"]*\"")
@@ -45,7 +45,7 @@ class ScriptForm(unittest.TestCase):
             self.assertLessEqual(set(CALL.findall(QUOTED.sub("''", body))), functions.keys(), name)
 
     def test_recorded_clusters(self) -> None:
-        inputs = [path.read_text() for path in sorted(BROKEN.glob("recorded/*.txt"))]
+        inputs = [path.read_text() for path in sorted(RECORDED.glob("*.txt"))]
         scripts = [repair["script"] for text in inputs for repair in diagnose(PROGRAM, text)["repairs"] if repair["script"][:1] == "("]
         self.assertGreater(len(scripts), 20)
         for script in scripts:

@@ -167,8 +167,8 @@ static void close_at_all(Planner *planner, Closing closing)
 static Closing find_closing(const Planner *planner, uint16_t slot)
 {
     HostId owner = claimant_of(planner, slot);
-    Target target =
-        owner == HOST_NONE ? (Target){.host = HOST_NONE} : find_target(planner, slot, owner);
+    Target target = {.host = HOST_NONE};
+    if (owner != HOST_NONE) target = find_target(planner, slot, owner);
     return (Closing){.slot = slot,
                      .owner = owner,
                      .target = target.host,
