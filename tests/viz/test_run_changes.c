@@ -636,6 +636,27 @@ static void fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced
     bench_close(&bench);
 }
 
+static void fix_is_offered_only_while_no_primary_is_down(void)
+{
+    open_free_play();
+    bench_command(&bench, RUN_ADD_NODE, HOST_NONE);
+    bench_command(&bench, RUN_REBALANCE, HOST_NONE);
+    bench_play(&bench, 2000);
+    bench_command(&bench, RUN_FREEZE, SHOP + 1);
+    bench_command(&bench, RUN_RESTART, SHOP + 1);
+    bench_play(&bench, 20000);
+    bench_command(&bench, RUN_CRASH, N2);
+    go(&bench, app->time + 20 * SIM_SEC);
+    CU_ASSERT(app->model.open_slots.count > 0);
+    CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_FIX, 0));
+    CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_REBALANCE, 0));
+
+    bench_command(&bench, RUN_RESTART, N2);
+    go(&bench, app->time + 20 * SIM_SEC);
+    CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, RUN_FIX, 0));
+    bench_close(&bench);
+}
+
 static void an_uninvolved_node_stays_in_place_through_a_failover(void)
 {
     open_free_play();
@@ -801,6 +822,7 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, each_caption_of_a_failover_stands_for_seconds);
     CU_ADD_TEST(suite, after_a_crash_of_the_target_the_nodes_stay_in_place);
     CU_ADD_TEST(suite, fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced);
+    CU_ADD_TEST(suite, fix_is_offered_only_while_no_primary_is_down);
     CU_ADD_TEST(suite, an_uninvolved_node_stays_in_place_through_a_failover);
     CU_ADD_TEST(suite, the_buttons_stay_in_place_beside_meters_and_panels);
     CU_ADD_TEST(suite, the_cluster_returns_after_a_finished_or_stopped_migration);

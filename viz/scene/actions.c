@@ -12,7 +12,7 @@ typedef enum ActionCondition {
     IF_CLUSTERED,
     IF_PRIMARY,
     IF_SELECTION, /* slots are selected */
-    IF_LEFT_OPEN, /* a slot is open, and no migration runs that would close it */
+    IF_LEFT_OPEN, /* a slot is open, no migration runs that would close it, and no primary is down */
     IF_STEPPING,  /* an operation in steps, such as a rolling restart, is not done */
     IF_UNSERVED   /* no real clients use the cluster */
 } ActionCondition;
@@ -56,6 +56,25 @@ static bool is_connected(const Model *model, HostId host)
     return false;
 }
 
+/* Returns whether a running node lists a primary that is down or marked FAIL, even one without slots. `--cluster fix`
+ * then refuses to work (protocol.md §9.14). */
+static bool lists_lost_primary(const Model *model)
+{
+    const TraceState *state = &model->state;
+    HostId observer = model->open_slots.items[0].target;
+    if (!panel_is_running(model, observer)) observer = model->open_slots.items[0].source;
+    if (!panel_is_running(model, observer)) return true;
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        const Belief *belief = state_belief(state, observer, (NodeId)node);
+        if (!belief->known || !(belief->flags & FLAG_PRIMARY)) continue;
+        HostId host = state_host_of(state, (NodeId)node);
+        if (belief->flags & (FLAG_FAIL | FLAG_NOADDR) || host == HOST_NONE ||
+            state->hosts.items[host].status != PROCESS_RUNNING)
+            return true;
+    }
+    return false;
+}
+
 bool user_action_is_enabled(ViewAction action, const Model *model, const UiState *ui, HostId host)
 {
     const ProcedureModel *procedure = procedure_now(model);
@@ -69,7 +88,9 @@ bool user_action_is_enabled(ViewAction action, const Model *model, const UiState
         return state_runs_node(&model->state.hosts.items[host]) &&
                model->hosts.items[host].is_primary;
     case IF_SELECTION: return ui->has_choice;
-    case IF_LEFT_OPEN: return model->open_slots.count > 0 && model->operation.ended > 0;
+    case IF_LEFT_OPEN:
+        return model->open_slots.count > 0 && model->operation.ended > 0 &&
+               !lists_lost_primary(model);
     case IF_STEPPING:
         return procedure && !procedure->done && (action == RUN_KILL_STEPS || !procedure->ended);
     case IF_UNSERVED: return !ui->is_served;

@@ -27,7 +27,8 @@ void stage_buttons_add(const RunScreen *screen, Content *content)
     if (screen->is_loading || screen->ui->question_open) return;
     if (user_action_is_enabled(RUN_HEAL, model, screen->ui, HOST_NONE)) action = RUN_HEAL;
     else if (user_action_is_enabled(RUN_FIX, model, screen->ui, HOST_NONE)) action = RUN_FIX;
-    else if (find_new_primary(model) == HOST_NONE || (operation->planned > 0 && !operation->ended))
+    else if (model->open_slots.count > 0 || find_new_primary(model) == HOST_NONE ||
+             (operation->planned > 0 && !operation->ended))
         return;
     if (!hit_find(&screen->surface->hits, action, 0))
         content_add_button(content, user_action_label(action, model, HOST_NONE), (int)action, 0);
