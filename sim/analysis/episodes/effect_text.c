@@ -102,6 +102,10 @@ static void say_second(const Captioning *self, const Harm *harm)
             : risk->form == RECORDED_SPLIT_BRAIN ||
                   (risk->form == RECORDED_UNREPLICATED && before->risk.form != risk->form) ||
                   (risk->form != RECORDED_NONE && harm_is_routine(obstacle->form));
+    /* After a failover, a sentence about the writes of other primaries would be read as one about the replaced ones. */
+    if (risk->form == RECORDED_UNREPLICATED && self->verbs & VERB_BIT(VERB_PROMOTE))
+        has_risk &=
+            bitset_intersects(risk->data.who.words, self->out->named.words, BITSET_WORDS_HOSTS);
     if (loss && rule_text_of(self, loss)) return;
     if (!has_obstacle && self->verbs & (VERB_BIT(VERB_INTERRUPT) | VERB_BIT(VERB_PROMOTE)) &&
         rule_text(self))

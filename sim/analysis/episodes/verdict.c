@@ -38,6 +38,14 @@ static bool blames(const Episodes *self, const Harm *harm, const Fault *fault)
     return !fault;
 }
 
+/* Returns whether two faults of hosts are of one kind and simultaneous, so that append_fault names both for either. */
+static bool share_phrase(const Episodes *self, const Fault *a, const Fault *b)
+{
+    const RunEvent *first = groups_event_at(self, a->seq), *second = groups_event_at(self, b->seq);
+    return !a->rule && !b->rule && a->from == b->from && first && second &&
+           first->verb == second->verb;
+}
+
 static void select_faults(const Episodes *self, const ClientImpact *impact, Verdict *verdict)
 {
     const FaultList *faults = &self->facts->faults;
@@ -60,6 +68,8 @@ static void select_faults(const Episodes *self, const ClientImpact *impact, Verd
         spans[best] = 0;
     }
     mem_free(NULL, spans, size);
+    const Fault *first = verdict->faults[0], *second = verdict->faults[1];
+    if (second && share_phrase(self, first, second)) verdict->faults[1] = NULL;
 }
 
 static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
@@ -78,6 +88,10 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
     const RunEvent *loss = event_text_loss(self, (IndexRange){0, self->events.count});
     verdict.loss = loss ? blame_loss(self, loss) : NULL;
     verdict.loss_rule = loss ? loss->rule : SENTENCE_NONE;
+    for (uint32_t i = 0; verdict.loss && i < ARRAY_LENGTH(verdict.faults); i++) {
+        if (verdict.faults[i] && share_phrase(self, verdict.loss, verdict.faults[i]))
+            verdict.loss = verdict.faults[i];
+    }
     if (verdict.loss && verdict.loss != verdict.faults[0] && verdict.loss != verdict.faults[1])
         verdict.faults[1] = NULL;
     return verdict;
@@ -91,7 +105,9 @@ static void append_fault(const Captioning *captioning, const Fault *fault, Text 
     const Episodes *self = captioning->episodes;
     const RunEvent *event = groups_event_at(self, fault->seq);
     HostBits who = fault_name_hosts(fault, &self->facts->outline);
-    for (const RunEvent *next = event;
+    const RunEvent *begin = event;
+    while (begin && begin > self->events.items && begin[-1].at.time == fault->from) begin--;
+    for (const RunEvent *next = begin;
          next && !fault->rule && next < self->events.items + self->events.count &&
          next->at.time == fault->from;
          next++)
@@ -186,7 +202,7 @@ void verdict_text(const Captioning *self, const ClientImpact *impact)
         text_deinit(&out->event);
         out->event = out->effect;
         out->effect = (Text){0};
-    } else if (out->effect.size == 0) {
+    } else if (!out->has_picture || out->effect.size == 0) {
         say_unfinished(self);
     }
 }
