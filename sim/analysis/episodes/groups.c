@@ -62,7 +62,7 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     if (event->verb == VERB_NOREPLICAS && last == EPISODE_FAULT && age <= STATE_DELAY) return true;
     if (event->verb == VERB_ERROR && opener->verb == VERB_FIX) return is_soon;
     if (event->verb == VERB_MIGRATE) return repeats && self->migrating.count > 1;
-    if (event->verb == VERB_MIGRATED) return last == EPISODE_MIGRATION || is_soon;
+    if (event->verb == VERB_MIGRATED) return is_soon || (repeats && gap < MERGE_TIME);
     switch (kind) {
     case EPISODE_FAULT: return is_soon && (last == EPISODE_FAULT || opener->verb == VERB_PAUSE);
     case EPISODE_DETECTION: return last == EPISODE_DETECTION || repeats || event->verb == VERB_MARK;

@@ -91,8 +91,7 @@ static void assess_share(Assessment *self, Harm *harm)
 {
     const HostTrack *hosts = self->episodes->hosts.items;
     HostId worst = HOST_NONE;
-    uint32_t clients = 0;
-    bool has_reads = false;
+    uint32_t clients = 0, readable = 0;
     for (uint32_t i = 0; i < self->episodes->hosts.count; i++) {
         if (hosts[i].role != HOST_CLIENT) continue;
         uint32_t count = count_unserved(self, (HostId)i);
@@ -102,17 +101,20 @@ static void assess_share(Assessment *self, Harm *harm)
             (count == harm->slots && hosts[i].is_affected && !hosts[worst].is_affected))
             worst = (HostId)i;
         if (count > harm->slots) harm->slots = count;
-        has_reads |= self->slots.serves_more_reads;
+        if (self->slots.readable > readable) readable = self->slots.readable;
         harm->is_felt |= hosts[i].is_affected;
     }
     if (clients != 1)
         harm->slots = count_unserved(self, clients > 0 ? worst : majority_place(&self->query));
     if (hosts_count(&harm->hosts) == clients) harm->hosts = (HostBits){{0}};
+    if (self->slots.readable > readable) readable = self->slots.readable;
     if (harm->slots == 0) assess_other_clusters(self, harm);
     else if (harm->slots <= FEW_SLOTS) harm->share = share_of_few(self);
     else if (self->slots.slots[SERVICE_DEGRADED] > 0) /* requests to these may fail too */
         harm->share = SENTENCE_UNSERVED_LEAST;
-    else if (has_reads || self->slots.serves_more_reads) harm->share = SENTENCE_UNWRITABLE;
+    /* A few open slots that can still be read do not change a percentage. */
+    else if (readable > (harm->slots == SLOT_COUNT ? 0 : FEW_SLOTS))
+        harm->share = SENTENCE_UNWRITABLE;
     else harm->share = harm->slots == SLOT_COUNT ? SENTENCE_NONE_SERVED : SENTENCE_UNSERVED;
 }
 

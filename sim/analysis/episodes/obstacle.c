@@ -113,6 +113,21 @@ static void find_left_behind(const Assessment *self, HostId witness, RecordedCau
     if (cause.form == RECORDED_LEFT_BEHIND) *found = cause;
 }
 
+/* Returns those of the hosts that the network does not cut off from the majority. Whether any other is blocked makes no
+ * difference to an outage. */
+static HostBits find_connected(const Assessment *self, const HostBits *hosts)
+{
+    const TraceState *state = self->query.state;
+    HostBits connected = *hosts;
+    for (uint32_t i = 0; i < state->hosts.count && hosts_count(&self->query.majority) > 0; i++) {
+        if (hosts_has(hosts, i) && !hosts_has(&self->query.majority, i) &&
+            sides_count_reached(state, (HostId)i, self->query.majority.words) ==
+                1) /* only itself */
+            bitset_remove(connected.words, i);
+    }
+    return connected;
+}
+
 static RecordedCause find_recorded_obstacle(Assessment *self)
 {
     static const CauseForm conditions[RESULT_COUNT] = {[RESULT_PAUSED] = RECORDED_PAUSED,
@@ -129,7 +144,8 @@ static RecordedCause find_recorded_obstacle(Assessment *self)
     /* No failover helps a client that is itself cut off. */
     if (failures.working_slots == 0 ||
         (2 * failures.working_slots <= failures.slots && failures.informed != HOST_NONE)) {
-        ask(self, WHY_BLOCKED, &self->roots, &found);
+        HostBits connected = find_connected(self, &self->roots);
+        ask(self, WHY_BLOCKED, &connected, &found);
         ask(self, WHY_NO_FAILOVER, &absent, &found);
         ask(self, WHY_ELECTING, &absent, &found);
         ask(self, WHY_NOT_REPLACED, &absent, &found);

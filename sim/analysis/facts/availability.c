@@ -206,10 +206,9 @@ void availability_from(Availability *out, const TraceState *state, HostId from, 
     for (uint32_t slot = 0; slot < SLOT_COUNT;) {
         ServiceRange range = range_at(self, from, (uint16_t)slot);
         SlotRequest read = {from, range.first, ACCESS_READ};
-        if (range.state >= SERVICE_PAUSED && range.entry != HOST_NONE && !out->serves_more_reads)
-            out->serves_more_reads =
-                range.is_partial ||
-                service_through(state, read, range.entry).result == RESULT_SERVED;
+        if (range.state >= SERVICE_PAUSED && range.entry != HOST_NONE &&
+            (range.is_partial || service_through(state, read, range.entry).result == RESULT_SERVED))
+            out->readable += range.last + 1U - range.first;
         add_range(out, range);
         slot = range.last + 1U;
     }

@@ -33,7 +33,7 @@ typedef struct Availability {
     uint32_t slots[SERVICE_STATE_COUNT];
     uint32_t
         partial[SERVICE_STATE_COUNT]; /* how many of those slots are in ranges with is_partial */
-    bool serves_more_reads;           /* a read succeeds for a slot to which a write does not */
+    uint32_t readable; /* the slots for which a read can succeed although a write does not */
 } Availability;
 
 /* Replaces *out with the results of writes sent by `from`, which is a client, or a node that represents its side of a
