@@ -132,19 +132,16 @@ static void draw(BandCheck *self, const char *option, uint64_t value)
              option[0] ? ", " : "", option);
     self->input.rows = trace_text(self->rows);
     figure_draw(&self->still, &self->input, checker->metrics, checker->app->ui.theme);
-    check_texts(checker, &self->still.list, figure_frame(self->input.area),
-                strcmp(option, "migration") == 0 ? TEXT_SIZE_DENSE : 18);
+    check_texts(checker, &self->still.list, figure_frame(self->input.area), 18);
     if (self->is_planned) check_no_harm(checker, &self->still);
     check_description(checker, &self->still, FIGURE_CLUSTER);
     checker->frames++;
 }
 
-static void check_area(BandCheck *self, const Episode *episode, bool probes)
+static void check_area(BandCheck *self, bool probes)
 {
     Checker *checker = self->checker;
     uint32_t zoom;
-    if (self->is_planned && episode->kind == EPISODE_MIGRATION)
-        draw(self, "migration", episode->record);
     draw(self, "", 0);
     check_nodes(self, false);
     check_bars(checker, &self->still);
@@ -173,7 +170,7 @@ static void check_episode(BandCheck *self, Model *model, const Episode *episode)
         self->checker->app->shell->theme = self->checker->app->ui.theme =
             (ThemeName)(i % THEME_COUNT);
         self->input.area = areas[i / THEME_COUNT];
-        check_area(self, episode, i == 0 && self->replay);
+        check_area(self, i == 0 && self->replay);
     }
 }
 

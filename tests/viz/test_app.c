@@ -420,7 +420,7 @@ static void the_view_of_a_node_has_no_lost_writes(void)
 {
     check_views_omit("writes lost", 3, "c.n1:kill() wait '500ms' c.n1:restart()", 9 * SIM_SEC);
     check_views_omit("only here", 3, "isolate { c.n1, shop }", 6 * SIM_SEC);
-    check_views_omit("at risk", 8, "cut(c.n1, c:replicas_of(c.n1)[1])", 3 * SIM_SEC);
+    check_views_omit("only here", 8, "cut(c.n1, c:replicas_of(c.n1)[1])", 3 * SIM_SEC);
 }
 
 static void keys_open_and_close_the_panels(void)

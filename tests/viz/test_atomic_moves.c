@@ -104,7 +104,7 @@ static void the_stage_tells_stream_pause_and_owner(void)
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, ", and pauses writes.") > 0);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "Writes wait for the switch.") > 0);
     story_view_frame(&play.view, taken + SIM_SEC);
-    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "5,461 → 5,161") > 0);
+    CU_ASSERT_TRUE(draw_occurs(&play.view.list, "5,161") > 0);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, "300 of 300 slots moved") > 0);
     script_view_close(&play);
 }

@@ -16,9 +16,10 @@ static void frames_say_what_requests_get(void)
         const char *script, *said, *not_said;
     } rows[] = {
         {CLUSTER "wait '9s'", "0–5460", "paused"},
-        {CLUSTER "c.n1:call 'CLIENT PAUSE 9000' wait '9s'", "paused by n1", "0–5460"},
-        {CLUSTER "c.n1:call 'CONFIG SET maxmemory 1' wait '9s'", "out of memory", "0–5460"},
-        {CLUSTER "c.n1:call 'DEBUG SLEEP 9' wait '9s'", "no reply", "0–5460"},
+        {CLUSTER "c.n1:call 'CLIENT PAUSE 9000' wait '9s'", "paused by n1", "refused"},
+        {CLUSTER "c.n1:call 'CONFIG SET maxmemory 1' wait '9s'", "out of memory", "no reply"},
+        {CLUSTER "c.n1:call 'DEBUG SLEEP 9' wait '9s'", "no reply", "refused"},
+        {CLUSTER "c.n1:kill() wait '9s'", "0–5460", "no reply"},
         {CLUSTER TAKEOVER, "still accepts writes", "refuses writes"},
         {CLUSTER "c.n1:call 'CONFIG SET min-replicas-to-write 2' " TAKEOVER, "Cut off",
          "still accepts writes"},
@@ -26,7 +27,7 @@ static void frames_say_what_requests_get(void)
          "Cut off", "0–5460"},
         {CLUSTER
          "c:client { policy = 'ioredis' } wait '1s' c.n1:call 'CLIENT PAUSE 9000' wait '9s'",
-         "paused by n1", "0–5460"},
+         "paused by n1", "refused"},
         {CLUSTER "node {} wait '9s'", "1 new node", "refused"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {

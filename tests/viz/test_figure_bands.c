@@ -320,7 +320,7 @@ static void three_sides_keep_their_order_their_columns_and_the_legend(void)
         const Diagram *still = draw(&bench, "show\tservice\n");
         CU_ASSERT(node_rect(still, "n3").y < node_rect(still, "n1").y &&
                   node_rect(still, "n1").y < node_rect(still, "n5").y);
-        CU_ASSERT(diagram_find(still, OBJECT_SHAPE, HOST_NONE, "key") &&
+        CU_ASSERT(diagram_find(still, OBJECT_LABEL, HOST_NONE, "key") &&
                   still_has_text(still, "Minority"));
         for (HostId host = 2; host < 9; host++) {
             Rect range = diagram_find(still, OBJECT_RANGE, host, "slots")->bounds;
@@ -345,7 +345,7 @@ static void the_legend_shares_a_line_with_the_faults(void)
 {
     Bench bench;
     const Diagram *still = open_at(&bench, SIX "cut(c.n1, c.n2)", SIM_SEC);
-    const DiagramObject *key = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "key"),
+    const DiagramObject *key = diagram_find(still, OBJECT_LABEL, HOST_NONE, "key"),
                         *fault = diagram_find(still, OBJECT_LABEL, HOST_NONE, "fault");
     CU_ASSERT(key && fault && key->bounds.x > rect_right(fault->bounds));
     bench_close(&bench);

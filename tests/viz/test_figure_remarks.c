@@ -64,8 +64,7 @@ static bool says(Drawing *self, ClusterLayout layout, const char *rows, const ch
                                .revealed = layout == CONCEALED ? &nothing : NULL};
     bool has_terminal = layout == COMPACT || layout == CONCEALED;
     Moment now = {self->model.state.seq, self->model.time};
-    if (layout == BANDS) rows = "show\tservice\n";
-    if (layout >= RESHARD) rows = "show\tservice\nmigration\t4000000000\n";
+    if (layout == BANDS || layout >= RESHARD) rows = "show\tservice\n";
     FigureInput input = {.model = &self->model,
                          .index = &self->index,
                          .kind = FIGURE_CLUSTER,

@@ -1,9 +1,9 @@
-/* test_figure_reshard.c -- migrations as facts, in the reshard layout, and in the steps of one slot. */
+/* test_figure_reshard.c -- migrations as facts, on the stage, and in the steps of one slot. */
 #include "tests/support/depth.h"
 #include "tests/support/script_run.h"
 #include "tests/viz/figure_bench.h"
 #include "tests/viz/legible.h"
-#include "viz/figures/cluster/reshard.h"
+#include "viz/figures/cluster/figure.h"
 #include "viz/figures/migration/walk.h"
 #include "viz/figures/motion/figures.h"
 #include "viz/ui/rect.h"
@@ -69,7 +69,7 @@ static void draw(Play *play, FigureKind kind, Moment at, Rect area, ThemeName th
         .model = &play->model,
         .index = &play->index,
         .kind = kind,
-        .rows = trace_text(kind == FIGURE_CLUSTER ? play->slides.rows : play->slides.slot.rows),
+        .rows = trace_text(kind == FIGURE_CLUSTER ? "show\tservice\n" : play->slides.slot.rows),
         .area = area,
         .begin = play->slides.plan,
         .end = at};
@@ -146,16 +146,26 @@ static void a_target_keeps_its_planned_total(void)
     check_planned_totals(CLUSTER(18) "c:scale { primaries = 24 }", 24);
 }
 
-static void each_target_gets_its_own_arrow(void)
+/* Counts the slots of the plan's strips, and adds their targets to `targets`. */
+static uint32_t count_planned(const Diagram *still, uint64_t *targets)
+{
+    uint32_t slots = 0;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        if (strcmp(object->name, "strip") != 0) continue;
+        slots += object->last_slot - object->first_slot + 1U;
+        bitset_add(targets, object->host);
+    }
+    return slots;
+}
+
+static void each_target_gets_its_own_strip(void)
 {
     Play play;
     uint64_t targets[BITSET_WORDS_HOSTS] = {0};
     play_open(&play, script_run_whole(CLUSTER(12) "c:scale { primaries = 10 }", 1));
-    draw(&play, FIGURE_CLUSTER, play.slides.middle, FIGURE_AREA, THEME_DARK);
-    for (uint32_t i = 0; i < play.still.objects.count; i++) {
-        const DiagramObject *object = &play.still.objects.items[i];
-        if (object->kind == OBJECT_ARROW) bitset_add(targets, object->host);
-    }
+    draw(&play, FIGURE_CLUSTER, play.slides.plan, FIGURE_AREA, THEME_DARK);
+    CU_ASSERT_EQUAL(count_planned(&play.still, targets), play.migration->planned);
     CU_ASSERT_EQUAL(bitset_count(targets, BITSET_WORDS_HOSTS), 10);
     play_close(&play);
 }
@@ -171,30 +181,25 @@ static uint32_t recorded_moves(const Play *play, uint64_t until)
     return count;
 }
 
-/* With many sources and targets, only the moves in progress have arrows. */
-static void check_objects(const Play *play, Rect frame, bool has_all_arrows)
+/* Of many scattered ranges, only those that get a pixel have a strip. */
+static void check_objects(const Play *play, Rect frame, bool has_all_strips)
 {
-    unsigned long moved = 0, planned = 0;
+    uint64_t targets[BITSET_WORDS_HOSTS] = {0};
+    uint32_t moved = recorded_moves(play, play->model.state.seq),
+             planned = recorded_moves(play, play->index.seq);
     for (uint32_t i = 0; i < play->still.objects.count; i++) {
-        const DiagramObject *object = &play->still.objects.items[i];
-        Rect bounds = object->bounds;
-        char *rest;
+        Rect bounds = play->still.objects.items[i].bounds;
         CU_ASSERT(bounds.x >= frame.x && rect_right(bounds) <= rect_right(frame));
         CU_ASSERT(bounds.y >= frame.y && rect_bottom(bounds) <= rect_bottom(frame));
-        if (object->kind != OBJECT_ARROW) continue;
-        unsigned long fill = strtoul(object->value, &rest, 10), slots = strtoul(rest + 1, NULL, 10);
-        CU_ASSERT(fill <= slots);
-        moved += fill;
-        planned += slots;
     }
     char meter[80];
-    snprintf(meter, sizeof(meter), "%s of %s slots moved",
-             count_text(recorded_moves(play, play->model.state.seq)).chars,
-             count_text(recorded_moves(play, play->index.seq)).chars);
+    snprintf(meter, sizeof(meter), "%s of %s slots moved", count_text(moved).chars,
+             count_text(planned).chars);
     CU_ASSERT(still_has_text(&play->still, meter));
-    if (!has_all_arrows) return;
-    CU_ASSERT_EQUAL(moved, recorded_moves(play, play->model.state.seq));
-    CU_ASSERT_EQUAL(planned, recorded_moves(play, play->index.seq));
+    uint32_t strips = count_planned(&play->still, targets);
+    CU_ASSERT_EQUAL(strips > 0, moved < planned);
+    /* `scale` moves a few other slots than it has planned. */
+    if (has_all_strips) CU_ASSERT(abs((int)(strips + moved - planned)) <= (int)planned / 50);
 }
 
 /* Every node is drawn, apart from the others, and where it was in the earlier pictures. */
@@ -213,7 +218,7 @@ static void check_places(const Play *play, Rect *places)
 }
 
 /* Checks the plan, middle and result slides of the run's last migration, which must be complete. */
-static void check_slides(ScriptRun run, bool has_all_arrows)
+static void check_slides(ScriptRun run, bool has_all_strips)
 {
     const Rect areas[] = {{16, 8, 350, 452}, FIGURE_PORTRAIT, FIGURE_NARROW, {40, 60, 1200, 452}};
     Play play;
@@ -227,14 +232,14 @@ static void check_slides(ScriptRun run, bool has_all_arrows)
         for (size_t k = 0; k < THEME_COUNT * ARRAY_LENGTH(areas); k++) {
             draw(&play, FIGURE_CLUSTER, moments[i], areas[k / THEME_COUNT],
                  (ThemeName)(k % THEME_COUNT));
-            check_objects(&play, figure_frame(areas[k / THEME_COUNT]), has_all_arrows);
+            check_objects(&play, figure_frame(areas[k / THEME_COUNT]), has_all_strips);
         }
         check_places(&play, places);
     }
     play_close(&play);
 }
 
-static void arrows_add_up_to_the_plan_and_fills_to_the_moves(void)
+static void strips_and_moves_add_up_to_the_plan(void)
 {
     static const char *const files[] = {"tests/scenarios/plain/scale-4-3.lua",
                                         "tests/scenarios/plain/scale-12-16.lua",
@@ -286,11 +291,15 @@ static void moves_without_a_plan_are_drawn_and_can_be_clicked(void)
     draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
     CU_ASSERT(still_has_text(&play.still, "21 slots moved") &&
               !still_has_text(&play.still, "plan"));
-    CU_ASSERT(still_has_text(&play.still, "5,461 → 5,440"));
-    Point at =
-        rect_center(diagram_find(&play.still, OBJECT_SHAPE, HOST_NONE, RESHARD_MOVING)->bounds);
-    CU_ASSERT_EQUAL(reshard_slot_at(&play.still, at), 710);
-    CU_ASSERT_EQUAL(reshard_slot_at(&play.still, (Point){at.x + 50, at.y}), -1);
+    CU_ASSERT(still_has_text(&play.still, "5,440") && still_has_text(&play.still, "5,483"));
+    Point at = {0};
+    for (uint32_t i = 0; i < play.still.objects.count; i++) {
+        const DiagramObject *range = &play.still.objects.items[i];
+        if (range->kind == OBJECT_RANGE && range->first_slot == 700)
+            at = rect_center(range->bounds);
+    }
+    CU_ASSERT_EQUAL(cluster_moving_slot_at(&play.still, at), 710);
+    CU_ASSERT_EQUAL(cluster_moving_slot_at(&play.still, (Point){at.x + 50, at.y}), -1);
     CU_ASSERT(slot_walk_find(&play.index, play.migration, 710, &walk));
     CU_ASSERT_FALSE(slot_walk_find(&play.index, play.migration, 721, &walk));
     play_close(&play);
@@ -305,11 +314,13 @@ static void concurrent_migrations_are_drawn_together(void)
                          1));
     draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
     CU_ASSERT(still_has_text(&play.still, "100 of 100 slots moved"));
-    CU_ASSERT_EQUAL(still_count(&play.still, OBJECT_ARROW), 2);
+    const MovedSlot *move = &play.migration->moves.items[20];
+    draw(&play, FIGURE_CLUSTER, (Moment){move->seq, move->time}, FIGURE_AREA, THEME_DARK);
+    CU_ASSERT(cluster_key_arrow(&play.still, 0, 1) && cluster_key_arrow(&play.still, 2, 3));
     play_close(&play);
 }
 
-static void a_fault_brings_back_all_nodes(void)
+static void a_stopped_migration_names_its_open_slot(void)
 {
     Play play;
     play_open(&play, script_run_whole(SETSLOT "move(1) move(2) open(3) c.n2:kill() wait '1s'", 1));
@@ -320,28 +331,58 @@ static void a_fault_brings_back_all_nodes(void)
     play_close(&play);
 }
 
-static void the_middle_slide_gives_the_shares(void)
+static float x_of(const Play *play, HostId host)
 {
-    static const struct {
-        const char *script, *source, *target;
-        uint32_t arrows;
-    } rows[] = {{CLUSTER(3) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", "5,461 → 5,452",
-                 "5,462 → 5,471", 1},
-                {CLUSTER(8) "c:reshard { slots = 9, from = c.n1, to = c.n2 }", "2,048 → 2,039",
-                 "2,048 → 2,057", 1},
-                {CLUSTER(6) "c:scale { primaries = 7 }", "about 2,731 → 2,341", "0 → 2,340", 6},
-                {CLUSTER(7) "c:scale { primaries = 6 }", "2,341 → 0", "2,341 → 2,731", 6},
-                {CLUSTER(40) "c:scale { primaries = 50 }", "40 sources: about 410 → 328 slots",
-                 "10 targets: 0 → ", 1}};
-    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
-        Play play;
-        play_open(&play, script_run_whole(rows[i].script, 1));
-        draw(&play, FIGURE_CLUSTER, play.slides.middle, FIGURE_AREA, THEME_DARK);
-        CU_ASSERT(still_has_text(&play.still, rows[i].source));
-        CU_ASSERT(still_has_text(&play.still, rows[i].target));
-        CU_ASSERT_EQUAL(still_count(&play.still, OBJECT_ARROW), rows[i].arrows);
-        play_close(&play);
+    return rect_center(diagram_find(&play->still, OBJECT_NODE, host, NULL)->bounds).x;
+}
+
+static uint32_t count_ribbons(const Play *play, HostId host)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < play->still.objects.count; i++)
+        count += play->still.objects.items[i].kind == OBJECT_FUNNEL &&
+                 play->still.objects.items[i].host == host;
+    return count;
+}
+
+/* The second plan and the crash leave the order as it is. */
+static void a_new_shard_stands_among_its_sources(void)
+{
+    Play play;
+    play_open(&play,
+              script_run_whole(CLUSTER(3) "c:scale { primaries = 4 } wait '3s' "
+                                          "c:reshard { slots = 3000, from = c.n4, to = c.n1 } "
+                                          "wait '3s' c.n4:kill() wait '1s'",
+                               1));
+    const SlotMigration *first = play.index.facts->migrations.list.items;
+    Moment moments[] = {first->begin, first->end, play.slides.middle, play.slides.result};
+    for (size_t i = 0; i < ARRAY_LENGTH(moments); i++) {
+        draw(&play, FIGURE_CLUSTER, moments[i], FIGURE_AREA, THEME_DARK);
+        CU_ASSERT(x_of(&play, 0) < x_of(&play, 1) && x_of(&play, 1) < x_of(&play, 4) &&
+                  x_of(&play, 4) < x_of(&play, 2));
+        if (i < 2) CU_ASSERT_EQUAL(count_ribbons(&play, 4), i == 0 ? 0 : 3);
     }
+    play_close(&play);
+}
+
+/* The failure stands above the bar, which keeps its plan, and each range of the dead target keeps its ribbon. */
+static void a_crash_only_adds_its_marks(void)
+{
+    Play play;
+    uint64_t targets[BITSET_WORDS_HOSTS] = {0};
+    play_open(&play,
+              script_run_whole(CLUSTER(3) "c:scale { primaries = 4, background = true } "
+                                          "while #c < 4 or c.n4:slots() < 2200 do wait '10ms' end "
+                                          "c.n4:kill() wait '1s'",
+                               1));
+    draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
+    const DiagramObject *word = diagram_find(&play.still, OBJECT_LABEL, HOST_NONE, "service");
+    CU_ASSERT(word && rect_bottom(word->bounds) <=
+                          diagram_find(&play.still, OBJECT_RANGE, HOST_NONE, NULL)->bounds.y);
+    CU_ASSERT_EQUAL(count_ribbons(&play, 4), 2);
+    CU_ASSERT(count_planned(&play.still, targets) > 1500 &&
+              still_has_text(&play.still, "planned for n4"));
+    play_close(&play);
 }
 
 static void an_atomic_migration_shows_its_copy_and_its_slow_link(void)
@@ -369,43 +410,36 @@ static void an_atomic_migration_shows_its_copy_and_its_slow_link(void)
     }
 }
 
-static void a_drained_source_is_planned_to_keep_nothing(void)
+static void an_emptied_shard_keeps_its_column_and_says_what_it_has_become(void)
 {
     Play play;
-    play_open(&play, script_run_whole(CLUSTER(24) "c:scale { primaries = 18 }", 1));
-    draw(&play, FIGURE_CLUSTER, play.slides.middle, FIGURE_AREA, THEME_DARK);
-    CU_ASSERT(still_has_text(&play.still, "683 → 0 slots"));
-    play_close(&play);
-}
-
-static void a_scale_in_has_its_final_hues(void)
-{
-    Play play;
-    play_open(&play, script_run_whole(CLUSTER(8) "c:scale { primaries = 5 }", 1));
-    Moment moments[] = {play.slides.plan, play.slides.middle, play.slides.result};
-    for (size_t i = 0; i < ARRAY_LENGTH(moments); i++) {
-        draw(&play, FIGURE_CLUSTER, moments[i], FIGURE_AREA, THEME_DARK);
-        const Theme *colors = &play.still.colors;
-        for (uint16_t shard = 0; shard < 8; shard++)
-            CU_ASSERT_EQUAL(diagram_fill(&play.still, shard),
-                            shard < 5 ? colors->shard[shard] : colors->neutral[2]);
-    }
-    play_close(&play);
-}
-
-static void crowded_bars_separate_their_owners(void)
-{
-    Play play;
-    play_open(&play, script_run_whole(
-                         CLUSTER(36) "c:rebalance { weights = { [c.n3] = 0, [c.n20] = 0 } }", 1));
+    play_open(&play,
+              script_run_whole(CLUSTER(4) "c:rebalance { weights = { [c.n2] = 0 } } wait '1s'", 1));
+    draw(&play, FIGURE_CLUSTER, play.slides.plan, FIGURE_AREA, THEME_DARK);
+    float x = x_of(&play, 1);
     draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
-    uint32_t borders = 0; /* between owners in the bar "now"; a drained 31 px range has several */
-    for (uint32_t i = 0; i < play.still.list.items.count; i++) {
-        const DrawItem *item = &play.still.list.items.items[i];
-        borders += item->kind == DRAW_RECT && item->rect.w == 1 && item->rect.h == 38;
-    }
-    CU_ASSERT(borders >= 35 + 4);
+    CU_ASSERT_DOUBLE_EQUAL(x_of(&play, 1), x, 0.1);
+    CU_ASSERT(still_has_text(&play.still, "replica of n4"));
     play_close(&play);
+}
+
+static void only_the_smaller_side_of_a_large_move_has_colours(void)
+{
+    static const char *const scripts[] = {CLUSTER(8) "c:scale { primaries = 5 }",
+                                          CLUSTER(5) "c:scale { primaries = 8 }"};
+    for (size_t k = 0; k < ARRAY_LENGTH(scripts); k++) {
+        Play play;
+        play_open(&play, script_run_whole(scripts[k], 1));
+        Moment moments[] = {play.slides.plan, play.slides.middle, play.migration->end};
+        for (size_t i = 0; i < ARRAY_LENGTH(moments); i++) {
+            draw(&play, FIGURE_CLUSTER, moments[i], FIGURE_AREA, THEME_DARK);
+            static const uint8_t hues[] = {0, 0, 0, 0, 0, 2, 1, 3};
+            for (uint16_t shard = 0; shard < 8; shard++)
+                CU_ASSERT_EQUAL(diagram_fill(&play.still, shard),
+                                play.still.colors.shard[hues[shard]]);
+        }
+        play_close(&play);
+    }
 }
 
 static void an_unfinished_plan_stays_after_a_repair(void)
@@ -420,10 +454,12 @@ static void an_unfinished_plan_stays_after_a_repair(void)
             1));
     const Trace *trace = sim_trace(script_sim(play.run.script));
     Moment end = {trace_count(trace), trace_end(trace)};
-    model_seek_moment(&play.model, end.seq, end.time);
-    FigureInput input = {.model = &play.model, .index = &play.index, .begin = end, .end = end};
+    uint64_t targets[BITSET_WORDS_HOSTS] = {0};
+    play.slides.plan = end;
+    draw(&play, FIGURE_CLUSTER, end, FIGURE_AREA, THEME_DARK);
     CU_ASSERT_EQUAL(play.model.open_slots.count, 0);
-    CU_ASSERT(reshard_summary(&input).forms[0].chars[0]);
+    CU_ASSERT(still_has_text(&play.still, "of 2,000 slots moved; migration stopped"));
+    CU_ASSERT(count_planned(&play.still, targets) > 1000);
     play_close(&play);
 }
 
@@ -432,16 +468,16 @@ void test_figure_reshard_suite(void)
     CU_pSuite suite = CU_add_suite("figure: reshard", NULL, NULL);
     CU_ADD_TEST(suite, each_command_or_series_is_one_migration);
     CU_ADD_TEST(suite, a_target_keeps_its_planned_total);
-    CU_ADD_TEST(suite, arrows_add_up_to_the_plan_and_fills_to_the_moves);
+    CU_ADD_TEST(suite, strips_and_moves_add_up_to_the_plan);
     CU_ADD_TEST(suite, a_slot_is_followed_through_its_true_steps);
     CU_ADD_TEST(suite, moves_without_a_plan_are_drawn_and_can_be_clicked);
     CU_ADD_TEST(suite, concurrent_migrations_are_drawn_together);
-    CU_ADD_TEST(suite, a_drained_source_is_planned_to_keep_nothing);
+    CU_ADD_TEST(suite, an_emptied_shard_keeps_its_column_and_says_what_it_has_become);
     CU_ADD_TEST(suite, an_atomic_migration_shows_its_copy_and_its_slow_link);
-    CU_ADD_TEST(suite, a_fault_brings_back_all_nodes);
-    CU_ADD_TEST(suite, the_middle_slide_gives_the_shares);
-    CU_ADD_TEST(suite, a_scale_in_has_its_final_hues);
-    CU_ADD_TEST(suite, crowded_bars_separate_their_owners);
+    CU_ADD_TEST(suite, a_stopped_migration_names_its_open_slot);
+    CU_ADD_TEST(suite, a_new_shard_stands_among_its_sources);
+    CU_ADD_TEST(suite, only_the_smaller_side_of_a_large_move_has_colours);
+    CU_ADD_TEST(suite, a_crash_only_adds_its_marks);
     CU_ADD_TEST(suite, an_unfinished_plan_stays_after_a_repair);
-    CU_ADD_TEST(suite, each_target_gets_its_own_arrow);
+    CU_ADD_TEST(suite, each_target_gets_its_own_strip);
 }

@@ -695,7 +695,7 @@ static void the_buttons_stay_in_place_beside_meters_and_panels(void)
     bench_close(&bench);
 }
 
-static void the_cluster_returns_after_a_finished_or_stopped_migration(void)
+static void the_plan_stays_until_the_migration_is_finished(void)
 {
     for (int is_stopped = 0; is_stopped < 2; is_stopped++) {
         open_free_play();
@@ -710,7 +710,8 @@ static void the_cluster_returns_after_a_finished_or_stopped_migration(void)
         for (int i = 0; i < 200 && !app->model.operation.ended; i++) bench_play(&bench, 100);
         CU_ASSERT_EQUAL(app->model.operation.moved < 200, is_stopped);
         go(&bench, app->model.operation.ended + 2500 * SIM_MS);
-        CU_ASSERT_PTR_NULL(diagram_find(app_still(app), OBJECT_LABEL, HOST_NONE, "plan"));
+        CU_ASSERT_EQUAL(diagram_find(app_still(app), OBJECT_LABEL, HOST_NONE, "plan") != NULL,
+                        is_stopped);
         bench_close(&bench);
     }
 }
@@ -825,7 +826,7 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, fix_is_offered_only_while_no_primary_is_down);
     CU_ADD_TEST(suite, an_uninvolved_node_stays_in_place_through_a_failover);
     CU_ADD_TEST(suite, the_buttons_stay_in_place_beside_meters_and_panels);
-    CU_ADD_TEST(suite, the_cluster_returns_after_a_finished_or_stopped_migration);
+    CU_ADD_TEST(suite, the_plan_stays_until_the_migration_is_finished);
     CU_ADD_TEST(suite, the_terminal_changes_the_figure_only_with_its_first_command);
     CU_ADD_TEST(suite, no_frame_visits_all_keys_of_a_node);
 }

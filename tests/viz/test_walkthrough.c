@@ -7,7 +7,7 @@
 #include "sim/analysis/metrics/requests.h"
 #include "sim/trace/state/peer_runs.h"
 #include "sim/trace/record.h"
-#include "viz/figures/cluster/reshard.h"
+#include "viz/figures/cluster/figure.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
@@ -176,7 +176,7 @@ static void a_migration_has_four_steps_and_a_click_follows_a_slot(void)
     SimTime middle = app->time;
     const Diagram *still = app_still(app);
     for (uint32_t i = 0; i < still->objects.count && !run_screen_slot(screen); i++) {
-        if (strcmp(still->objects.items[i].name, RESHARD_MOVING) == 0)
+        if (strcmp(still->objects.items[i].value, CLUSTER_MOVING) == 0)
             click(&bench,
                   transform_point(run_screen_figure_transform(screen),
                                   rect_center(still->objects.items[i].bounds)),
@@ -210,7 +210,8 @@ static void a_reshard_keeps_real_clients_and_after_a_crash_its_ranges(void)
     array_push(NULL, &app->index.real.programs, (RealProgram){1, "redis-py"});
     run_seek(app, app->time);
     frame(&bench);
-    CU_ASSERT(draw_text_at(&app->list, "plan").x > 0 && draw_text_at(&app->list, "redis-py").x > 0);
+    CU_ASSERT(draw_text_at(&app->list, "plan").x > 0 &&
+              draw_text_at(&app->list, "client redis-py").x > 0);
     go(&bench, SIM_SEC);
     CU_ASSERT_PTR_NOT_NULL(diagram_find(app_still(app), OBJECT_RANGE, 1, NULL));
     bench_close(&bench);
@@ -423,7 +424,7 @@ static void drained_sources_stand_in_slot_order_and_are_explained(void)
     work();
     run_seek(app, app->index.facts->migrations.list.items[0].end.time);
     CU_ASSERT(rect_of(RUN_SELECT, 38).x < rect_of(RUN_SELECT, 39).x);
-    CU_ASSERT(draw_occurs(&app_still(app)->list, "2 are replicas now") == 1);
+    CU_ASSERT(draw_occurs(&app_still(app)->list, "n39 and n40: now replicating") == 1);
     bench_close(&bench);
 }
 

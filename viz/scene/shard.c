@@ -53,18 +53,12 @@ bool shard_hue(const ShardPalette *palette, uint16_t shard, Color *fill, Color *
     const Theme *theme = palette->theme;
     uint32_t hue = SHARD_HUES;
     if (shard != SHARD_NONE && palette->all_have_hues) hue = shard % SHARD_HUES;
-    if (palette->first_drained > 0 && shard >= palette->first_drained) hue = SHARD_HUES;
     for (uint32_t i = 0; i < palette->pin_count; i++) {
         if (palette->pins[i] == shard) hue = palette->count <= SHARD_HUES ? shard : i;
     }
     if (palette->by_position && shard < HOSTS_MAX)
         hue = bitset_has(palette->affected, shard) ? HUE_AFFECTED : HUE_PLAIN;
-    static const uint8_t target_hues[SHARD_TARGETS_MAX] = {2, HUE_AFFECTED, 3, 4};
-    bool has_many_targets = palette->target_count > SHARD_TARGETS_MAX;
-    if (has_many_targets && hue == HUE_AFFECTED) hue = target_hues[0];
-    for (uint32_t i = 0; !has_many_targets && i < palette->target_count; i++) {
-        if (palette->targets[i] == shard) hue = target_hues[i];
-    }
+    if (palette->has_side_hues && shard < HOSTS_MAX) hue = palette->side_hues[shard];
     if (hue < SHARD_HUES) {
         *fill = theme->shard[hue];
         *ink = theme->shard_ink[hue];

@@ -10,25 +10,21 @@
 
 #include <stddef.h>
 
-#define SHARD_PINS_MAX    3u
-#define SHARD_TARGETS_MAX 4U
-#define HUE_PLAIN         0 /* index of blue, the default colour of a shard */
-#define HUE_AFFECTED      5 /* index of sky blue, the colour of a faulty or selected shard */
+#define SHARD_PINS_MAX 3u
+#define HUE_PLAIN      0 /* index of blue, the default colour of a shard */
+#define HUE_AFFECTED   5 /* index of sky blue, the colour of a faulty or selected shard */
 
 typedef struct ShardPalette {
     const Theme *theme;
     uint32_t count; /* number of shards */
     bool all_have_hues;
-    /* Unless this is 0, the shards from this index on are being emptied by a migration, and are grey. */
-    uint16_t first_drained;
     uint16_t pins[SHARD_PINS_MAX]; /* the shards that are highlighted with their own colour */
     uint32_t pin_count;
     bool by_position; /* too many shards for a colour each, so only highlighted ones differ */
     uint64_t affected[BITSET_WORDS_HOSTS];
-    /* The shards that receive slots in a migration. They are coloured green, sky blue, yellow and purple. */
-    uint16_t targets[SHARD_TARGETS_MAX];
-    /* The number of shards that receive slots in a migration. Above SHARD_TARGETS_MAX, highlights are green. */
-    uint32_t target_count;
+    /* During a migration, `side_hues` has the hue of each shard instead: HUE_PLAIN, except on one side of the move. */
+    bool has_side_hues;
+    uint8_t side_hues[HOSTS_MAX];
 } ShardPalette;
 
 ShardPalette shard_palette(const Model *model, const UiState *ui);

@@ -444,24 +444,51 @@ static bool moves_slots(const Sentence *sentence)
     return true;
 }
 
-/* The nodes give or get slots. If there is only one, its present number of slots lies between the two stated ones. */
-static bool takes_part(const Sentence *sentence)
+static bool is_planned_for(const Sentence *sentence)
 {
     uint64_t hosts[BITSET_WORDS_HOSTS];
-    Sentence numbers = {.state = sentence->state};
     uint32_t count = read_group(sentence, sentence->texts[0], hosts), found = 0;
-    bool is_source = sentence->choices[0] == 0, is_between = true;
-    for (uint32_t host = 0; host < sentence->state->hosts.count; host++) {
-        if (!bitset_has(hosts, host) || !migrates(sentence, is_source ? (HostId)host : HOST_NONE,
-                                                  is_source ? HOST_NONE : (HostId)host))
-            continue;
-        found++;
-        double now = bitpool_members(sentence->state->slots,
-                                     state_own_entry(sentence->state, (HostId)host)->slots);
-        if (count == 1 && sentence_match(&numbers, "# to #", sentence->texts[1]))
-            is_between = (now - numbers.numbers[0]) * (now - numbers.numbers[1]) <= 0;
+    const Failovers *failovers = &sentence->checker->index->facts->failovers;
+    for (uint32_t target = 0; target < sentence->state->hosts.count; target++) {
+        HostId host = (HostId)target;
+        if (!migrates(sentence, HOST_NONE, host)) continue;
+        while (host != HOST_NONE && !bitset_has(hosts, host))
+            host = failovers_successor(failovers, host, sentence->state->seq);
+        found += host != HOST_NONE;
     }
-    return count > 0 && found >= count && is_between;
+    return count > 0 && found >= count;
+}
+
+/* Counts the slots that `believer` assigns to a host, and that no other primary claims with a higher epoch. */
+static uint32_t count_unbeaten(const TraceState *state, HostId believer, HostId host)
+{
+    uint64_t slots[BITSET_WORDS(SLOT_COUNT)];
+    const Belief *belief = state_belief(state, believer, state->hosts.items[host].node);
+    memcpy(slots, bitpool_words(state->slots, belief->slots), sizeof(slots));
+    for (uint32_t other = 0; other < state->hosts.count; other++) {
+        const Belief *rival = state_own_entry(state, (HostId)other);
+        if (!state_belief(state, (HostId)other, state->hosts.items[host].node)->known) continue;
+        const uint64_t *claimed = bitpool_words(state->slots, rival->slots);
+        for (size_t i = 0; i < ARRAY_LENGTH(slots) && other != host && rival->epoch > belief->epoch;
+             i++)
+            slots[i] &= ~claimed[i];
+    }
+    return bitset_count(slots, ARRAY_LENGTH(slots));
+}
+
+/* A source still claims a slot for a moment after it has moved. For a crashed node, any other's table counts. */
+static bool own_count(const Sentence *sentence)
+{
+    const TraceState *state = sentence->state;
+    for (uint32_t i = 0; i < sentence->hosts[0].count; i++) {
+        HostId host = sentence->hosts[0].items[i];
+        bool is_right = false;
+        for (uint32_t believer = 0; believer < state->hosts.count && !is_right; believer++)
+            is_right = (believer == host || !state_runs_node(&state->hosts.items[host])) &&
+                       count_unbeaten(state, (HostId)believer, host) == sentence->numbers[0];
+        if (!is_right) return false;
+    }
+    return true;
 }
 
 static bool copies_keys(const Sentence *sentence)
@@ -470,19 +497,18 @@ static bool copies_keys(const Sentence *sentence)
            sentence->numbers[0] <= sentence->numbers[1];
 }
 
-/* The last migration has stopped, or has moved no slot for the stated time. */
-static bool has_obstacle(const Sentence *sentence)
+/* What follows the count says that the last migration has stopped, or has moved no slot for the stated time. */
+static bool has_progress(const Sentence *sentence)
 {
     const SlotMigration *last = migrations_last(migrations_of(sentence), sentence->state->seq);
     Sentence label = {.state = sentence->state};
-    if (!last) return false;
+    if (!last || !counts_moves(sentence)) return false;
     uint32_t moved = array_until(&last->moves, sentence->state->seq);
-    if (sentence_match(&label, "no progress for # s", sentence->texts[0]))
+    if (sentence_match(&label, "; no progress for # s", sentence->texts[0]))
         return (moved > 0 ? last->moves.items[moved - 1].time : last->begin.time) +
                    (SimSpan)label.numbers[0] * SIM_SEC <=
                sentence->checker->model->time;
-    if (!sentence_match(&label, "stopped*", sentence->texts[0])) return false;
-    return last->status == MIGRATION_STOPPED && last->end.seq <= sentence->state->seq;
+    return !sentence->texts[0][0] || (last->end.seq > 0 && last->end.seq <= sentence->state->seq);
 }
 
 static bool is_hidden_outcome(const Sentence *sentence)
@@ -553,11 +579,10 @@ const SentencePattern cluster_sentences[] = {
     {"Writes* to (all |)# slot(s|) (are served|are served, but at risk|are slow|are paused|get no "
      "reply|are refused).",
      writes_get, 0},
-    {"A migration has # of # slot(s|) moved*.", counts_moves, true},
-    {"A migration has # slot(s|) moved*.", counts_moves, false},
-    {"A migration has # of # key(s|) copied.", copies_keys, 0},
-    {"The migration is labelled \"*\".", has_obstacle, 0},
+    {"A migration has # of # slot(s|) moved*.", has_progress, true},
+    {"A migration has # slot(s|) moved*.", has_progress, false},
+    {"A migration has # of # key(s|) copied*.", copies_keys, 0},
     {"@ (is|are) moving slots to @.", moves_slots, 0},
-    {"The (source|target) * goes from * slots.", takes_part, 0},
-    {"The (source|target)s, *, go from * slots each.", takes_part, 0},
+    {"Further slots are planned for *.", is_planned_for, 0},
+    {"@ (owns|each own) # slot(s|).", own_count, 0},
     {0}};

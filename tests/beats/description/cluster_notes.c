@@ -133,6 +133,7 @@ static bool note_holds(const Sentence *sentence, HostId host, const char *text)
         return entry_of(state, host)->epoch == (uint64_t)*number;
     if (sentence_match(&note, "# slot(s|)", text))
         return bitpool_members(state->slots, entry_of(state, host)->slots) == (uint32_t)*number;
+    if (strcmp(text, "now replicating") == 0) return entry_of(state, host)->flags & FLAG_REPLICA;
     if (sentence_match(&note, "two owners(|, epoch )*", text)) return has_rival(state, host);
     if (sentence_match(&note, "(|P)FAIL", text))
         return is_flagged(state, host, note.choices[0] ? FLAG_PFAIL : FLAG_FAIL);

@@ -68,7 +68,7 @@ prints "Crash" 'n4:kill'
 click 242 432 && click 350 449
 prints "Restart" 'n4:restart'
 
-drag 840 170 840 500
+drag 840 200 840 500
 prints "A drawn cut" 'isolate \{ c.n3, c.n6 \}'
 click 1208 307
 prints "Heal" ':heal\(\)'
@@ -92,7 +92,7 @@ holds "the action is not in the past" is_true "$(time_of n6:kill) <= $(time_of n
 click 120 696 && click 140 326
 click 684 26
 prints "Add a node" 'add_node.*node_timeout = "15s"'
-drag 100 136 1086 268
+drag 100 164 1086 290
 prints "Dragged slots" '(reshard|move).*n7'
 
 # Only the setup of five shards has a node n10, which is the last host before the client.

@@ -1,6 +1,6 @@
 #!/bin/sh
 # The whole run screen can be read from the last row, and holds still (tests/beats/screen.h).
-# THOROUGH=1 has 100 random runs instead of 12, the costly drills, and runs of 1,000 and 2,000 nodes.
+# THOROUGH=1 has 100 random runs of each kind instead of 12, the costly drills, and runs of 1,000 and 2,000 nodes.
 #   tests/e2e/view/screen.sh BUILD
 set -u
 suite=screen
@@ -32,5 +32,6 @@ for folder in examples defects drills experiments; do
     done
 done
 passes "$root/tests/beats/random-screen.lua" --seeds "$runs"
+passes "$root/tests/beats/random-operation.lua" --seeds "$runs"
 for primaries in ${THOROUGH:+500 1000}; do passes "$root/tests/beats/random-screen.lua" --set primaries="$primaries"; done
 verdict "screens"

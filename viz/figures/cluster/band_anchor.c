@@ -90,7 +90,12 @@ void bands_find_anchor(Bands *self)
              i < end; i++)
             promoted[facts->failovers.promotions.items[i].host] = i + 1;
     }
-    for (uint32_t i = 0; i < self->shards.count; i++) find_owner(&self->shards.items[i], promoted);
+    for (BandShard *shard = self->shards.items; shard < self->shards.items + self->shards.count;
+         shard++) {
+        for (uint32_t i = 0; i < shard->count && shard->members->is_drained; i++)
+            shard->members[i].was_replica = i > 0;
+        find_owner(shard, promoted);
+    }
 }
 
 /* Finds the hosts with a fault of their own, and those whose fault or cut has ended at the anchor. */

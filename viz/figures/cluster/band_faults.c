@@ -3,7 +3,6 @@
 
 #include "sim/base/keyslot.h"
 #include "sim/trace/names.h"
-#include "viz/figures/cluster/reshard.h"
 #include "viz/figures/cluster/describe.h"
 
 #define MORE_WIDTH 150.0F /* room for the number of faults that are left out */
@@ -80,7 +79,7 @@ void bands_find_link_faults(Bands *self)
 
 /* --- the footer --- */
 
-static bool put(Bands *self, const char *name, Remark remark)
+bool bands_put_in_footer(Bands *self, const char *name, Remark remark)
 {
     bool fits = bands_put(self, name, &self->footer,
                           (TextStyle){BAND_TEXT, .weight = WEIGHT_SEMIBOLD}, &remark);
@@ -114,10 +113,10 @@ void bands_put_on_hosts(Bands *self, const uint64_t *hosts, Remark remark)
         description_add_text(&self->diagram->description, TOPIC_RESULT,
                              "Together, %s are labelled \"%s\".", names.chars,
                              remark.forms[0].chars);
-    put(self, "fault",
-        after_names(size_of(hosts) > 2 ? bands_count(size_of(hosts), "node")
-                                       : names_text(self, hosts),
-                    remark));
+    bands_put_in_footer(self, "fault",
+                        after_names(size_of(hosts) > 2 ? bands_count(size_of(hosts), "node")
+                                                       : names_text(self, hosts),
+                                    remark));
 }
 
 static Remark describe_link(const Bands *self, const LinkFault *fault)
@@ -146,10 +145,12 @@ static void put_links(Bands *self)
 {
     for (uint32_t i = 0, count = self->faults.count; i < count; i++) {
         float kept = rect_take_right(&self->footer, i + 1 < count ? MORE_WIDTH : 0).w;
-        bool fits = i < 2 && put(self, "fault", describe_link(self, &self->faults.items[i]));
+        bool fits = i < 2 &&
+                    bands_put_in_footer(self, "fault", describe_link(self, &self->faults.items[i]));
         self->footer.w += kept;
         if (fits) continue;
-        put(self, "more faults",
+        bands_put_in_footer(
+            self, "more faults",
             (Remark){TONE_HARM, {bands_count(count - i, i > 0 ? "more fault" : "link fault")}});
         return;
     }
@@ -166,7 +167,8 @@ static void put_keys(Bands *self)
                                        self->model->state.seq);
         FigureText name = figure_text(key), value = figure_text(state.value);
         if (state.exists &&
-            put(self, "value",
+            bands_put_in_footer(
+                self, "value",
                 (Remark){TONE_PLAIN,
                          {bands_text("%s: %s = %s", owner->look.name, name.chars, value.chars)}}))
             describe_key(self->diagram, self->model,
@@ -197,32 +199,33 @@ void bands_draw_footer(Bands *self)
     const Model *model = self->model;
     const Vantages *vantages = &self->bands->vantages;
     if (self->is_zoomed)
-        put(self, "zoom", (Remark){TONE_PLAIN, {bands_text("%s", self->diagram->zoom_title)}});
+        bands_put_in_footer(self, "zoom",
+                            (Remark){TONE_PLAIN, {bands_text("%s", self->diagram->zoom_title)}});
     put_keys(self);
     uint32_t unowned = SLOT_COUNT;
-    for (uint32_t i = 0; i < self->owning_shards; i++) unowned -= self->shards.items[i].slots;
+    for (uint32_t i = 0; i < self->ranges.count; i++)
+        unowned -= self->ranges.items[i].last - self->ranges.items[i].first + 1U;
     if (self->has_bar && unowned > 0 && unowned < SLOT_COUNT && !self->input->beats)
-        put(self, "unowned",
+        bands_put_in_footer(
+            self, "unowned",
             (Remark){TONE_MINOR, {bands_text("%s: no owner", bands_count(unowned, "slot").chars)}});
     if (model->is_belief) return;
     put_links(self);
-    Remark migration = self->is_shown_cluster ? reshard_summary(self->input) : (Remark){0};
-    if (put(self, "migration", migration))
-        description_add_text(&self->diagram->description, TOPIC_RESULT, "A migration has %s.",
-                             migration.forms[0].chars);
+    bands_draw_progress(self);
     for (ServiceState state = SERVICE_WAITING;
          self->is_zoomed && vantages->count > 0 && state <= SERVICE_REFUSED; state++) {
         uint32_t percent = availability_percent(&vantages->items->availability, state);
         if (percent > 0)
-            put(self, "total",
-                (Remark){TONE_HARM,
-                         {bands_text("whole cluster: %u%% %s", percent,
-                                     range_word(range_state_of(state)))}});
+            bands_put_in_footer(self, "total",
+                                (Remark){TONE_HARM,
+                                         {bands_text("whole cluster: %u%% %s", percent,
+                                                     range_word(range_state_of(state)))}});
     }
     if (!model_has_observations(model))
-        put(self, "limit", (Remark){TONE_MINOR, {{"service at best"}}});
+        bands_put_in_footer(self, "limit", (Remark){TONE_MINOR, {{"service at best"}}});
     if (vantages->count > 0 && vantages->items->has_waiting &&
         vantages->items->availability.slots[SERVICE_SERVED] == SLOT_COUNT)
-        put(self, "waiting", (Remark){TONE_HARM, {{"earlier requests still wait"}}});
+        bands_put_in_footer(self, "waiting",
+                            (Remark){TONE_HARM, {{"earlier requests still wait"}}});
     if (model_is_mixed(model)) put_versions(self);
 }

@@ -3,6 +3,7 @@
 
 /* What a label can say about a node, from the most to the least important. */
 typedef enum Condition {
+    PRIMARY_SILENT, /* stands for the next two, if both occur */
     PRIMARY_DOWN,
     PRIMARY_FROZEN,
     PRIMARY_CUT_OFF,
@@ -21,6 +22,7 @@ typedef enum Condition {
 static const struct {
     const char *one, *many, *brief;
 } phrases[CONDITION_KINDS] = {
+    {"primary does not answer", "primaries do not answer", "not answering"},
     {"primary is down", "primaries are down", "down"},
     {"primary is frozen", "primaries are frozen", "frozen"},
     {"primary is cut off", "primaries are cut off", "cut off"},
@@ -71,7 +73,9 @@ static Remark describe(const Bands *self, uint32_t band, ShardGroup group)
         counts[REPLICA_WAITING] += counts[REPLICA_NOT_ELECTED];
         counts[REPLICA_NOT_ELECTED] = 0;
     }
-    Condition worst = PRIMARY_DOWN;
+    if (counts[PRIMARY_DOWN] > 0 && counts[PRIMARY_FROZEN] > 0)
+        counts[PRIMARY_SILENT] = counts[PRIMARY_DOWN] + counts[PRIMARY_FROZEN];
+    Condition worst = PRIMARY_SILENT;
     while (worst < CONDITION_KINDS && counts[worst] == 0) worst++;
     if (worst == CONDITION_KINDS && band == 0 && counts[worst] == 0)
         return (Remark){TONE_HARM, {{"no replica on this side"}, {"no replica"}}};

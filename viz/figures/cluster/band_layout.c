@@ -13,9 +13,11 @@
 #define ROOMY_BAND   190.0F /* with less height for each band, the layout is tight */
 #define LEAST_BAND   110.0F /* with less, there is no footer, and groups have no labels */
 #define HEADER_LEAST 420.0F /* least width of a header beside the meter */
+#define MARKED_BAND  300.0F /* with less height for each band, a failure usually covers the bar */
 #define GROUP_INSET  8.0F
 #define NAME_ROOM    20.0F /* below the affected marks, for the names of a few */
 #define ZONE_ARROWS  44.0F /* room for the arrows of faulty links between zones */
+#define RIBBON_NODE  76.0F /* the largest node, if there must be room for ribbons */
 #define ZONED_MARK   5.0F  /* the zones give up their rows rather than have smaller marks */
 
 typedef enum RowKind { ROWS_ZONES, ROWS_ROLES, ROWS_SINGLE } RowKind;
@@ -40,6 +42,23 @@ static float margin_of(const Bands *self)
     return self->is_narrow ? 10 : 20;
 }
 
+/* Takes the row of the failure marks from the top of *room, and returns the height that is left for a bar of `height`.
+ * A migration keeps the owners visible in any case, if necessary in a lower bar. */
+static float place_marks(const Bands *self, Band *band, Rect *room, float height)
+{
+    bool has_room = self->is_stage && self->frame.h >= MARKED_BAND * (float)self->band_count;
+    band->marks = (Rect){0};
+    if (height <= 0 || (!has_room && !self->shows_migration)) return height;
+    if (height < LABELLED_BAR) {
+        band->marks = (Rect){self->left, room->y - 7, self->right - self->left, 5};
+        return height;
+    }
+    band->marks =
+        (Rect){self->left, room->y, self->right - self->left, has_room ? 24 : LABELLED_BAR};
+    rect_take_top(room, band->marks.h + (has_room ? 4.0F : 2.0F));
+    return has_room ? height : self->is_tight ? 8.0F : 12.0F;
+}
+
 /* Places the header and the slot bar of a band, and returns their height. */
 static float place_head(const Bands *self, Band *band, float top)
 {
@@ -57,8 +76,9 @@ static float place_head(const Bands *self, Band *band, float top)
     band->title.h = title;
     if (is_beside) band->title.w = self->meter.x - room.x;
     float bar = has_words ? (self->is_tight ? 26.0F : 36.0F) : self->is_tight ? 8.0F : 12.0F;
-    band->bar = (Rect){self->left, room.y, self->right - self->left,
-                       self->has_bar && (has_words || band->side_count == 1) ? bar : 0};
+    bar = place_marks(self, band, &room,
+                      self->has_bar && (has_words || band->side_count == 1) ? bar : 0);
+    band->bar = (Rect){self->left, room.y, self->right - self->left, bar};
     return rect_bottom(band->bar) - top;
 }
 
@@ -213,7 +233,9 @@ static bool fits(Bands *self, const Grid *grid)
     for (uint32_t i = 0; i < self->band_count; i++) {
         if (heights[i] <= 0) continue;
         Band *band = &self->bands[i];
-        float spare = fmaxf(band->body.h - needs[i], 0), funnel = self->is_grouped ? 0 : spare / 4;
+        float spare = fmaxf(band->body.h - needs[i], 0), funnel = self->is_grouped  ? 0
+                                                                  : self->has_order ? spare * 0.55F
+                                                                                    : spare / 4;
         float y = band->body.y + above + funnel;
         for (Rect *row = band->rows; row < band->rows + BAND_ROWS_MAX; row++) {
             *row =
@@ -346,6 +368,7 @@ static bool fit_rows(Bands *self, RowKind rows, float most, float least)
 bool bands_fit_columns(Bands *self)
 {
     float most = fmaxf(self->is_overview ? 48 : self->frame.w / (float)self->column_count / 3, 48);
+    if (self->has_order) most = fminf(most, RIBBON_NODE);
     if (self->zone_count > 0 && self->sides.count == 1 && !self->is_zoomed)
         return fit_rows(self, ROWS_ZONES, most, BAND_NODE_LEAST);
     for (RowKind rows = ROWS_ZONES; rows <= ROWS_SINGLE; rows++)

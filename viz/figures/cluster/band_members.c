@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/trace/record.h"
+#include "viz/model/exits.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -36,8 +37,8 @@ static void find_holders(Bands *self)
 typedef struct Holdings {
     struct {
         uint16_t first, size, total;
-    } of[HOSTS_MAX]; /* by host: its largest range, and all its slots */
-    HostId of_shard[HOSTS_MAX];
+    } of[HOSTS_MAX];            /* by host: its largest range, and all its slots */
+    HostId of_shard[HOSTS_MAX]; /* the holder of most of its slots */
 } Holdings;
 
 static void count_holdings(Bands *self, Holdings *holdings)
@@ -48,9 +49,13 @@ static void count_holdings(Bands *self, Holdings *holdings)
         while (end < SLOT_COUNT && self->holder[end] == host) end++;
         if (host == HOST_NONE || !bitset_has(self->hosts, host)) continue;
         uint16_t size = (uint16_t)(end - slot), shard = model_shard_of(self->model, host);
-        self->range_count++;
-        if (shard < HOSTS_MAX) holdings->of_shard[shard] = host;
+        array_push(NULL, &self->ranges,
+                   (ShardRange){(uint16_t)slot, (uint16_t)(end - 1), INDEX_NONE});
         holdings->of[host].total += size;
+        if (shard < HOSTS_MAX &&
+            (holdings->of_shard[shard] == HOST_NONE ||
+             holdings->of[holdings->of_shard[shard]].total < holdings->of[host].total))
+            holdings->of_shard[shard] = host;
         if (size <= holdings->of[host].size) continue;
         holdings->of[host].first = (uint16_t)slot;
         holdings->of[host].size = size;
@@ -66,7 +71,11 @@ static HostId leader_of(const Bands *self, const Holdings *holdings, HostId host
         state_runs_node(&self->model->state.hosts.items[host]))
         return host;
     if (primary == HOST_NONE) primary = host;
-    if (holdings->of[primary].total > 0 || host_model->shard >= HOSTS_MAX) return primary;
+    if (host_model->shard >= HOSTS_MAX) return primary;
+    /* A failover during a migration can leave the old primary a slot that its successor has not heard of. */
+    uint32_t held = holdings->of[primary].total;
+    if (held > 0 && (!self->has_order || held >= self->model->hosts.items[primary].slot_count))
+        return primary;
     return holdings->of_shard[host_model->shard] == HOST_NONE
                ? primary
                : holdings->of_shard[host_model->shard];
@@ -94,21 +103,82 @@ static void pack_single_nodes(Bands *self)
             !members[i].is_replaced)
             singles[count++] = (uint16_t)i;
     }
-    for (uint32_t i = 0; i < count && count > SINGLES_MAX && self->range_count > 0; i++) {
+    for (uint32_t i = 0; i < count && count > SINGLES_MAX && self->ranges.count > 0; i++) {
         Member *member = &members[singles[i]];
         uint32_t column = self->zone_count > 0 ? in_zone[member->zone]++ : i % ((count + 1) / 2);
         member->order = (SLOT_COUNT + (uint32_t)members[singles[column]].look.host) << RANK_BITS;
     }
 }
 
-static void find_shards(Bands *self, const Holdings *holdings)
+/* What decides the columns once slots have moved on the stage. */
+typedef struct Placement {
+    ShardOrder order;
+    uint64_t targets[BITSET_WORDS_HOSTS];
+    HostId drained
+        [HOSTS_MAX]; /* by host: its primary before the migration, if that has no slots left */
+} Placement;
+
+/* Finds the targets of the migration that is shown, and the shards that it has emptied. */
+static void find_participants(const Bands *self, const Holdings *holdings, Placement *placement)
+{
+    const MigrationProgress *progress = &self->migration.progress;
+    uint64_t begin = self->migration.first->begin.seq, emptied[BITSET_WORDS_HOSTS] = {0};
+    uint16_t shards[HOSTS_MAX];
+    NodeId primaries[HOSTS_MAX];
+    model_shards_at(self->model, 0, begin, shards);
+    model_primaries_at(self->model, begin, primaries);
+    for (uint32_t i = 0; i < progress->pairs.count; i++) {
+        uint16_t source = shards[progress->pairs.items[i].from];
+        bitset_add(placement->targets, progress->pairs.items[i].to);
+        if (source < HOSTS_MAX && holdings->of_shard[source] == HOST_NONE &&
+            placement->order.of_shard[source] != INDEX_NONE)
+            bitset_add(emptied, source);
+    }
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        HostId host = self->members.items[i].look.host;
+        HostId head = figure_host_of(self->model, primaries[host]);
+        if (head == HOST_NONE) head = host;
+        if (shards[head] >= HOSTS_MAX || !bitset_has(emptied, shards[head]) ||
+            holdings->of[host].total > 0 || bitset_has(placement->targets, host))
+            continue;
+        placement->drained[host] = head;
+        placement->order.of_host[head] = placement->order.of_shard[shards[head]];
+    }
+}
+
+/* Returns the position of the column that `leader` heads. Those from SLOT_COUNT on are not below the slot bar. */
+static uint32_t position_of(const Bands *self, const Holdings *holdings, Placement *placement,
+                            HostId leader)
+{
+    bool has_slots = holdings->of[leader].total > 0;
+    if (!has_slots && !(placement && bitset_has(placement->targets, leader)))
+        return SLOT_COUNT + (uint32_t)leader;
+    if (!placement) return holdings->of[leader].first;
+    ShardOrder *order = &placement->order;
+    uint16_t shard = model_shard_of(self->model, leader);
+    uint16_t position = shard < HOSTS_MAX ? order->of_shard[shard] : INDEX_NONE;
+    if (position != INDEX_NONE && (!has_slots || holdings->of_shard[shard] == leader))
+        return position;
+    if (order->of_host[leader] == INDEX_NONE || order->of_host[leader] == position)
+        order->of_host[leader] = shard_order_take(order, position == INDEX_NONE ? 0 : position);
+    return order->of_host[leader];
+}
+
+/* Sets the sort key of each node, and whether it has been replaced. */
+static void order_members(Bands *self, const Holdings *holdings, Placement *placement)
 {
     for (uint32_t i = 0; i < self->members.count; i++) {
         Member *member = &self->members.items[i];
-        HostId leader = leader_of(self, holdings, member->look.host);
-        uint32_t position = holdings->of[leader].total > 0 ? holdings->of[leader].first
-                                                           : SLOT_COUNT + (uint32_t)leader;
-        member->is_replaced = leader != member->look.host && member->look.role != NODE_REPLICATES;
+        HostId leader = placement ? placement->drained[member->look.host] : HOST_NONE;
+        member->is_drained = leader != HOST_NONE;
+        if (!member->is_drained) leader = leader_of(self, holdings, member->look.host);
+        uint32_t position = member->is_drained ? placement->order.of_host[leader]
+                                               : position_of(self, holdings, placement, leader);
+        member->is_replaced = leader != member->look.host && member->look.role != NODE_REPLICATES &&
+                              !member->is_drained;
+        /* The replica of a target has the colour of the shard that the target will found. */
+        if (placement && member->look.shard == SHARD_NONE && bitset_has(placement->targets, leader))
+            member->look.shard = figure_node_look(self->model, leader).shard;
         member->is_rival = member->is_replaced && !member->look.is_down &&
                            member->look.role == NODE_OWNS_SLOTS &&
                            self->model->hosts.items[member->look.host].epoch >
@@ -117,6 +187,18 @@ static void find_shards(Bands *self, const Holdings *holdings)
                                                  : member->is_replaced       ? 1U
                                                                              : 2U);
     }
+}
+
+static void find_shards(Bands *self, const Holdings *holdings)
+{
+    Placement *placement = self->has_order ? mem_alloc(NULL, sizeof(*placement)) : NULL;
+    if (placement) {
+        memset(placement->drained, 0xFF, sizeof(placement->drained)); /* HOST_NONE */
+        bands_find_order(self, &placement->order);
+        if (self->shows_migration) find_participants(self, holdings, placement);
+    }
+    order_members(self, holdings, placement);
+    if (placement) mem_free(NULL, placement, sizeof(*placement));
     pack_single_nodes(self);
     qsort(self->members.items, self->members.count, sizeof(Member), by_order);
     for (uint32_t i = 0; i < self->members.count; i++) {
@@ -127,7 +209,7 @@ static void find_shards(Bands *self, const Holdings *holdings)
                                .first_slot = holdings->of[host].first};
             shard.last_slot = (uint16_t)(shard.first_slot + holdings->of[host].size - 1);
             array_push(NULL, &self->shards, shard);
-            self->owning_shards += shard.slots > 0;
+            self->owning_shards += member->order >> RANK_BITS < SLOT_COUNT;
         }
         member->shard = (uint16_t)(self->shards.count - 1);
         self->shards.items[member->shard].count++;
@@ -137,6 +219,8 @@ static void find_shards(Bands *self, const Holdings *holdings)
         const Member *holder = bands_member(self, self->holder[slot]);
         self->shard_at[slot] = holder ? holder->shard : INDEX_NONE;
     }
+    for (uint32_t i = 0; i < self->ranges.count; i++)
+        self->ranges.items[i].shard = self->shard_at[self->ranges.items[i].first];
 }
 
 /* Lists the zones in the order of their first nodes. With more than BAND_ROWS_MAX zones, none are shown. */
@@ -206,7 +290,9 @@ void bands_find_members(Bands *self)
     find_zones(self);
     find_holders(self);
     count_holdings(self, &holdings);
+    bands_find_migration(self);
     find_shards(self, &holdings);
+    bands_find_plan(self);
     read_faults(self);
 }
 
@@ -269,9 +355,12 @@ static void read_changes(Bands *self)
         Member *member = bands_member(self, facts->discards.items[i].holder);
         SimTime time = facts->discards.items[i].time;
         /* Writes that were lost in a crash stay shown for as long as the node is down. */
-        if (member && (time >= since ||
-                       (member->look.is_down && member->fault && time >= member->fault->from)))
-            member->lost += facts->discards.items[i].count;
+        if (!member || facts->discards.items[i].count == 0 ||
+            (time < since &&
+             !(member->look.is_down && member->fault && time >= member->fault->from)))
+            continue;
+        member->lost += facts->discards.items[i].count;
+        member->lost_at = time;
     }
 }
 

@@ -1,4 +1,4 @@
-/* band_nodes.c -- draws the nodes, their links to their slots and replicas, and the key to them; see bands.h. */
+/* band_nodes.c -- draws the nodes, their links to their replicas, and the key to them; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "viz/draw/contrast.h"
@@ -30,7 +30,8 @@ static Symbol symbol_of(const Bands *self, const Member *member)
     if (member->is_replaced && !member->is_rival && (member->has_name || !look.is_down))
         return SYMBOL_REPLACED;
     if (look.is_down) return member->is_silent ? SYMBOL_DOWN : SYMBOL_STOPPED;
-    if (member->has_name && !self->diagram->palette.by_position) return (Symbol)look.role;
+    if (member->has_name && (!self->diagram->palette.by_position || self->shows_migration))
+        return (Symbol)look.role;
     bool is_faulty = member->has_name ? self->model->is_belief && member->flag == FLAG_FAIL
                                       : look.badge || (self->model->is_belief && member->flag);
     if (look.role == NODE_OWNS_SLOTS &&
@@ -115,28 +116,6 @@ static void draw_named(const Bands *self, const Member *member)
 
 /* --- links --- */
 
-/* Draws the tapering link from a slot range to its owner. If the rows are zones, it runs straight down through them. */
-static void draw_funnel(const Bands *self, const Member *member)
-{
-    Diagram *diagram = self->diagram;
-    const Band *band = &self->bands[member->band];
-    const BandShard *shard = &self->shards.items[member->shard];
-    if (shard->column == INDEX_NONE || band->ranges[shard->column].w <= 0 ||
-        (member->is_replaced && shard->members->band == member->band))
-        return;
-    Rect node = member->rect, mouth = {node.x + node.w * 0.08F, node.y + 2, node.w * 0.84F, 0};
-    if (self->has_zone_rows)
-        mouth = (Rect){node.x - 3, band->rows[0].y + 4, node.w + 6,
-                       rect_bottom(node) - band->rows[0].y};
-    DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "");
-    object->host = member->look.host;
-    object->id += member->look.shard + (uint64_t)member->band * HOSTS_MAX;
-    symbol_funnel(diagram, band->ranges[shard->column], mouth,
-                  color_alpha(member->is_replaced ? diagram->colors.text3
-                                                  : diagram_fill(diagram, member->look.shard),
-                              mouth.h > 0 ? 0.16F : 0.25F));
-}
-
 /* Draws the link from a replica's primary, unless a node is in its way. One from another side ends at the wall. */
 static void draw_link(Bands *self, const Member *replica)
 {
@@ -161,18 +140,20 @@ static void draw_link(Bands *self, const Member *replica)
     diagram_link(self->diagram, replica->look.host, replica->look.shard, from, to, !passes);
 }
 
+void bands_draw_links(Bands *self)
+{
+    for (uint32_t i = 0; i < self->members.count && !self->is_grouped; i++) {
+        const Member *member = &self->members.items[i];
+        if (member->rect.w > 0 && !member->is_drained) draw_link(self, member);
+    }
+    self->link_count = self->taken.count;
+}
+
 void bands_draw_nodes(Bands *self)
 {
     Diagram *diagram = self->diagram;
     const Member *end = self->members.items + self->members.count;
     Color fill = COLOR_NONE, hue = COLOR_NONE, dim = COLOR_NONE;
-    for (const Member *member = self->members.items; member < end && !self->is_grouped; member++) {
-        if (member->rect.w <= 0) continue;
-        if (member->look.role == NODE_OWNS_SLOTS && !member->look.is_down)
-            draw_funnel(self, member);
-        draw_link(self, member);
-    }
-    self->link_count = self->taken.count;
     for (const Member *member = self->members.items; member < end; member++) {
         bool is_dim = self->is_grouped && self->affected_shards > 0 &&
                       bands_column(self, member) == GROUP_OTHERS;
@@ -200,8 +181,7 @@ void bands_draw_nodes(Bands *self)
 
 /* --- the key --- */
 
-/* Draws the words of an entry at the right of the footer, and returns the place of its symbol; empty without room. */
-static Rect add_entry(Bands *self, const char *text)
+Rect bands_add_key_entry(Bands *self, const char *text)
 {
     TextStyle style = {BAND_TEXT, .align = ALIGN_RIGHT, .color = self->diagram->colors.text2};
     float width = diagram_text_width(self->diagram, style, text) + KEY_SYMBOL + 7;
@@ -234,16 +214,17 @@ void bands_draw_key(Bands *self)
         if (symbol == SYMBOL_BLOCKED && (member->look.badge || self->model->is_belief))
             words[symbol] = "not ready";
     }
-    diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "key");
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "key");
     for (size_t badge = BADGE_DOWN; badge < ARRAY_LENGTH(badge_words); badge++) {
-        Rect rect = badges >> badge & 1 ? add_entry(self, badge_words[badge]) : (Rect){0};
+        Rect rect = badges >> badge & 1 ? bands_add_key_entry(self, badge_words[badge]) : (Rect){0};
         if (rect.w > 0) symbol_badge(diagram, (Badge)badge, rect_center(rect), 9);
     }
     const BandShard *first = self->columns[0].shard ? self->columns[0].shard : self->shards.items;
-    Color hue = diagram->palette.by_position ? diagram_stroke(diagram, first->members->look.shard)
-                                             : diagram->colors.text2;
+    Color hue = diagram->palette.by_position && !self->shows_migration
+                    ? diagram_stroke(diagram, first->members->look.shard)
+                    : diagram->colors.text2;
     for (uint32_t symbol = SYMBOL_COUNT; symbol-- > 0;) {
-        Rect rect = symbols >> symbol & 1 ? add_entry(self, words[symbol]) : (Rect){0};
+        Rect rect = symbols >> symbol & 1 ? bands_add_key_entry(self, words[symbol]) : (Rect){0};
         if (rect.w > 0) draw_symbol(diagram, (Symbol)symbol, rect, hue);
     }
 }

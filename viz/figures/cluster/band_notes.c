@@ -129,7 +129,9 @@ static Remark role_remark(const Bands *self, const Member *member)
     if (member->is_demoted && primary)
         return (Remark){TONE_PLAIN, {bands_text("now replicates %s", primary->look.name)}};
     if (member->is_restarted) return (Remark){TONE_PLAIN, {{"restarted"}}};
-    if (process->open_slots.count > 0)
+    /* While slots move, each is open only for a moment. */
+    if (process->open_slots.count > 0 &&
+        !(self->shows_migration && self->migration.progress.status == MIGRATION_RUNNING))
         return (Remark){TONE_PLAIN, {remark_on_open_slot(process->open_slots.items[0]).forms[0]}};
     if (self->has_no_majority) return (Remark){0}; /* then all suspect each other */
     return flag_remark(member);
@@ -204,7 +206,8 @@ static bool try_note(Bands *self, const Member *member, TextStyle style, const c
                   {ALIGN_CENTER, {x, rect_bottom(node) + gap / 2, width + 8, height}},
                   {ALIGN_CENTER, {x, node.y - gap * 0.7F - height, width + 8, height}},
                   {ALIGN_RIGHT, {node.x - width - 3 * gap - 8, y, width + 2 * gap + 8, height}}};
-    for (size_t place = 0; place < ARRAY_LENGTH(places); place++) {
+    for (size_t turn = 0; turn < ARRAY_LENGTH(places); turn++) {
+        size_t place = self->has_order && turn >= 2 ? 5 - turn : turn; /* ribbons lie above */
         Rect rect = places[place].rect;
         style.align = places[place].align;
         if (style.align == ALIGN_CENTER &&
@@ -233,7 +236,8 @@ static bool draw_note(Bands *self, const Member *member, const Remark *note)
                        .color = note->tone == TONE_HARM    ? colors->danger_text
                                 : note->tone == TONE_MINOR ? colors->text2
                                                            : colors->text};
-    for (uint32_t i = member->rect.h >= 56 && !self->is_narrow ? 0 : 2; i < 6; i++) {
+    for (uint32_t i = member->rect.h >= 56 && !self->is_narrow && !self->shows_migration ? 0 : 2;
+         i < 6; i++) {
         style.size = i < 2 ? 24 : BAND_TEXT;
         if (!try_note(self, member, style, note->forms[i / 4].chars, i % 2 == 1)) continue;
         cluster_describe_note(self->diagram, member->look.name, note->forms[0].chars);
@@ -274,6 +278,21 @@ static void draw_name(Bands *self, const Member *member)
     }
 }
 
+/* Draws the note on a node's writes, on the stage behind their pile if there is room for both. */
+static bool draw_writes_note(Bands *self, const Member *member, uint64_t count)
+{
+    Remark note = data_remark(self, member);
+    Rect pile = bands_pile_rect(self, member, count);
+    Member wide = *member;
+    wide.rect.w = rect_right(pile) - wide.rect.x;
+    if (!self->is_stage || pile.w <= 0 || !is_free(self, member, pile) ||
+        !draw_note(self, &wide, &note))
+        return draw_note(self, member, &note);
+    bands_draw_pile(self, member, pile, count);
+    array_push(NULL, &self->taken, pile);
+    return true;
+}
+
 static uint64_t count_writes(const Bands *self, const Member *member, bool are_lost)
 {
     return are_lost ? member->lost
@@ -297,13 +316,36 @@ static void draw_writes(Bands *self, bool are_lost, uint64_t *done)
     for (uint32_t host = bitset_next(hosts, HOSTS_MAX, 0); host < HOSTS_MAX && are_few;
          host = bitset_next(hosts, HOSTS_MAX, host + 1)) {
         const Member *member = &self->members.items[self->member_of[host]];
-        Remark note = data_remark(self, member);
-        if (!member->has_name || !draw_note(self, member, &note)) continue;
+        if (!member->has_name ||
+            !draw_writes_note(self, member, count_writes(self, member, are_lost)))
+            continue;
         total -= count_writes(self, member, are_lost);
         bitset_remove(hosts, host);
     }
     if (total > 0)
         bands_put_on_hosts(self, hosts, writes_remark(total, are_lost ? "lost" : "at risk"));
+}
+
+/* Says what the running nodes of an emptied shard have become. Those without room for a note share one in the footer. */
+static void draw_drained(Bands *self, uint64_t *done)
+{
+    uint64_t replicas[BITSET_WORDS_HOSTS] = {0};
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < self->members.count; i++) count += self->members.items[i].is_drained;
+    for (Member *member = self->members.items; member < self->members.items + self->members.count;
+         member++) {
+        const Member *primary = bands_primary(self, member);
+        if (!member->is_drained || member->look.badge || bitset_has(done, member->look.host) ||
+            member->look.role == NODE_OWNS_SLOTS)
+            continue;
+        Remark note = {TONE_MINOR, {{"no slots"}}};
+        if (primary) note.forms[0] = bands_text("replica of %s", primary->look.name);
+        bitset_add(done, member->look.host);
+        if ((count > BAND_FEW || !member->has_name || !draw_note(self, member, &note)) && primary)
+            bitset_add(replicas, member->look.host);
+    }
+    if (bitset_count(replicas, BITSET_WORDS_HOSTS) > 0)
+        bands_put_on_hosts(self, replicas, (Remark){TONE_MINOR, {{"now replicating"}}});
 }
 
 /* Draws the notes of one tone, unless there are too many. A warning without room goes into the footer. */
@@ -353,6 +395,7 @@ void bands_draw_notes(Bands *self)
     draw_writes(self, true, done);
     draw_writes(self, false, done);
     draw_tone(self, TONE_HARM, done);
+    draw_drained(self, done);
     draw_tone(self, TONE_PLAIN, done);
     draw_tone(self, TONE_MINOR, done);
 }

@@ -20,7 +20,9 @@ VoterCount bands_voters(const Bands *self, const BandSide *side)
     VoterCount count = sides_count_voters(&self->model->state, self->side_of, side->observer);
     if (count.all == 0 || count.present >= side->owners) return count;
     count.present = (uint16_t)side->owners;
-    if (count.all < self->owning_shards) count.all = (uint16_t)self->owning_shards;
+    uint32_t owning = 0;
+    for (uint32_t i = 0; i < self->owning_shards; i++) owning += self->shards.items[i].slots > 0;
+    if (count.all < owning) count.all = (uint16_t)owning;
     count.has_quorum = count.present >= sides_quorum(count.all);
     return count;
 }

@@ -154,14 +154,11 @@ static bool fit_zoom(Bands *self, uint32_t zoom, FigureText *title)
 
 /* --- one cluster --- */
 
-/* After a fault that interrupts a migration, the columns show which slots have moved. */
 static bool prefers_groups(const Bands *self)
 {
-    if (self->members.count < MANY_NODES || self->affected_shards == 0 || !self->has_fault)
+    if (self->shows_migration || (self->is_stage && self->shards.count <= STAGE_SHARDS))
         return false;
-    const SlotMigration *last =
-        migrations_last(&self->input->index->facts->migrations, self->anchor.seq);
-    return !last || migration_status(last, self->anchor) != MIGRATION_RUNNING;
+    return self->members.count >= MANY_NODES && self->affected_shards > 0 && self->has_fault;
 }
 
 static void fit_all(Bands *self)
@@ -204,13 +201,18 @@ static void draw_cluster(Bands *self)
     bands_draw_frames(self);
     for (uint32_t i = 0; i < self->band_count; i++) bands_draw_bar(self, &self->bands[i]);
     if (self->is_grouped) bands_draw_groups(self);
+    bands_draw_ribbons(self);
+    bands_draw_links(self);
+    bands_draw_key_arrows(self);
     bands_draw_nodes(self);
     bands_draw_footer(self);
+    bands_draw_slot_counts(self);
     bands_draw_notes(self);
+    bands_draw_plan_key(self);
     bands_draw_arrows(self);
     if (self->is_grouped) bands_draw_key(self);
     bands_draw_subtitles(self);
-    bands_draw_slot_numbers(self);
+    bands_label_ranges(self);
     if (!self->is_grouped) bands_draw_key(self);
 }
 
@@ -219,6 +221,9 @@ static void destroy(Bands *self)
     for (uint32_t i = 0; i < self->band_count; i++) vantages_deinit(&self->bands[i].vantages);
     array_deinit(NULL, &self->members);
     array_deinit(NULL, &self->shards);
+    array_deinit(NULL, &self->ranges);
+    array_deinit(NULL, &self->planned);
+    migration_group_deinit(&self->migration);
     array_deinit(NULL, &self->sides);
     array_deinit(NULL, &self->faults);
     array_deinit(NULL, &self->taken);
@@ -295,6 +300,8 @@ void bands_draw(Diagram *diagram, const FigureInput *input, Rect frame, bool is_
         self->words = WORDS_MAX / places;
         if (!input->beats && !input->terminal && !is_overview)
             self->meter = figure_meter_rect(frame);
+        self->is_stage = self->meter.w > 0 && !input->model->is_belief &&
+                         group < CLUSTER_GROUPS_MAX && !figure_lists(input, "hide", "slots");
         self->is_overview = is_overview;
         self->is_narrow = self->frame.w < NARROW_FRAME;
         if (count > 1)

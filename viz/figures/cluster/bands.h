@@ -3,12 +3,16 @@
  *
  * Columns are shards or groups of shards, and the horizontal *bands* are the sides of a partition. Each cluster has its
  * own bands. A node that is too small for its name is drawn as a *mark*. All places follow from the *anchor*, the last
- * fault or change of membership, so that the picture holds still while the cluster reacts. */
+ * fault or change of membership, so that the picture holds still while the cluster reacts.
+ *
+ * On the stage, a migration changes none of this. It adds a *strip* along the slots that have yet to move, *ribbons*
+ * from further ranges to their owners, and the arrow on which keys travel. */
 #ifndef CLUSTER_BANDS_H
 #define CLUSTER_BANDS_H
 
 #include "viz/figures/cluster/remarks.h"
 #include "viz/figures/cluster/vantage.h"
+#include "viz/figures/input/migration_group.h"
 #include "viz/ui/rect.h"
 
 #define BANDS_MAX        3U
@@ -18,6 +22,8 @@
 #define BAND_TEXT        18.0F /* the smallest text size */
 #define BAND_LINE        28.0F /* height of a line of text */
 #define BAND_FEW         4U    /* at most this many nodes get a note, or a name beside their mark */
+#define LABELLED_BAR     22.0F /* least height of a slot bar, or of a mark above it, that has labels */
+#define STAGE_SHARDS     16U /* the stage groups no fewer shards, as long as they fit */
 #define INDEX_NONE       0xFFFF
 
 /* The columns of a cluster whose shards are grouped. */
@@ -36,6 +42,7 @@ typedef struct Member {
     uint64_t lost_keys; /* the keys whose last copy such a replica has lost during this beat */
     uint64_t at_risk;   /* acknowledged writes of which this node has the last copy */
     uint64_t lost;      /* acknowledged writes that the node has lost */
+    SimTime lost_at;    /* when it lost the first of them */
     uint16_t flag;      /* FLAG_FAIL, FLAG_PFAIL or 0 */
     bool is_replaced, is_demoted, is_restarted;
     /* The node claims slots with a higher epoch than their owner, but does not serve them yet; is_replaced is set. */
@@ -48,6 +55,7 @@ typedef struct Member {
     bool is_cause;       /* the caption's cause blames this node */
     bool shares_writes;  /* another node may also hold the writes counted in `at_risk` */
     bool is_rolled;      /* a rolling restart or upgrade has restarted the node */
+    bool is_drained;     /* the migration has moved all slots of its shard, whose column it keeps */
     bool is_silent;      /* the node is frozen, or down without a planned shutdown */
 
     uint16_t home;               /* its shard at the anchor */
@@ -63,7 +71,15 @@ typedef struct BandShard {
     uint16_t first_slot, last_slot; /* bounds of the shard's largest range */
     uint16_t column;                /* index in Bands.columns; INDEX_NONE if a zoom hides it */
     ShardGroup group;
+    bool is_target; /* it gets slots in the migration that is shown */
 } BandShard;
+
+/* Consecutive slots, with the index in Bands.shards of their owner or, for a planned range, of their target. */
+typedef struct ShardRange {
+    uint16_t first, last, shard;
+} ShardRange;
+
+typedef ARRAY_OF(ShardRange) ShardRanges;
 
 typedef struct BandSide {
     uint16_t island;
@@ -78,7 +94,8 @@ typedef struct Band {
     Vantages vantages;
     bool has_clients; /* stopped clients count too, so that the band keeps its height */
     Rect rect, header, bar, body;
-    Rect title;                    /* the part of the header that is still free for words */
+    Rect marks; /* the row above the bar that shows failures; if it is empty, they cover the bar */
+    Rect title; /* the part of the header that is still free for words */
     Rect rows[BAND_ROWS_MAX];      /* the area of each row of nodes; 0 px high if unused */
     Rect ranges[BAND_COLUMNS_MAX]; /* the part of the slot bar that belongs to each column */
 } Band;
@@ -102,6 +119,7 @@ typedef struct Bands {
     uint64_t hosts[BITSET_WORDS_HOSTS]; /* the nodes and clients to draw */
     FigureText name;                    /* name of the cluster, if there are several */
     bool is_overview, is_narrow, has_bar, is_shown_cluster;
+    bool is_stage;  /* the figure belongs to a run, and not to a lesson or another figure */
     uint32_t words; /* how many more words may be drawn */
 
     Moment anchor;
@@ -112,12 +130,22 @@ typedef struct Bands {
     uint16_t member_of[HOSTS_MAX], side_of[HOSTS_MAX], shard_at[SLOT_COUNT];
     HostId holder[SLOT_COUNT];
     const char *zones[BAND_ROWS_MAX];
-    uint32_t zone_count, range_count, owning_shards, affected_shards;
+    ShardRanges ranges; /* of the drawn owners, in slot order */
+    uint32_t zone_count, affected_shards;
+    /* The first of `shards`, which stand below the bar: they have slots, or take part in the migration that is shown. */
+    uint32_t owning_shards;
     bool has_fault; /* a fault was active at the anchor */
     Band bands[BANDS_MAX];
     uint32_t band_count;
     HostId crossing;      /* a client that reaches the first two partition sides, or HOST_NONE */
     bool has_no_majority; /* there is a partition, and its first side has no majority */
+
+    MigrationGroup migration; /* empty unless it belongs to this cluster */
+    bool has_order; /* slots have moved on the stage, so the shards are in their ShardOrder */
+    bool
+        shows_migration; /* it is unfinished, or is the last thing that has happened to the cluster */
+    uint64_t moved[BITSET_WORDS(SLOT_COUNT)]; /* by the migration that is shown */
+    ShardRanges planned; /* what it has yet to move, in the order of its plan */
 
     bool is_grouped, is_zoomed, has_zone_rows;
     bool is_tight; /* headers and bars are lower, and clients have no arrows */
@@ -200,11 +228,53 @@ bool bands_put(Bands *self, const char *name, Rect *room, TextStyle style, const
 
 /* --- band_members.c --- */
 
-void bands_find_members(Bands *self);
+void bands_find_members(Bands *self); /* and their shards, and the migration */
 /* Finds each node's flag, badge and data at risk. The partition sides and link faults must be known. */
 void bands_find_conditions(Bands *self);
 /* Returns the heading for the nodes without slots: "new nodes", "removed", "standalone" or "no slots". */
 const char *bands_spare_word(const Bands *self);
+
+/* --- band_order.c --- */
+
+/* The positions by which the shards are sorted; INDEX_NONE for none. No two are equal. */
+typedef struct ShardOrder {
+    uint16_t of_shard[HOSTS_MAX]; /* by the model's number of the shard */
+    /* By host, for a target that may have no shard yet, and for a second owner in one shard. */
+    uint16_t of_host[HOSTS_MAX];
+    uint64_t used[BITSET_WORDS(SLOT_COUNT)];
+} ShardOrder;
+
+void bands_find_order(const Bands *bands, ShardOrder *order); /* `holder` must be known */
+
+/* Returns the first position from `slot` on that is not used, and uses it. */
+uint16_t shard_order_take(ShardOrder *order, uint32_t slot);
+
+/* --- band_plan.c --- */
+
+void bands_find_migration(Bands *self); /* and its colours; `hosts` and `has_bar` must be known */
+void bands_find_plan(Bands *self);      /* the shards must be known */
+/* Whether the migration runs, or has left slots open or unmoved. */
+bool bands_migration_is_open(const Bands *self);
+void bands_draw_plan(const Bands *self, const Band *band);
+void bands_draw_plan_key(Bands *self);
+/* Returns the slot that is being migrated, or else the last one of a running migration, or else SLOT_COUNT. */
+uint32_t bands_current_slot(const Bands *self);
+
+/* --- band_progress.c --- */
+
+void bands_draw_progress(Bands *self); /* in place of the meter, or else in the footer */
+void bands_draw_key_arrows(Bands *self);
+void bands_draw_slot_counts(Bands *self);
+
+/* --- band_ribbons.c --- */
+
+void bands_draw_ribbons(const Bands *self);
+
+/* --- band_pile.c --- */
+
+/* Returns the place right of a node for a pile of up to this many writes; it is 0 px wide without room. */
+Rect bands_pile_rect(const Bands *self, const Member *member, uint64_t count);
+void bands_draw_pile(const Bands *self, const Member *member, Rect pile, uint64_t count);
 
 /* --- band_anchor.c --- */
 
@@ -232,8 +302,31 @@ void bands_draw_subtitles(Bands *self);
 
 /* --- band_bars.c --- */
 
+/* A piece of a slot bar: slots of one shard, or group of shards, for which a request gets the same result. */
+typedef struct Segment {
+    ServiceRange range; /* spans the segment's first slot to its last, including any gaps */
+    uint32_t slots;
+    /* The owner's column in the figure; column_count if no owner is drawn; INDEX_NONE if a zoom hides the owner. */
+    uint16_t column;
+    Rect rect;
+} Segment;
+
+typedef ARRAY_OF(Segment) Segments;
+
+bool bands_is_gathered(const Bands *self); /* the slot bar is sorted by owner, and not by slot */
+Rect bands_range_rect(const Bands *self, Rect bar, uint16_t first, uint16_t last);
+/* Returns the colour of the slots of `owner`, which may be NULL, or with `is_ink` that of a text on them. */
+Color bands_range_color(const Bands *self, const Member *owner, bool is_ink);
 void bands_draw_bar(Bands *self, Band *band); /* with its clients and the labels of its states */
-void bands_draw_slot_numbers(Bands *self);
+
+/* --- band_labels.c --- */
+
+void bands_label_states(Bands *self, const Band *band, const Segments *segments);
+void bands_label_ranges(Bands *self); /* with their slot numbers, or the names of their owners */
+
+/* --- band_clients.c --- */
+
+void bands_draw_clients(Bands *self, Band *band, const Segments *segments);
 
 /* --- band_groups.c --- */
 
@@ -241,7 +334,10 @@ void bands_draw_groups(Bands *self); /* their backgrounds and labels */
 
 /* --- band_nodes.c --- */
 
+void bands_draw_links(Bands *self);
 void bands_draw_nodes(Bands *self);
+/* Draws the words of an entry at the right of the footer, and returns the place of its symbol; empty without room. */
+Rect bands_add_key_entry(Bands *self, const char *text);
 void bands_draw_key(Bands *self);
 
 /* --- band_cause.c --- */
@@ -261,6 +357,7 @@ void bands_draw_notes(Bands *self);
 /* If `hosts` are exactly the nodes of one zone on the main partition side, returns one of them; else NULL. */
 const Member *bands_whole_zone(const Bands *self, const uint64_t *hosts);
 void bands_find_link_faults(Bands *self);
+bool bands_put_in_footer(Bands *self, const char *name, Remark remark);
 /* Writes a remark on these hosts, after their names, into the footer. */
 void bands_put_on_hosts(Bands *self, const uint64_t *hosts, Remark remark);
 void bands_draw_footer(Bands *self);

@@ -6,7 +6,6 @@
 #include "viz/figures/cluster/compact.h"
 #include "viz/figures/cluster/disk.h"
 #include "viz/figures/cluster/probes.h"
-#include "viz/figures/cluster/reshard.h"
 #include "viz/figures/diagram/paragraph.h"
 #include "viz/figures/cluster/describe.h"
 
@@ -107,7 +106,6 @@ void cluster_figure_draw(Diagram *diagram, const FigureInput *input)
         compact_draw(&self);
         return;
     }
-    if (reshard_draw(diagram, input)) return;
     draw_title(&self);
     if (probes_figure_draw(diagram, input, self.area)) return;
     if (disk_figure_draw(diagram, input, self.area)) return;

@@ -2,7 +2,7 @@
 #include "viz/figures/migration/figure.h"
 
 #include "sim/trace/record.h"
-#include "viz/figures/input/targets.h"
+#include "viz/figures/input/migration_group.h"
 #include "viz/figures/migration/orders.h"
 #include "viz/figures/migration/parts.h"
 #include "viz/scene/request.h"
@@ -64,7 +64,7 @@ void migration_figure_draw(Diagram *diagram, const FigureInput *input)
         migration_draw_detours(&scene);
         return;
     }
-    figure_color_migration(diagram, input->model, migration_followed(input));
+    if (migration_followed(input)) figure_color_migration(diagram, input->model, input->index);
     migration_keys_find(input, &scene.migration, &scene.keys);
     traffic_find(input, &scene.migration, &scene.traffic);
     migration_find_stream(&scene);

@@ -211,8 +211,6 @@ void migration_slides(const RunIndex *index, const SlotMigration *migration, Mom
 {
     SlotWalk *walk = &slides->slot;
     *slides = (MigrationSlides){.plan = migration->begin, .result = until};
-    snprintf(slides->rows, sizeof(slides->rows), "show\tservice\nmigration\t%" PRIu64 "\n",
-             migration->begin.seq);
     slot_walk_find(index, migration, choose_slot(index, migration, until.seq), walk);
     while (walk->count > 0 && walk->steps[walk->count - 1].at.seq > until.seq) walk->count--;
     choose_shown(walk);

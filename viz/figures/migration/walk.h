@@ -53,7 +53,6 @@ typedef struct MigrationSlides {
     /* About halfway through the migration. Its seq is 0 if all slots move at once, or if `result` is itself midway. */
     Moment middle;
     Moment result;
-    char rows[WALK_ROWS_SIZE];
 } MigrationSlides;
 
 /* Chooses the slides of a migration, none of them later than `until`, such as the end of the episode. */

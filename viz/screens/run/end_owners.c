@@ -1,7 +1,7 @@
 /* end_owners.c -- the two bars of the end card that show the slots' owners before and after a migration. */
 #include "viz/screens/run/parts.h"
 
-#include "viz/figures/input/targets.h"
+#include "viz/figures/input/migration_group.h"
 
 #include <ctype.h>
 
@@ -51,8 +51,7 @@ static void draw_owner(Diagram *diagram, const Model *model, HostId owner, bool 
     const Theme *colors = &diagram->colors;
     Color fill = diagram_fill(diagram, is_first ? first_shard_of(model, owner)
                                                 : model_shard_of(model, owner));
-    if (is_new && diagram->palette.by_position && diagram->palette.target_count == 0)
-        fill = highlight;
+    if (is_new && diagram->palette.by_position && !diagram->palette.has_side_hues) fill = highlight;
     TextStyle style = {.size = 18,
                        .weight = is_new ? WEIGHT_BOLD : WEIGHT_MEDIUM,
                        .align = ALIGN_CENTER,
@@ -114,10 +113,7 @@ void end_draw_owners(Diagram *diagram, const RunScreen *screen, Rect room)
 {
     const MotionSource *source = screen->source;
     HostId owners[2][SLOT_COUNT];
-    if (diagram->palette.by_position)
-        figure_color_migration(
-            diagram, source->model,
-            migrations_last(&source->index->facts->migrations, source->model->state.seq));
+    figure_color_migration(diagram, source->model, source->index);
     episodes_owners(screen->episodes, owners[0], owners[1]);
     for (uint32_t i = 0; i < 2; i++) {
         DetailRow row = row_of(room, i, 2);

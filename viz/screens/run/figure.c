@@ -25,8 +25,6 @@
 #define SLOT_PORTRAIT ((Rect){40, 64, 434, 506})
 /* The figure of a slot's migration draws messages from this many records earlier, to include its first command. */
 #define COMMAND_RECORDS 100U
-/* In free play, the whole cluster returns this long after a migration has ended. */
-#define RESULT_SPAN ((SimSpan)2200 * SIM_MS)
 
 /* Returns the migration figure's area in an upright window: as tall as possible while its text stays legible. */
 static Rect portrait_area(Rect room)
@@ -66,31 +64,6 @@ static void append_script_options(const FigureInput *input, Text *rows)
     }
 }
 
-/* Selects the layout of a migration while it runs, and afterwards until something else happens to the cluster. */
-static void append_migration(const FigureInput *input, const RunScreen *screen, Text *rows)
-{
-    const SlotMigration *last = migrations_last(&input->index->facts->migrations, input->end.seq);
-    if (!last) return;
-    const ProcedureModel *procedure =
-        &input->model->procedure; /* `scale` goes on to remove nodes */
-    bool is_running =
-        migration_status(last, input->end) == MIGRATION_RUNNING ||
-        (procedure->seq > 0 && procedure->seq == last->operation && procedure->ended == 0);
-    if (screen->is_endless && !is_running && input->end.time >= last->end.time + RESULT_SPAN)
-        return;
-    const Episode *shown = run_screen_episode(screen);
-    for (uint32_t i = screen->steps.items[screen->step].episode;
-         i > 0 && (shown->kind != EPISODE_MIGRATION || shown->record == 0); i--, shown--) {
-        bool is_within = is_running || (last->status == MIGRATION_FINISHED &&
-                                        migration_status(last, shown->begin) == MIGRATION_RUNNING);
-        if (!is_within && shown->kind != EPISODE_MIGRATION && shown->kind != EPISODE_SAY &&
-            shown->kind != EPISODE_QUESTION)
-            return;
-    }
-    if (shown->kind == EPISODE_MIGRATION && shown->record > 0)
-        text_append(rows, "migration\t%" PRIu64 "\n", shown->record);
-}
-
 static void choose_cluster(FigureInput *input, RunScreen *screen)
 {
     const Episode *episode = run_screen_episode(screen);
@@ -100,8 +73,8 @@ static void choose_cluster(FigureInput *input, RunScreen *screen)
     if (screen->ui->is_simplified && input->model->islands.count <= 1)
         text_append(rows, "hide\tquorum\n");
     append_script_options(input, rows);
-    if (!screen->ui->has_choice && !cut_is_active(&screen->cut))
-        append_migration(input, screen, rows);
+    if (screen->ui->selected < input->model->hosts.count)
+        text_append(rows, "select\t%u\n", screen->ui->selected);
     if (screen->is_zoomed) text_append(rows, "zoom\t%" PRIu32 "\n", screen->zoom);
     input->kind = FIGURE_CLUSTER;
     input->rows = live_text(rows);

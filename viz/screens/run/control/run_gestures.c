@@ -4,7 +4,6 @@
 
 #include "viz/screens/run/control/lab.h"
 #include "viz/figures/cluster/figure.h"
-#include "viz/figures/cluster/reshard.h"
 #include "viz/scene/choice.h"
 #include "viz/ui/rect.h"
 
@@ -33,7 +32,7 @@ void run_click_figure(App *app, Point in_window)
 {
     RunScreen *screen = &app->run.screen;
     Point at = in_figure(app, in_window);
-    int slot = reshard_slot_at(app_still(app), at);
+    int slot = cluster_moving_slot_at(app_still(app), at);
     app->ui.has_choice = false;
     if (slot >= 0) run_follow(app, (uint16_t)slot);
     else if (cluster_zoom_at(app_still(app), at, &screen->zoom)) screen->is_zoomed = true;

@@ -121,7 +121,7 @@ void protocol_draw_meter(ProtocolLayer *layer, const Diagram *still, const Trave
 {
     Rect rect = figure_meter_rect(layer->frame);
     float size = rect.w < FIGURE_METER_WIDTH ? PROTOCOL_TEXT_SIZE : TEXT_SIZE_SMALL;
-    /* In the layout of a reshard, its progress is the one meter. */
+    /* While no fault is active, the progress of a migration is the one meter. */
     const DiagramObject *progress = diagram_find(still, OBJECT_SHAPE, HOST_NONE, "progress");
     if (progress && progress->bounds.y < rect_bottom(rect)) layer->meter.kind = METER_NONE;
     if (layer->meter.kind == METER_NONE) return;

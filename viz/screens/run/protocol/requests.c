@@ -1,7 +1,7 @@
 /* requests.c -- draws the results of the clients' requests, and migrated keys, as marks that travel; see protocol.h. */
 #include "viz/screens/run/protocol/protocol.h"
 
-#include "viz/figures/cluster/reshard.h"
+#include "viz/figures/cluster/figure.h"
 #include "viz/scene/real.h"
 #include "viz/ui/rect.h"
 
@@ -160,7 +160,7 @@ static void draw_keys(ProtocolLayer *layer, const Diagram *still, SimTime from)
     for (uint32_t i = (first + one_in - 1) / one_in * one_in; i < end; i += one_in) {
         if (moves[i].keys == 0 || !protocol_shows_traffic(layer, moves[i].from, moves[i].to))
             continue;
-        const DiagramObject *arrow = reshard_active_arrow(still, moves[i].from, moves[i].to);
+        const DiagramObject *arrow = cluster_key_arrow(still, moves[i].from, moves[i].to);
         if (!arrow) continue;
         const Point *path = still->paths.items + arrow->path_first;
         Point at = path_point(path, arrow->path_count,

@@ -1,0 +1,229 @@
+/* band_plan.c -- finds the migration to show, and draws the slots that it has yet to move; see bands.h. */
+#include "viz/figures/cluster/bands.h"
+
+#include "viz/figures/cluster/describe.h"
+#include "viz/figures/cluster/figure.h"
+
+#include <math.h>
+#include <string.h>
+
+#define CLICK_REACH  4.0F
+#define CURSOR_LEAST 160U /* the cursor would hide a migration of fewer slots */
+
+/* --- reading --- */
+
+static bool is_own(const Bands *self)
+{
+    const MigrationProgress *progress = &self->migration.progress;
+    if (!self->is_stage) return self->is_shown_cluster;
+    return progress->pairs.count > 0 && bitset_has(self->hosts, progress->pairs.items->to);
+}
+
+/* Whether a node has been added, or an unplanned fault has begun, since the migration ended. */
+static bool is_superseded(const Bands *self)
+{
+    const FaultList *faults = &self->input->index->facts->faults;
+    Moment end = {0};
+    for (const SlotMigration *at = self->migration.first; at <= self->migration.last; at++)
+        if (at->end.seq > end.seq) end = at->end;
+    /* Without a plan, a fault directly after the last move may be what has ended the migration. */
+    if (self->migration.progress.planned == 0) end.time += MIGRATION_SERIES_GAP;
+    for (uint32_t i = array_until(&faults->all, end.seq),
+                  count = array_until(&faults->all, self->model->state.seq);
+         i < count; i++)
+        if (!faults->all.items[i].planned && faults->all.items[i].from >= end.time) return true;
+    return figure_records(self->input, TRACE_HOST_ADDED, end.seq).count > 0;
+}
+
+void bands_find_migration(Bands *self)
+{
+    self->migration = migration_group_read(self->model, self->input->index);
+    if (!is_own(self)) self->migration.last = NULL;
+    if (!self->migration.last || !self->is_stage || !self->has_bar) return;
+    self->has_order = true;
+    self->shows_migration = bands_migration_is_open(self) || !is_superseded(self);
+    if (self->shows_migration)
+        migration_group_color(&self->migration, self->model, &self->diagram->palette);
+}
+
+bool bands_migration_is_open(const Bands *self)
+{
+    const MigrationProgress *progress = &self->migration.progress;
+    return progress->status == MIGRATION_RUNNING ||
+           (progress->status == MIGRATION_STOPPED &&
+            (progress->moved < progress->planned || self->model->open_slots.count > 0));
+}
+
+/* `scale` chooses its slots again after each step, so a pair of nodes can finish without some slots of the plan. */
+static bool is_pair_finished(const MigrationProgress *progress, PlannedRange range)
+{
+    bool is_listed = false;
+    for (uint32_t i = 0; i < progress->pairs.count; i++) {
+        const PairProgress *pair = &progress->pairs.items[i];
+        if (pair->from != range.from || pair->to != range.to) continue;
+        if (pair->moved < pair->planned) return false;
+        is_listed = true;
+    }
+    return is_listed;
+}
+
+static void add_planned(Bands *self, PlannedRange range)
+{
+    const Member *target = bands_member(self, range.to);
+    if (is_pair_finished(&self->migration.progress, range)) return;
+    for (uint32_t slot = range.first, end; target && slot <= range.last; slot = end + 1) {
+        for (end = slot; end <= range.last && !bitset_has(self->moved, end) &&
+                         self->shard_at[end] != target->shard;)
+            end++;
+        if (end > slot)
+            array_push(NULL, &self->planned,
+                       (ShardRange){(uint16_t)slot, (uint16_t)(end - 1), target->shard});
+    }
+}
+
+void bands_find_plan(Bands *self)
+{
+    const MigrationGroup *group = &self->migration;
+    Moment now = {self->model->state.seq, self->model->time};
+    if (!self->shows_migration) return;
+    for (const SlotMigration *at = group->first; at <= group->last; at++)
+        for (uint32_t i = 0, end = array_until(&at->moves, now.seq); i < end; i++)
+            bitset_add(self->moved, at->moves.items[i].slot);
+    for (const SlotMigration *at = group->first; at <= group->last; at++)
+        for (uint32_t i = 0; i < at->plan.count && migration_status(at, now) != MIGRATION_FINISHED;
+             i++)
+            add_planned(self, at->plan.items[i]);
+    for (uint32_t i = 0; i < group->progress.pairs.count; i++) {
+        const Member *target = bands_member(self, group->progress.pairs.items[i].to);
+        if (target) self->shards.items[target->shard].is_target = true;
+    }
+}
+
+uint32_t bands_current_slot(const Bands *self)
+{
+    const MigrationGroup *group = &self->migration;
+    uint32_t count = array_until(&group->last->transfers, self->model->state.seq);
+    if (group->progress.status != MIGRATION_RUNNING || group->progress.is_atomic) return SLOT_COUNT;
+    return group->progress.open_slot == SLOT_COUNT && count > 0
+               ? group->last->transfers.items[count - 1].slot
+               : group->progress.open_slot;
+}
+
+/* --- drawing --- */
+
+static Rect strip_of(const Bands *self, const Band *band, ShardRange range)
+{
+    Rect rect = bands_range_rect(self, band->bar, range.first, range.last);
+    return rect_take_bottom(&rect, rect.h >= LABELLED_BAR ? 8 : rect.h / 2 - 1);
+}
+
+/* Marks the slot that is moving with a line across the bar, or else the first open slot with a diamond. */
+static void draw_cursor(const Bands *self, const Band *band)
+{
+    Diagram *diagram = self->diagram;
+    const MigrationProgress *progress = &self->migration.progress;
+    bool has_line = self->shows_migration && !bands_is_gathered(self) &&
+                    (progress->planned >= CURSOR_LEAST || progress->moved >= CURSOR_LEAST) &&
+                    bands_current_slot(self) < SLOT_COUNT;
+    if (!has_line && (!self->is_shown_cluster || self->model->open_slots.count == 0)) return;
+    uint16_t slot =
+        has_line ? (uint16_t)bands_current_slot(self) : self->model->open_slots.items->slot;
+    uint16_t shard = self->shard_at[slot];
+    uint16_t column = shard == INDEX_NONE ? INDEX_NONE : self->shards.items[shard].column;
+    if (column == INDEX_NONE) return;
+    float x = bands_is_gathered(self) ? rect_center(band->ranges[column]).x
+                                      : range_slot_x(band->bar, slot);
+    DiagramObject *cursor = diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "cursor");
+    cursor->first_slot = cursor->last_slot = slot;
+    if (has_line)
+        draw_rect(&diagram->list, (Rect){x - 2, band->bar.y - 3, 5, band->bar.h + 7}, 1,
+                  diagram->colors.text, stroke_solid(diagram->colors.stage, 1));
+    else
+        symbol_diamond(diagram, (Point){x, rect_bottom(band->bar)}, 6, diagram->colors.text,
+                       STROKE_NONE);
+}
+
+void bands_draw_plan(const Bands *self, const Band *band)
+{
+    Diagram *diagram = self->diagram;
+    float painted = -1; /* in a scattered plan, several ranges share a pixel */
+    for (uint32_t i = 0; i < self->planned.count && !bands_is_gathered(self); i++) {
+        ShardRange range = self->planned.items[i];
+        const BandShard *target = &self->shards.items[range.shard];
+        Rect strip = strip_of(self, band, range);
+        if (strip.w <= 1 && fabsf(strip.x - painted) < 1) continue;
+        painted = strip.x;
+        DiagramObject *object = diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "strip");
+        memcpy(object->value, CLUSTER_MOVING, sizeof(CLUSTER_MOVING));
+        object->id += range.last;
+        object->host = target->members->look.host;
+        object->state = RANGE_PLANNED;
+        object->first_slot = range.first;
+        object->last_slot = range.last;
+        draw_rect(&diagram->list, (Rect){strip.x, strip.y - 2, strip.w, 2}, 0, diagram->background,
+                  STROKE_NONE);
+        draw_rect(&diagram->list, strip, 0, diagram_fill(diagram, target->members->look.shard),
+                  STROKE_NONE);
+    }
+    if (band == self->bands) draw_cursor(self, band);
+}
+
+static void describe_plan(const Bands *self)
+{
+    uint64_t targets[BITSET_WORDS_HOSTS] = {0};
+    for (uint32_t i = 0; i < self->planned.count; i++)
+        bitset_add(targets, self->shards.items[self->planned.items[i].shard].members->look.host);
+    description_add_text(&self->diagram->description, TOPIC_SLOTS,
+                         "Further slots are planned for %s.",
+                         cluster_names(self->model, targets).chars);
+}
+
+/* The label hangs from the strip that moves last, so that it stays in place. Without room there, it is in the footer. */
+void bands_draw_plan_key(Bands *self)
+{
+    Diagram *diagram = self->diagram;
+    if (self->planned.count == 0 || bands_is_gathered(self)) return;
+    describe_plan(self);
+    ShardRange range = self->planned.items[self->planned.count - 1];
+    const BandShard *target = &self->shards.items[range.shard];
+    Color color = diagram_fill(diagram, target->members->look.shard);
+    Rect bar = self->bands->bar, strip = strip_of(self, self->bands, range);
+    FigureText text = bands_text("planned for %s", target->members->look.name);
+    TextStyle style = {BAND_TEXT, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
+                       .on = diagram->background};
+    float width = diagram_text_width(diagram, style, text.chars) + 16;
+    float x = rect_right(strip) - fminf(strip.w / 2, 10);
+    Rect plate = {fminf(fmaxf(x + 10 - width, bar.x), rect_right(bar) - width),
+                  rect_bottom(bar) + 8, width, 26};
+    if (self->is_grouped || rect_bottom(plate) + 4 > self->bands->rows[0].y ||
+        bands_is_taken(self, plate) || !bands_reserve_words(self, text.chars)) {
+        diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "key");
+        Rect symbol = bands_add_key_entry(self, "planned");
+        if (symbol.w > 0)
+            draw_rect(&diagram->list, rect_inset(symbol, 0, 4), 0, color, STROKE_NONE);
+        return;
+    }
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "plan");
+    draw_rect(&diagram->list, (Rect){x - 1, rect_bottom(bar), 2, 8}, 0, color, STROKE_NONE);
+    draw_rect(&diagram->list, plate, 5, style.on, stroke_solid(color, 2));
+    diagram_text(diagram, rect_center(plate), style, text.chars);
+    array_push(NULL, &self->taken, plate);
+}
+
+int cluster_moving_slot_at(const Diagram *still, Point at)
+{
+    int slot = -1;
+    float nearest = CLICK_REACH;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        Rect rect = object->bounds;
+        float distance = fmaxf(rect.x - at.x, at.x - rect_right(rect));
+        if (strcmp(object->value, CLUSTER_MOVING) != 0 || object->first_slot >= SLOT_COUNT)
+            continue;
+        if (at.y < rect.y || at.y > rect_bottom(rect) || distance >= nearest) continue;
+        float part = fminf(fmaxf((at.x - rect.x) / rect.w, 0), 1);
+        slot = object->first_slot + (int)(part * (float)(object->last_slot - object->first_slot));
+        nearest = distance;
+    }
+    return slot;
+}
