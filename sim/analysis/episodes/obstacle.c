@@ -118,11 +118,13 @@ static void find_left_behind(const Assessment *self, HostId witness, RecordedCau
 static HostBits find_connected(const Assessment *self, const HostBits *hosts)
 {
     const TraceState *state = self->query.state;
+    const HostBits *majority = &self->query.majority;
     HostBits connected = *hosts;
-    for (uint32_t i = 0; i < state->hosts.count && hosts_count(&self->query.majority) > 0; i++) {
-        if (hosts_has(hosts, i) && !hosts_has(&self->query.majority, i) &&
-            sides_count_reached(state, (HostId)i, self->query.majority.words) ==
-                1) /* only itself */
+    if (hosts_count(majority) == 0) return connected;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        /* A host always reaches itself. */
+        if (hosts_has(hosts, i) && !hosts_has(majority, i) &&
+            sides_count_reached(state, (HostId)i, majority->words) == 1)
             bitset_remove(connected.words, i);
     }
     return connected;

@@ -38,12 +38,12 @@ static bool blames(const Episodes *self, const Harm *harm, const Fault *fault)
     return !fault;
 }
 
-/* Returns whether two faults of hosts are of one kind and simultaneous, so that append_fault names both for either. */
+/* Returns whether two faults of hosts are of one kind and simultaneous, so that one phrase names both. */
 static bool share_phrase(const Episodes *self, const Fault *a, const Fault *b)
 {
+    if (a->rule || b->rule || a->from != b->from) return false;
     const RunEvent *first = groups_event_at(self, a->seq), *second = groups_event_at(self, b->seq);
-    return !a->rule && !b->rule && a->from == b->from && first && second &&
-           first->verb == second->verb;
+    return first && second && first->verb == second->verb;
 }
 
 static void select_faults(const Episodes *self, const ClientImpact *impact, Verdict *verdict)
@@ -103,15 +103,11 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
 static void append_fault(const Captioning *captioning, const Fault *fault, Text *out)
 {
     const Episodes *self = captioning->episodes;
-    const RunEvent *event = groups_event_at(self, fault->seq);
+    const FaultList *faults = &self->facts->faults;
     HostBits who = fault_name_hosts(fault, &self->facts->outline);
-    const RunEvent *begin = event;
-    while (begin && begin > self->events.items && begin[-1].at.time == fault->from) begin--;
-    for (const RunEvent *next = begin;
-         next && !fault->rule && next < self->events.items + self->events.count &&
-         next->at.time == fault->from;
-         next++)
-        if (next->verb == event->verb) bitset_add(who.words, next->host);
+    for (const Fault *other = faults->all.items; other < faults->all.items + faults->all.count;
+         other++)
+        if (share_phrase(self, fault, other)) bitset_add(who.words, other->host);
     uint8_t roles[HOSTS_MAX];
     Text name = {0};
     roles_at(self, fault->seq, roles);
