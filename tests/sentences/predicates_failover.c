@@ -327,17 +327,23 @@ FORM_HOLDS(NO_REPLICA)
     return who_is_among(claim, hosts);
 }
 
+/* Each of the primaries has only replicas that are as the text says. */
 FORM_HOLDS(REPLICA_AWAY)
 {
-    HostId primary = claim->text.who.order[0];
-    HostMask replicas = cluster_replicas_of(&claim->now, primary), listed = 0;
-    for (EACH_HOST(host, cluster_running(&claim->now)))
-        for (EACH_HOST(peer, claim->now.nodes))
-            listed |= claim->now.hosts[host]->table.primaries[peer] == primary ? mask_of(peer) : 0;
-    return who_is_among(claim, listed_voters(claim)) &&
-           claim_names(claim, &claim->text.other,
-                       replicas & cluster_select(&claim->now, sample_has_process),
-                       (replicas | listed) & in_printed_state(claim));
+    HostMask away = in_printed_state(claim), stuck = 0, must = 0, may = 0;
+    HostMask voters = claim->roles[NOUN_PRIMARY] = listed_voters(claim);
+    for (EACH_HOST(primary, claim_select(&claim->text.who, voters))) {
+        HostMask replicas = cluster_replicas_of(&claim->now, primary);
+        HostMask alive = replicas & cluster_select(&claim->now, sample_has_process);
+        if (alive & ~away) continue;
+        stuck |= mask_of(primary);
+        must |= claim->text.who.named ? alive : 0;
+        may |= replicas;
+        for (EACH_HOST(host, cluster_running(&claim->now)))
+            for (EACH_HOST(peer, claim->now.nodes))
+                may |= claim->now.hosts[host]->table.primaries[peer] == primary ? mask_of(peer) : 0;
+    }
+    return who_is_among(claim, stuck) && claim_names(claim, &claim->text.other, must, may & away);
 }
 
 /* The reason is compared with the line that the voter has written to its log. */

@@ -41,7 +41,9 @@ static bool say_cause(const Captioning *self, const RecordedCause *cause, Text *
     self->out->cause = *cause;
     self->out->is_risk = !*obstacle_reason(cause->form);
     Clause clause = cause->data;
-    clause.omits_counts = self->omits_counts;
+    /* The number of shards that cannot recover does not grow while their failure is detected. */
+    clause.omits_counts = self->omits_counts && cause->form != RECORDED_NO_REPLICA &&
+                          cause->form != RECORDED_REPLICA_AWAY;
     clause_append(&clause, recorded_template(cause->form), self->state, self->roles, out);
     return true;
 }

@@ -94,6 +94,8 @@ FigureText bands_cause_text(const Bands *self, const Member *member)
     const CauseLook *look = &cause_looks[cause->form];
     if (!hosts_has(party_hosts(self, look->noted), member->look.host)) return (FigureText){""};
     if (look->note[strlen(look->note) - 1] != ' ') return bands_text("%s", look->note);
+    if (cause->form == RECORDED_REPLICA_AWAY && hosts_count(&cause->data.who) > 1)
+        return bands_text("cannot take over");
     const Member *other =
         bands_member(self, bitset_next(opposite_hosts(self, look->noted)->words, HOSTS_MAX, 0));
     return other ? bands_text("%s%s", look->note, other->look.name) : (FigureText){""};

@@ -309,35 +309,39 @@ static NodeId primary_of(const CauseQuery *query, uint32_t node)
     return own->flags & FLAG_MYSELF ? own->primary : query_belief(query, (NodeId)node)->primary;
 }
 
+/* Offers one cause for all failed primaries that no replica can replace, so that its sentence counts them. */
 static void offer_missing_replicas(const CauseQuery *query, const uint64_t *failed,
                                    RecordedCause *best)
 {
     const TraceState *state = query->state;
     uint32_t count = state->nodes.count;
-    uint64_t followed[BITSET_WORDS(NODES_MAX)] = {0}, replaceable[BITSET_WORDS(NODES_MAX)] = {0};
+    uint64_t stuck[BITSET_WORDS(NODES_MAX)] = {0}, replaceable[BITSET_WORDS(NODES_MAX)] = {0};
+    Clause data = {.noun = "primaries"};
     for (uint32_t node = 0; node < count; node++) {
         NodeId primary = primary_of(query, node);
-        if (primary >= count) continue;
-        bitset_add(followed, primary);
-        if (is_with_majority(query, node)) bitset_add(replaceable, primary);
+        if (primary < count && is_with_majority(query, node)) bitset_add(replaceable, primary);
     }
     for (uint32_t node = 0; node < count; node++) {
         if (!bitset_has(failed, node) || bitset_has(replaceable, node)) continue;
         HostId host = host_of(query, node), next = HOST_NONE;
-        Clause data = {.who = hosts_one(host), .noun = "primaries"};
         if (query->facts) next = failovers_successor(&query->facts->failovers, host, state->seq);
         SlotsId listed = query_belief(query, (NodeId)node)->slots,
                 taken = next == HOST_NONE ? SLOTS_EMPTY : service_claim(state, next);
-        Clause left = {data.who, hosts_one(next), .n = bitpool_members(state->slots, listed)};
+        Clause left = {hosts_one(host), hosts_one(next),
+                       .n = bitpool_members(state->slots, listed)};
         if (taken != SLOTS_EMPTY && !service_share_slots(state, taken, listed))
             recorded_offer(best, RECORDED_LEFT_BEHIND, &left);
         if (next != HOST_NONE) continue;
-        if (!bitset_has(followed, node)) recorded_offer(best, RECORDED_NO_REPLICA, &data);
-        for (uint32_t replica = 0; replica < count && best->form == RECORDED_NONE; replica++)
-            if (primary_of(query, replica) == node)
-                add_absent(query, replica, &data.other, &data.text);
-        if (data.text) recorded_offer(best, RECORDED_REPLICA_AWAY, &data);
+        bitset_add(stuck, node);
+        bitset_add(data.who.words, host);
     }
+    if (hosts_count(&data.who) == 0) return;
+    for (uint32_t replica = 0; replica < count; replica++) {
+        NodeId primary = primary_of(query, replica);
+        if (primary < count && bitset_has(stuck, primary))
+            add_absent(query, replica, &data.other, &data.text);
+    }
+    recorded_offer(best, data.text ? RECORDED_REPLICA_AWAY : RECORDED_NO_REPLICA, &data);
 }
 
 static void offer_missing_voters(const CauseQuery *query, RecordedCause *best)
