@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "sim/config/rule.h"
+#include "sim/trace/narration/steps.h"
 #include "sim/world/world.h"
 
 #define EACH_INPUT(input, claim)                                                                   \
@@ -188,10 +189,19 @@ static bool is_failure(const Claim *claim, const LoggedInput *input)
            claim_covers(claim, input->at);
 }
 
+/* A caption names the tool where the error says that the operator was killed. */
+static bool has_printed_error(const Claim *claim, const LoggedInput *end)
+{
+    if (strcmp(end->text, OPERATION_KILLED) != 0)
+        return contains(claim, end->text, claim->text.text);
+    bool is_cli = steps_is_of_redis_cli(trace_text(related(claim, end, OPERATION_BEGINS)->text));
+    return text_is(claim->text.text, "%s was killed", is_cli ? "`redis-cli`" : "its script");
+}
+
 VERB_HOLDS(ERROR)
 {
     for (EACH_INPUT(input, claim))
-        if (is_failure(claim, input) && contains(claim, input->text, claim->text.text) &&
+        if (is_failure(claim, input) && has_printed_error(claim, input) &&
             text_is(claim->text.state, "%s", related(claim, input, OPERATION_BEGINS)->text))
             return true;
     return false;
@@ -236,6 +246,93 @@ SENTENCE_HOLDS(NONE_OPEN)
     if (!begun) return false;
     ClusterSample then = cluster_at(claim->log, begun->at.last, true);
     return cluster_select(&then, has_open_slot) == 0;
+}
+
+SENTENCE_HOLDS(NOT_FINISHED)
+{
+    claim->begin = (Moment){0, 0};
+    return verb_holds_ERROR(claim);
+}
+
+/* --- the course of a rolling restart --- */
+
+/* Returns the first list of steps of the rolling restart to which the input belongs, or NULL. */
+static const LoggedInput *restart_plan_of(const Claim *claim, const LoggedInput *news)
+{
+    if (strcmp(related(claim, news, OPERATION_BEGINS)->text, "rolling_restart") != 0) return NULL;
+    for (EACH_INPUT(input, claim))
+        if (is_news(input, OPERATION_LISTS) &&
+            input->command.u.operation.number == news->command.u.operation.number)
+            return input;
+    return NULL;
+}
+
+static uint32_t count_planned_restarts(const LoggedInput *plan)
+{
+    uint32_t count = 0;
+    for (const char *at = plan->text; (at = strstr(at, "restart\t")) != NULL; at++) count++;
+    return count;
+}
+
+/* Returns the hosts that have started between the plan and `end`; with `needs_stop`, only after a planned stop. */
+static HostMask find_restarted(const Claim *claim, const LoggedInput *plan, const LoggedInput *end,
+                               bool needs_stop)
+{
+    HostMask hosts = 0;
+    for (EACH_HOST(host, claim->now.nodes)) {
+        const HostSample *start = claim_find_last(claim, host, end->at.last.time, change_is_start);
+        const HostSample *stop = claim_find_last(claim, host, end->at.last.time, is_planned_stop);
+        bool is_planned = start && stop && stop->at.last.time >= plan->at.last.time &&
+                          stop->at.last.time < start->at.last.time && !start->is_commanded;
+        if (start && start->at.last.time >= plan->at.last.time && (is_planned || !needs_stop))
+            hosts |= mask_of(host);
+    }
+    return hosts;
+}
+
+VERB_HOLDS(ROLL_BEGIN)
+{
+    claim->last_event = claim->end.time;
+    for (EACH_INPUT(input, claim))
+        if (is_news(input, OPERATION_LISTS) && claim_covers(claim, input->at) &&
+            restart_plan_of(claim, input) == input &&
+            count_is(claim->text.n, count_planned_restarts(input)))
+            return true;
+    return false;
+}
+
+VERB_HOLDS(ROLL_END)
+{
+    claim->last_event = claim->end.time;
+    for (EACH_INPUT(input, claim)) {
+        if (!is_news(input, OPERATION_ENDS) || !input->command.u.operation.done ||
+            !claim_covers(claim, input->at))
+            continue;
+        const LoggedInput *plan = restart_plan_of(claim, input);
+        if (plan && time_is(claim->text.t, input->at.last.time - plan->at.last.time, 0) &&
+            mask_count(find_restarted(claim, plan, input, false)) >= count_planned_restarts(plan))
+            return true;
+    }
+    return false;
+}
+
+SENTENCE_HOLDS(ROLL_STOPS)
+{
+    for (EACH_INPUT(input, claim)) {
+        const LoggedInput *plan = is_failure(claim, input) ? restart_plan_of(claim, input) : NULL;
+        if (plan && has_printed_error(claim, input) &&
+            count_is(claim->text.m, count_planned_restarts(plan)) &&
+            count_is_within(claim->text.n, mask_count(find_restarted(claim, plan, input, true)),
+                            mask_count(find_restarted(claim, plan, input, false))))
+            return true;
+    }
+    return false;
+}
+
+SENTENCE_HOLDS(ROLL_UNFINISHED)
+{
+    claim->begin = (Moment){0, 0};
+    return sentence_holds_ROLL_STOPS(claim);
 }
 
 /* --- migrations --- */
@@ -543,6 +640,28 @@ SENTENCE_HOLDS(UNFINISHED)
             return true;
     }
     return false;
+}
+
+static uint32_t find_open_slots(const Claim *claim, uint64_t *slots)
+{
+    for (EACH_HOST(number, cluster_select(&claim->now, has_open_slot))) {
+        const HostSample *host = claim->now.hosts[number];
+        for (uint32_t i = 0; i < host->open_count; i++) bitset_add(slots, host->open[i].slot);
+    }
+    return bitset_count(slots, LOGGED_WORDS);
+}
+
+SENTENCE_HOLDS(LEFT_OPEN)
+{
+    uint64_t slots[LOGGED_WORDS] = {0};
+    return find_open_slots(claim, slots) == 1 &&
+           count_is(claim->text.slot, bitset_next(slots, SLOT_COUNT, 0));
+}
+
+SENTENCE_HOLDS(LEFT_OPEN_MANY)
+{
+    uint64_t slots[LOGGED_WORDS] = {0};
+    return count_is(claim->text.n, find_open_slots(claim, slots));
 }
 
 /* --- rules of migrations --- */

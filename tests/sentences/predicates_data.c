@@ -331,9 +331,9 @@ SENTENCE_HOLDS(LOSS_BY_FAILOVER)
     return has_loss_in_run(claim, is_lost_by_cut) || has_loss_in_run(claim, is_lost_by_freeze);
 }
 
-SENTENCE_HOLDS(LOSS_BY_RESTART)
+SENTENCE_HOLDS(CAUSED_EMPTY)
 {
-    return has_loss_in_run(claim, is_emptied);
+    return sentence_holds_CAUSED_SOMEHOW(claim) && has_loss_in_run(claim, is_emptied);
 }
 
 SENTENCE_HOLDS(NO_COPY)

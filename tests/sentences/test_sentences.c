@@ -97,9 +97,11 @@ static void plan_captions(const Trace *trace, const Episodes *episodes, bool is_
                        .events_end = is_merged || episode->kind == EPISODE_HANDOVER
                                          ? episode->end
                                          : episode->shown};
+        Shown slide = shown;
+        slide.has_picture = true;
+        if (episode->kind == EPISODE_MIGRATION) shown.events_end = episode->end;
         array_push(NULL, list, shown);
-        shown.has_picture = true;
-        if (is_dense) array_push(NULL, list, shown);
+        if (is_dense) array_push(NULL, list, slide);
         if (episode->kind == EPISODE_END) break;
         for (uint32_t half = 0; half <= 2 && is_dense; half++)
             add_live(trace, episodes,

@@ -5,6 +5,7 @@
 #include "sim/base/text/redact.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/names.h"
+#include "sim/trace/narration/steps.h"
 #include "sim/trace/record.h"
 #include "viz/text/narrate_internal.h"
 
@@ -168,17 +169,6 @@ static bool tell_process(Narrator *narrator, const TraceRecord *record)
 
 /* --- operators --- */
 
-static bool is_of_redis_cli(TraceText name)
-{
-    static const char *const names[] = {"create",   "reshard",  "rebalance", "move_slot",
-                                        "add_node", "del_node", "fix"};
-    for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
-        if (name.size == strlen(names[i]) && memcmp(name.chars, names[i], name.size) == 0)
-            return true;
-    }
-    return false;
-}
-
 /* "redis-cli --cluster add-node", as one types it; "operator: rolling restart" for what redis-cli cannot do. A slot
  * that a scenario moves is a reshard, too. */
 static void append_operation(const Narrator *narrator, uint32_t operation, Text *out)
@@ -186,7 +176,7 @@ static void append_operation(const Narrator *narrator, uint32_t operation, Text 
     TraceRecord begun;
     trace_get(narrator->trace, operation, &begun);
     TraceText name = begun.u.OPERATION_BEGUN.name;
-    bool typed = is_of_redis_cli(name);
+    bool typed = steps_is_of_redis_cli(name);
     text_append(out, typed ? "redis-cli --cluster " : "operator: ");
     if (name.size == 9 && memcmp(name.chars, "move_slot", 9) == 0) name = trace_text("reshard");
     for (uint32_t i = 0; i < name.size; i++)

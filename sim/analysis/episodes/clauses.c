@@ -81,8 +81,7 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
         moved += progress.moved;
         if (verb == VERB_MIGRATED && strcmp(migration->name, "fix") == 0)
             use(clause, SENTENCE_FIX_ASSIGNS);
-        if (verb == VERB_MIGRATE && progress.is_atomic)
-            clause->full = template_text(SENTENCE_MIGRATE_ATOMIC);
+        if (verb == VERB_MIGRATE && progress.is_atomic) use(clause, SENTENCE_MIGRATE_ATOMIC);
         if (verb == VERB_MIGRATE && migration->status == MIGRATION_STOPPED)
             clause->label = template_text(SENTENCE_MIGRATE_LABEL);
         keys += progress.keys;
@@ -140,6 +139,14 @@ static void append_with_names(const TraceState *outline, Slice text, Text *out)
     emphasis_escape((Slice){text.chars + done, text.size - done}, out);
 }
 
+/* Returns the name of the operation that began with record `seq` and ends with the event. */
+static TraceText operation_name(const Episodes *self, uint64_t seq, const RunEvent *end)
+{
+    TraceRecord begun = {0};
+    if (seq > 0 && seq < end->at.seq) trace_get(self->trace, seq, &begun);
+    return begun.type == TRACE_OPERATION_BEGUN ? begun.u.OPERATION_BEGUN.name : trace_text("?");
+}
+
 /* Sets clause->values.text to the start of an operation's error. Returns false if there is none, or it is too long. */
 static bool read_error(const Episodes *self, const RunEvent *event, EventClause *clause)
 {
@@ -147,6 +154,12 @@ static bool read_error(const Episodes *self, const RunEvent *event, EventClause 
     trace_get(self->trace, event->at.seq, &record);
     if (record.type != TRACE_OPERATION_ENDED) return false;
     TraceText why = record.u.OPERATION_ENDED.why;
+    if (trace_text_equal(why, trace_text(OPERATION_KILLED))) {
+        TraceText name = operation_name(self, record.u.OPERATION_ENDED.operation, event);
+        clause->values.text =
+            steps_is_of_redis_cli(name) ? "`redis-cli` was killed" : "its script was killed";
+        return true;
+    }
     uint32_t size = 0;
     char stop = why.size > LINE_LENGTH ? ':' : '\n';
     while (why.size > 0 && (*why.chars == '*' || *why.chars == ' '))
@@ -166,12 +179,15 @@ static bool read_error(const Episodes *self, const RunEvent *event, EventClause 
 
 static void describe_error(const Episodes *self, const RunEvent *event, EventClause *clause)
 {
-    TraceRecord begun = {0};
-    if (!read_error(self, event, clause)) clause->full = clause->brief;
-    if (event->number > 0 && event->number < event->at.seq)
-        trace_get(self->trace, event->number, &begun);
-    TraceText name =
-        begun.type == TRACE_OPERATION_BEGUN ? begun.u.OPERATION_BEGUN.name : trace_text("?");
+    const PlannedOperation *operation = admin_events_operation(self, event->number);
+    if (!read_error(self, event, clause)) {
+        clause->full = clause->brief;
+    } else if (operation && operation->restarts > 0) {
+        use(clause, SENTENCE_ROLL_STOPS);
+        clause->values.n = hosts_count(&operation->restarted);
+        clause->values.m = operation->restarts;
+    }
+    TraceText name = operation_name(self, event->number, event);
     snprintf(clause->name, sizeof(clause->name), "%.*s", (int)name.size, name.chars);
     clause->values.state = clause->name;
 }
@@ -293,6 +309,7 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Ev
         clause->values.n = clause->values.m;
         clause->values.noun = "primaries"; /* as they were when they acknowledged */
         break;
+    case VERB_ROLL_BEGIN: clause->values.n = last->number; break;
     case VERB_SUSPECT: describe_suspicion(clause); break;
     case VERB_HANDOVER: describe_handover(self, events, last, at, clause); break;
     case VERB_HEAL:

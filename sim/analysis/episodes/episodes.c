@@ -39,6 +39,7 @@ void episodes_destroy(Episodes *self)
     array_deinit(NULL, &self->list);
     array_deinit(NULL, &self->harms);
     array_deinit(NULL, &self->migrating);
+    array_deinit(NULL, &self->operations);
     mem_free(NULL, self, sizeof(*self));
 }
 
@@ -263,9 +264,10 @@ static void write_whole(Captioning *captioning, const Episodes *self, IndexRange
                         const Episode *episode)
 {
     captioning_init(captioning, self, groups, episode->shown);
-    bool is_series = groups.end > groups.first + 1 ||
-                     self->groups.items[groups.first].verbs & VERB_BIT(VERB_ROLL);
-    write_caption(captioning, is_series ? episode->end : episode->shown);
+    bool is_whole = groups.end > groups.first + 1 ||
+                    self->groups.items[groups.first].verbs & VERB_BIT(VERB_ROLL) ||
+                    (episode->kind == EPISODE_MIGRATION && !captioning->out->has_picture);
+    write_caption(captioning, is_whole ? episode->end : episode->shown);
 }
 
 void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state, Caption *out)

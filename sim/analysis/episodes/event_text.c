@@ -239,6 +239,9 @@ void event_text(Captioning *self, Moment until)
                    (first[1].verb == VERB_MIGRATED || first[1].verb == VERB_INTERRUPT) &&
                    first[1].number == first->number;
     if (is_over) list = (VerbList){{first[1].verb}, 1};
+    /* Slides show the plan of a short migration and its result apart, but the story has one line for both. */
+    if (is_over && first[1].verb == VERB_MIGRATED && !self->out->has_picture)
+        list = (VerbList){{VERB_MIGRATE, VERB_MIGRATED}, 2};
     while (list.count > CAPTION_VERBS_MAX) drop_lightest(&list, UINT32_MAX);
     /* In a large cluster, a list of names grows as quickly as a count. */
     bool omits_names = self->omits_counts && episodes->hosts.count > FEW_HOSTS;

@@ -3,6 +3,9 @@
 
 #include "sim/base/resp/resp.h"
 #include "sim/base/text/scan.h"
+#include "sim/trace/narration/steps.h"
+
+#include <stdio.h>
 
 /* --- membership --- */
 
@@ -107,6 +110,67 @@ static bool needs_fix(const TraceState *outline)
     return slots != SLOT_COUNT;
 }
 
+PlannedOperation *admin_events_operation(const Episodes *self, uint64_t seq)
+{
+    for (uint32_t i = self->operations.count; i-- > 0;)
+        if (self->operations.items[i].seq == seq) return &self->operations.items[i];
+    return NULL;
+}
+
+/* Reads the first list of an operation's steps. Only a rolling restart needs an event for that, because the others
+ * begin with a new node or a migration. */
+static void take_steps(Episodes *self, const TraceRecord *record)
+{
+    TraceText steps = record->u.OPERATION_STEPS.steps;
+    PlannedOperation operation = {.seq = record->u.OPERATION_STEPS.operation,
+                                  .begin = record->time};
+    OperationStep step;
+    TraceRecord begun;
+    if (operation.seq == 0 || operation.seq >= record->seq ||
+        admin_events_operation(self, operation.seq))
+        return;
+    for (uint32_t number = 1; steps_at(steps, number, &step); number++)
+        operation.restarts += step.kind == STEP_RESTART;
+    trace_get(self->trace, operation.seq, &begun);
+    if (begun.type != TRACE_OPERATION_BEGUN) return;
+    TraceText name = begun.u.OPERATION_BEGUN.name;
+    snprintf(operation.name, sizeof(operation.name), "%.*s", (int)name.size, name.chars);
+    if (!trace_text_equal(name, trace_text("rolling_restart"))) operation.restarts = 0;
+    array_push(NULL, &self->operations, operation);
+    if (operation.restarts > 0)
+        groups_add(self, VERB_ROLL_BEGIN, HOST_NONE, HOST_NONE, operation.restarts);
+}
+
+/* Counts the start of a host for each operation whose present step is its restart. */
+static void take_start(Episodes *self, HostId host)
+{
+    const FaultList *faults = &self->facts->faults;
+    for (uint32_t i = 0; i < faults->operations.count; i++) {
+        const FaultOperation *running = &faults->operations.items[i];
+        PlannedOperation *operation = admin_events_operation(self, running->operation);
+        TraceText steps = {text_chars(&running->steps), running->steps.size};
+        OperationStep step;
+        if (operation && steps_at(steps, running->step, &step) && step.kind == STEP_RESTART &&
+            step.host == host)
+            bitset_add(operation->restarted.words, host);
+    }
+}
+
+static void take_end(Episodes *self, const TraceRecord *record)
+{
+    const TraceOPERATION_ENDED *end = &record->u.OPERATION_ENDED;
+    const RunEvent *last = &self->events.items[self->events.count - 1];
+    PlannedOperation *operation = admin_events_operation(self, end->operation);
+    self->open_operations -= self->open_operations > 0;
+    if (end->operation == self->creation) self->creation = 0;
+    if (!end->done && (last->verb != VERB_INTERRUPT || last->at.time != record->time))
+        groups_add(self, VERB_ERROR, HOST_NONE, HOST_NONE, end->operation);
+    if (!operation) return;
+    operation->has_failed = !end->done;
+    if (end->done && operation->restarts > 0)
+        groups_add(self, VERB_ROLL_END, HOST_NONE, HOST_NONE, record->time - operation->begin);
+}
+
 /* Adds the events for an operation's record. A cluster creation that no event precedes is part of the first episode. */
 static void take_operation(Episodes *self, const TraceRecord *record)
 {
@@ -118,13 +182,12 @@ static void take_operation(Episodes *self, const TraceRecord *record)
                 needs_fix(&self->facts->outline) ? SENTENCE_RULE_FIX : SENTENCE_NONE_OPEN;
         if (trace_text_equal(name, trace_text("create")) && self->groups.count == 1)
             self->creation = record->seq;
+    } else if (record->type == TRACE_OPERATION_STEPS) {
+        take_steps(self, record);
+    } else if (record->type == TRACE_PROCESS_STARTED) {
+        take_start(self, record->host);
     } else if (record->type == TRACE_OPERATION_ENDED) {
-        const RunEvent *last = &self->events.items[self->events.count - 1];
-        self->open_operations -= self->open_operations > 0;
-        if (record->u.OPERATION_ENDED.operation == self->creation) self->creation = 0;
-        if (!record->u.OPERATION_ENDED.done &&
-            (last->verb != VERB_INTERRUPT || last->at.time != record->time))
-            groups_add(self, VERB_ERROR, HOST_NONE, HOST_NONE, record->u.OPERATION_ENDED.operation);
+        take_end(self, record);
     }
 }
 
@@ -198,10 +261,11 @@ void admin_events_take(Episodes *self, const TraceRecord *record)
 {
     confirm_forgetting(self);
     follow_migrations(self);
-    take_operation(self, record);
     take_narration(self, record);
     if (record->type == TRACE_CALL_SENT || record->type == TRACE_CALL_REPLIED)
         take_call(self, record);
     if (record->type == TRACE_RULES_SET) take_rules(self, record);
     if (record->host < self->hosts.count && self->creation == 0) take_membership(self, record);
+    /* This comes last, because it can read another record, which invalidates the strings of this one. */
+    take_operation(self, record);
 }

@@ -43,6 +43,9 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
                     event->verb == VERB_EMPTY || event->verb == VERB_WIPE;
     if (last == EPISODE_START || last >= EPISODE_SAY || kind >= EPISODE_SAY) return false;
     if (opener->verb == VERB_CAUSE || event->verb == VERB_CAUSE) return false;
+    if (opener->verb == VERB_ROLL_BEGIN || event->verb == VERB_ROLL_BEGIN ||
+        event->verb == VERB_ROLL_END)
+        return false;
     if (age == 0 && kind != EPISODE_MIGRATION) return true;
     /* Keep "restarted empty" in the same group as the restart itself. */
     if (event->verb == VERB_EMPTY && gap <= STATE_DELAY) return true;

@@ -20,8 +20,9 @@ typedef enum Verb {
 #include "sim/analysis/episodes/sentences.def"
     VERB_COUNT
 } Verb;
-_Static_assert(VERB_COUNT <= 64, "a set of verbs is one word");
-#define VERB_BIT(verb) (UINT64_C(1) << (verb))
+/* The verbs up to VERB_QUESTION share one bit, because each is alone in its episode. */
+_Static_assert(VERB_COUNT - VERB_QUESTION <= 64, "a set of verbs is one word");
+#define VERB_BIT(verb) (UINT64_C(1) << ((verb) > VERB_QUESTION ? (verb)-VERB_QUESTION : 0))
 
 typedef enum Sentence {
     SENTENCE_NONE,
@@ -134,6 +135,16 @@ typedef struct RuleChange {
     Rules rules;
 } RuleChange;
 
+/* An operation that has a list of steps, such as a scale-out or a rolling restart. */
+typedef struct PlannedOperation {
+    uint64_t seq; /* its first record */
+    char name[32];
+    SimTime begin;
+    uint32_t restarts; /* the nodes in the first plan of a rolling restart; else 0 */
+    HostBits restarted;
+    bool has_failed;
+} PlannedOperation;
+
 typedef enum EpisodeTimer {
     TIMER_CONDITIONS,
     TIMER_HANDOVER,
@@ -180,6 +191,7 @@ struct Episodes {
     uint64_t creation;   /* the first record of the initial cluster creation while it runs, or 0 */
     uint32_t migration_count;
     ARRAY_OF(uint32_t) migrating;
+    ARRAY_OF(PlannedOperation) operations;
 
     ClientParts client_parts;
 };
@@ -210,6 +222,8 @@ void node_events_read_conditions(Episodes *self);
 void node_events_expire_handovers(Episodes *self);
 void loss_events_take(Episodes *self, const TraceRecord *record);
 void admin_events_take(Episodes *self, const TraceRecord *record);
+/* Returns the operation that began with record `seq`, or NULL if it has no list of steps. */
+PlannedOperation *admin_events_operation(const Episodes *self, uint64_t seq);
 /* Returns the name of the administrative command in a line, or NULL. */
 const char *admin_events_command(TraceText line);
 #define ERROR_REPLY "-ERR "

@@ -85,11 +85,14 @@ static bool merge_cheapest(Episodes *self)
     return best > 0;
 }
 
-/* Merges the shards of a rolling restart, as long as nothing else happens between them. */
+/* Merges the shards of a rolling restart, as long as nothing else happens between them. The first one stays separate as
+ * an example. */
 static void merge_restarts(Episodes *self)
 {
     for (uint32_t first = 1; first < self->parts.count; first++) {
         uint32_t end = first;
+        if (groups_opener(self, self->parts.items[first - 1].first)->verb == VERB_ROLL_BEGIN)
+            continue;
         while (end < self->parts.count && kind_of(self, end) == EPISODE_HANDOVER &&
                self->groups.items[self->parts.items[end].first].verbs & VERB_BIT(VERB_ROLL))
             end++;

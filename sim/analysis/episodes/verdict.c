@@ -14,6 +14,7 @@ typedef struct Verdict {
     const Harm *longest; /* one with the obstacle that has lasted longest; NULL without an outage */
     const Fault *loss;
     Sentence loss_rule;
+    bool has_lost_keys; /* they outnumber the lost writes */
 } Verdict;
 
 /* --- selecting --- */
@@ -87,6 +88,7 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
     }
     const RunEvent *loss = event_text_loss(self, (IndexRange){0, self->events.count});
     verdict.loss = loss ? blame_loss(self, loss) : NULL;
+    verdict.has_lost_keys = impact->lost_keys > impact->discarded;
     verdict.loss_rule = loss ? loss->rule : SENTENCE_NONE;
     for (uint32_t i = 0; verdict.loss && i < ARRAY_LENGTH(verdict.faults); i++) {
         if (verdict.faults[i] && share_phrase(self, verdict.loss, verdict.faults[i]))
@@ -121,7 +123,8 @@ static void append_fault(const Captioning *captioning, const Fault *fault, Text 
 static void say_causes(const Captioning *self, const Verdict *verdict, bool has_outage)
 {
     const Fault *first = verdict->faults[0], *second = verdict->faults[1];
-    const char *reason = verdict->longest ? obstacle_reason(verdict->longest->obstacle.form) : "";
+    CauseForm form = verdict->longest ? verdict->longest->obstacle.form : RECORDED_NONE;
+    const char *reason = obstacle_reason(form);
     Text faults = {0};
     if (first) append_fault(self, second && second < first ? second : first, &faults);
     if (second) text_append(&faults, " and ");
@@ -129,14 +132,17 @@ static void say_causes(const Captioning *self, const Verdict *verdict, bool has_
     Sentence sentence = *reason ? SENTENCE_CAUSED : SENTENCE_CAUSED_SOMEHOW;
     if (!first) sentence = *reason ? SENTENCE_BECAUSE : SENTENCE_CAUSE_UNKNOWN;
     Clause clause = {.text = text_chars(&faults), .state = reason, .n = second ? 2 : 1};
+    /* If one fault has also lost a shard's keys, that matters more than what held up the requests. */
+    bool is_one_fault = has_outage && first && !second && verdict->loss == first;
+    if (is_one_fault && verdict->loss_rule == SENTENCE_EMPTIED) sentence = SENTENCE_CAUSED_EMPTY;
+    else if (is_one_fault && verdict->has_lost_keys && form == RECORDED_STARTING)
+        has_outage = false;
     if (has_outage) captioning_say(self, sentence, clause, &self->out->effect);
-    if (verdict->loss && (!has_outage || second || verdict->loss != first)) {
+    if (verdict->loss && (!has_outage || !is_one_fault)) {
         text_clear(&faults);
         append_fault(self, verdict->loss, &faults);
         captioning_say(self, SENTENCE_LOSS_CAUSED, (Clause){.text = faults.chars},
                        &self->out->effect);
-    } else if (verdict->loss_rule == SENTENCE_EMPTIED) {
-        captioning_say(self, SENTENCE_LOSS_BY_RESTART, clause, &self->out->effect);
     } else if (verdict->loss_rule == SENTENCE_LOST_BY_CUT ||
                verdict->loss_rule == SENTENCE_LOST_BY_FREEZE) {
         captioning_say(self, SENTENCE_LOSS_BY_FAILOVER, clause, &self->out->effect);
@@ -161,16 +167,49 @@ static void say_data(const Captioning *self, const ClientImpact *impact)
         captioning_join(self, SENTENCE_AT_RISK, (Clause){.n = impact->at_risk}, out);
 }
 
-/* An unfinished migration is harm that no request shows. */
-static void say_unfinished(const Captioning *self)
+/* Says which slots are open at the end, if any. */
+static void say_open_slots(const Captioning *self)
+{
+    uint64_t slots[BITSET_WORDS(SLOT_COUNT)] = {0};
+    for (uint32_t i = 0; i < self->state->hosts.count; i++) {
+        const HostState *host = &self->state->hosts.items[i];
+        for (uint32_t k = 0; k < host->open_slots.count && state_runs_node(host); k++)
+            bitset_add(slots, host->open_slots.items[k].slot);
+    }
+    Clause clause = {.n = bitset_count(slots, BITSET_WORDS(SLOT_COUNT)),
+                     .slot = (uint16_t)bitset_next(slots, SLOT_COUNT, 0)};
+    if (clause.n > 0)
+        captioning_join(self, clause.n == 1 ? SENTENCE_LEFT_OPEN : SENTENCE_LEFT_OPEN_MANY, clause,
+                        &self->out->effect);
+}
+
+/* Returns whether the last migration has stopped before the end of its plan, and if so says where. */
+static bool say_stopped_migration(const Captioning *self)
 {
     const Migrations *migrations = &self->episodes->facts->migrations;
     const SlotMigration *last = migrations_last(migrations, self->at.seq);
     while (last && strcmp(last->name, "fix") == 0)
         last = migrations_last(migrations, last->begin.seq - 1);
-    if (last && last->status == MIGRATION_STOPPED && last->moves.count < last->planned)
+    if (!last || last->status != MIGRATION_STOPPED) return false;
+    bool is_short = last->moves.count < last->planned;
+    if (is_short)
         captioning_say(self, SENTENCE_UNFINISHED,
                        (Clause){.n = last->moves.count, .m = last->planned}, &self->out->effect);
+    if (self->episodes->migrating.count == 0) say_open_slots(self);
+    return is_short;
+}
+
+/* An unfinished operation is harm that no request shows. A later operation is taken to continue or replace it. */
+static void say_unfinished(const Captioning *self)
+{
+    const Episodes *episodes = self->episodes;
+    bool has_stopped = say_stopped_migration(self);
+    if (episodes->operations.count == 0) return;
+    const PlannedOperation *last = &episodes->operations.items[episodes->operations.count - 1];
+    Clause clause = {.n = hosts_count(&last->restarted), .m = last->restarts, .state = last->name};
+    if (last->has_failed && (last->restarts > 0 || !has_stopped))
+        captioning_say(self, last->restarts > 0 ? SENTENCE_ROLL_UNFINISHED : SENTENCE_NOT_FINISHED,
+                       clause, &self->out->effect);
 }
 
 void verdict_text(const Captioning *self, const ClientImpact *impact)

@@ -1,6 +1,7 @@
 /* steps.c -- see steps.h. */
 #include "sim/trace/narration/steps.h"
 
+#include "sim/base/array.h"
 #include "sim/base/keyslot.h"
 #include "sim/base/text/scan.h"
 #include "sim/trace/narration/picture.h"
@@ -93,4 +94,13 @@ bool steps_at(TraceText steps, uint32_t number, OperationStep *step)
                             .words = row.cells[0]};
     if (step->kind == STEP_MOVE) step->slots = (uint32_t)picture_number(&row, 3, 16384);
     return true;
+}
+
+bool steps_is_of_redis_cli(TraceText name)
+{
+    static const char *const names[] = {"create",   "reshard",  "rebalance", "move_slot",
+                                        "add_node", "del_node", "fix"};
+    for (size_t i = 0; i < ARRAY_LENGTH(names); i++)
+        if (trace_text_equal(name, trace_text(names[i]))) return true;
+    return false;
 }

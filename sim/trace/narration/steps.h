@@ -69,6 +69,9 @@ typedef struct StepFailure {
 
 StepFailure steps_read_failure(TraceText why);
 
+/* Returns whether the operation with this name is a command of `redis-cli --cluster`, and not an operator's script. */
+bool steps_is_of_redis_cli(TraceText name);
+
 uint32_t steps_count(TraceText steps);
 /* Parses step `number`, counted from 1. Returns false if there is no such step. */
 bool steps_at(TraceText steps, uint32_t number, OperationStep *step);
