@@ -129,6 +129,10 @@ for mark in '' " [1-<-$(id 1)]"; do
     says 'Bring back 10.7.0.2:6379' 'Decide about slot 1.* Its target is unknown: 10.7.0.2:6379 does not answer'
     lacks 'Finish migrating'
 done
+# A node with a new ID answers at the address of the target.
+{ node 1 " [1->-$(id 2)]"; node 3; node 4; } | down | sed "s/^$(id 2) [^ ]* master,fail/$(id 2) :0@0 master,fail,noaddr/" >state.txt
+explains 1 state.txt
+says 'Its target is unknown: .* has lost its address to another node'
 # --cluster check names no peers, so it shows the target only if one node imports the slot.
 check() {
     echo '>>> Performing Cluster Check (using node 10.7.0.1:6379)'

@@ -102,10 +102,14 @@ static void describe_unknown_target(const Proposal *proposal, uint16_t slot, Tex
     text_append(out, "Its target is unknown: ");
     if (mark)
         text_append(out,
-                    "%s does not answer, and no list shows which node replaces it. Bring it back, "
+                    "%s %s, and no list shows which node replaces it. Bring it back, "
                     "or set the slot to `IMPORTING` at its promoted replica, and to `MIGRATING` at "
                     "%s.",
-                    NAME(survey, mark->peer), NAME(survey, source));
+                    NAME(survey, mark->peer),
+                    proposal->lists->nodes[mark->peer].is_replaced
+                        ? "has lost its address to another node"
+                        : "does not answer",
+                    NAME(survey, source));
     else
         text_append(out,
                     "several primaries import it, and no list shows %s migrating it to one of "
