@@ -52,18 +52,10 @@ static bool has_timed_out(const Claim *claim, const ClusterSample *cluster, Flag
     return flagging.waited >= flagging.observer->config.node_timeout_ms * SIM_MS;
 }
 
-VERB_HOLDS(SUSPECT)
-{
-    return who_is_among(claim, find_flagged(claim, false, has_timed_out));
-}
-
 /* A network fault has lain between the two nodes while the ping waited. */
-static bool has_faulty_link(const Claim *claim, const ClusterSample *cluster, Flagging flagging)
+static bool has_crossed_fault(const Claim *claim, const ClusterSample *cluster, Flagging flagging)
 {
     HostMask observer = mask_of(flagging.observer->host), peer = mask_of(flagging.peer);
-    const PrintedHosts *observers =
-        claim->text.other.is_given ? &claim->text.other : &claim->text.who;
-    if (!(observers->named & observer) || !has_timed_out(claim, cluster, flagging)) return false;
     for (uint32_t i = 0; i < claim->log->faults.count; i++) {
         const LoggedFault *fault = &claim->log->faults.items[i];
         HostMask from = fault->rule.from[0], to = fault->rule.to[0];
@@ -75,7 +67,23 @@ static bool has_faulty_link(const Claim *claim, const ClusterSample *cluster, Fl
     return false;
 }
 
+static bool has_faulty_link(const Claim *claim, const ClusterSample *cluster, Flagging flagging)
+{
+    const PrintedHosts *observers =
+        claim->text.other.is_given ? &claim->text.other : &claim->text.who;
+    return observers->named & mask_of(flagging.observer->host) &&
+           has_timed_out(claim, cluster, flagging) && has_crossed_fault(claim, cluster, flagging);
+}
+
+/* The suspicion of a replica is worth a sentence only if it shows a faulty link. */
+static bool is_notable(const Claim *claim, const ClusterSample *cluster, Flagging flagging)
+{
+    return has_timed_out(claim, cluster, flagging) &&
+           (sample_is_voter(flagging.observer) || has_crossed_fault(claim, cluster, flagging));
+}
+
 /* clang-format off */
+VERB_HOLDS(SUSPECT)          { return who_is_among(claim, find_flagged(claim, false, is_notable)); }
 SENTENCE_HOLDS(SUSPECT_LINK) { return who_is_among(claim, find_flagged(claim, false, has_faulty_link)); }
 SENTENCE_HOLDS(SUSPECT_BOTH) { return claim->text.who.items == 2 && sentence_holds_SUSPECT_LINK(claim); }
 VERB_HOLDS(MARK)             { return who_is_among(claim, find_flagged(claim, true, NULL)); }
@@ -471,6 +479,23 @@ static bool may_not_fail_over(const Claim *claim, const HostSample *host)
 {
     (void)claim;
     return host->config.replica_no_failover;
+}
+
+/* Each subject has marked its primary FAIL, and has scheduled an election that has not timed out. */
+SENTENCE_HOLDS(ELECTING)
+{
+    HostMask hosts = 0, primaries = 0;
+    bool has_quorum = false;
+    for (EACH_HOST(number, cluster_running(&claim->now) & claim->roles[NOUN_REPLICA])) {
+        const HostSample *host = claim->now.hosts[number];
+        SimTime end = runlog_time_of(host, host->election.auth_ms) + election_span(host);
+        if (!(host->table.failed & mask_of(host->primary)) || end + TICK_PERIOD < claim->end.time)
+            continue;
+        hosts |= mask_of(number);
+        primaries |= mask_of(host->primary);
+        has_quorum |= count_is(claim->text.k, quorum_of_voters(host->table.voters));
+    }
+    return has_quorum && who_is_among(claim, hosts) && other_is_among(claim, primaries);
 }
 
 /* clang-format off */

@@ -7,13 +7,14 @@
 /* The input for one caption. */
 typedef struct Captioning {
     const Episodes *episodes;
-    /* The names of the hosts. Only for the start of a run is this the state at the caption's moment. */
+    /* The names of the hosts. It is the state at `at` only for the start of a run, or with is_present. */
     const TraceState *state;
     Moment at;
     IndexRange groups, events; /* the episode, and its events up to `at` */
     uint64_t verbs;            /* the kinds of event that the first sentence names */
     uint8_t roles[HOSTS_MAX];  /* the HostRole of each host at `at` */
     bool omits_counts;         /* more nodes may yet have the same event */
+    bool is_present;           /* `state` is that at `at`, and has the tables of all nodes */
     Caption *out;
 } Captioning;
 
@@ -34,6 +35,8 @@ void event_text(Captioning *self, Moment until);
 const RunEvent *event_text_loss(const Episodes *self, IndexRange events);
 
 void effect_text(const Captioning *self);
+/* Replaces the caption by the present obstacle if its events are old news. Returns whether it has. */
+bool effect_text_displace(Captioning *self);
 /* Writes the first sentence of an episode that begins because the harm has changed. */
 void effect_text_change(const Captioning *self, const Harm *harm);
 

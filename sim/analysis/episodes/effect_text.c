@@ -4,6 +4,9 @@
 
 #include "sim/base/bitset_compare.h"
 
+#define NEWS_TIME                                                                                  \
+    (3 * SIM_SEC) /* after this time, an event gives way to an obstacle that it has not caused */
+
 /* Rounds a share that is not 0. Only the whole is 100%. */
 static uint64_t percent_of(uint64_t slots)
 {
@@ -48,9 +51,20 @@ static bool say_cause(const Captioning *self, const RecordedCause *cause, Text *
     return true;
 }
 
-void effect_text_change(const Captioning *self, const Harm *harm)
+/* Returns the harm without an obstacle that has ended since it was assessed, as far as the caption's state shows. */
+static Harm confirmed(const Captioning *self, const Harm *assessed)
+{
+    Harm harm = *assessed;
+    if (self->is_present) harm.obstacle = obstacle_confirm(assessed, self->state);
+    return harm;
+}
+
+void effect_text_change(const Captioning *self, const Harm *assessed)
 {
     Text *out = &self->out->event;
+    const Harm *last = self->is_present ? harm_at(self->episodes, self->at) : assessed;
+    Harm present = confirmed(self, last);
+    const Harm *harm = &present;
     bool has_share = harm->share != SENTENCE_NONE;
     hosts_add_all(&self->out->named, harm->obstacle.data.who.words);
     hosts_add_all(&self->out->named, harm->obstacle.data.other.words);
@@ -86,6 +100,42 @@ static bool is_first_time(const Captioning *self, CauseForm form)
     return true;
 }
 
+/* Returns whether a cause is about the hosts that the first sentence names. One that names none is about all. */
+static bool names_party(const Captioning *self, const RecordedCause *cause)
+{
+    const HostBits *named = &self->out->named;
+    return hosts_count(named) == 0 ||
+           bitset_intersects(cause->data.who.words, named->words, BITSET_WORDS_HOSTS) ||
+           bitset_intersects(cause->data.other.words, named->words, BITSET_WORDS_HOSTS);
+}
+
+/* Returns whether the episode is about another fault than the obstacle. An obstacle that names no host belongs to the
+ * faults that it is blamed on. */
+static bool is_unrelated(const Captioning *self, const Harm *harm)
+{
+    const Episodes *episodes = self->episodes;
+    EpisodeKind kind = groups_kind(episodes, self->groups.first);
+    if (hosts_count(&harm->obstacle.data.who) > 0)
+        return (kind == EPISODE_FAULT || kind == EPISODE_DETECTION || kind == EPISODE_HEALING ||
+                kind == EPISODE_JOIN) &&
+               !names_party(self, &harm->obstacle);
+    for (uint32_t i = 0; i < harm->blame.count; i++) {
+        const Fault *fault = &episodes->facts->faults.all.items[harm->blame.faults[i]];
+        if (fault->seq >= episodes->events.items[self->events.first].at.seq) return false;
+    }
+    return kind == EPISODE_FAULT && harm->blame.count > 0;
+}
+
+/* An election is too short to be assessed, so it is read from the state. Once one is won, that is the news. */
+static bool say_election(const Captioning *self)
+{
+    EpisodeKind kind = groups_kind(self->episodes, self->groups.first);
+    if (!self->is_present || (kind != EPISODE_DETECTION && kind != EPISODE_OUTAGE)) return false;
+    Clause clause = obstacle_find_candidates(harm_at(self->episodes, self->at), self->state);
+    return hosts_count(&clause.who) > 0 &&
+           captioning_say(self, SENTENCE_ELECTING, clause, &self->out->effect);
+}
+
 /* What is new goes before what still holds, and within each, failing requests go before data at risk. */
 static void say_second(const Captioning *self, const Harm *harm)
 {
@@ -93,7 +143,8 @@ static void say_second(const Captioning *self, const Harm *harm)
     const RunEvent *loss = event_text_loss(self->episodes, self->events);
     const RecordedCause *obstacle = &harm->obstacle, *risk = &harm->risk;
     Text *out = &self->out->effect;
-    bool is_fault = groups_kind(self->episodes, self->groups.first) == EPISODE_FAULT;
+    EpisodeKind kind = groups_kind(self->episodes, self->groups.first);
+    bool is_fault = kind == EPISODE_FAULT;
     bool is_drawn = self->out->has_picture && obstacle->form == RECORDED_UNREACHED;
     bool has_obstacle = !harm_is_routine(obstacle->form) && !is_stated(self, obstacle) && !is_drawn;
     bool is_new = has_obstacle && obstacle->form != before->obstacle.form;
@@ -108,7 +159,11 @@ static void say_second(const Captioning *self, const Harm *harm)
     if (risk->form == RECORDED_UNREPLICATED && self->verbs & VERB_BIT(VERB_PROMOTE))
         has_risk &=
             bitset_intersects(risk->data.who.words, self->out->named.words, BITSET_WORDS_HOSTS);
+    /* A fault and its detection are not followed by an old risk of other hosts. */
+    if ((is_fault || kind == EPISODE_DETECTION) && harm_is_same_cause(risk, &before->risk))
+        has_risk &= names_party(self, risk);
     if (loss && rule_text_of(self, loss)) return;
+    if (!has_obstacle && say_election(self)) return;
     if (!has_obstacle && self->verbs & (VERB_BIT(VERB_INTERRUPT) | VERB_BIT(VERB_PROMOTE)) &&
         rule_text(self))
         return;
@@ -125,6 +180,14 @@ static void say_second(const Captioning *self, const Harm *harm)
     else if (!rule_text(self) && has_risk) say_cause(self, risk, out);
 }
 
+/* Returns whether the harm was assessed after the last event, which may have outdated an earlier assessment. */
+static bool has_assessment(const Captioning *self, const Harm *harm)
+{
+    const RunEvent *last = &self->episodes->events.items[self->events.end - 1];
+    bool has_handed_over = harm->at.seq < last->done && last->done <= self->at.seq;
+    return !moment_is_after(last->at, harm->at) && !has_handed_over;
+}
+
 void effect_text(const Captioning *self)
 {
     const Episodes *episodes = self->episodes;
@@ -134,15 +197,19 @@ void effect_text(const Captioning *self)
     out->is_harmful = (harm->share != SENTENCE_NONE && harm->share != SENTENCE_MISROUTED_FEW) ||
                       harm->is_felt ||
                       (harm->risk.form != RECORDED_NONE && harm->risk.form != RECORDED_EXPOSED);
-    /* The last event may have outdated an assessment from before it. */
-    const RunEvent *last = &episodes->events.items[self->events.end - 1];
-    bool has_handed_over = harm->at.seq < last->done && last->done <= self->at.seq;
-    if ((moment_is_after(last->at, harm->at) || has_handed_over) && opener->verb != VERB_SAY)
-        harm = episodes->harms.items;
+    bool is_assessed = has_assessment(self, harm) || opener->verb == VERB_SAY;
+    Harm told = confirmed(self, is_assessed ? harm : episodes->harms.items);
+    harm = &told;
+    /* The obstacle of another fault is left out, unless it is news that no other episode would tell. */
+    if (is_unrelated(self, harm) &&
+        (harm_is_routine(told.obstacle.form) || told.obstacle.form == before->obstacle.form))
+        told.obstacle.form = RECORDED_NONE;
     say_second(self, harm);
     if (!out->has_picture && out->cause.form == RECORDED_IMPORT_BLOCKED && harm->stops_importer)
         captioning_say(self, SENTENCE_IMPORTER_STOPS, harm->obstacle.data, &out->effect);
-    if (out->has_picture && out->effect.size == 0 && self->verbs & VERB_BIT(VERB_COVERAGE))
+    /* While a run plays, this rule would be replaced by the election before it could be read. */
+    if (out->has_picture && out->effect.size == 0 && self->verbs & VERB_BIT(VERB_COVERAGE) &&
+        !self->is_present)
         captioning_say(self, SENTENCE_RULE_COVERAGE, (Clause){0}, &out->effect);
     /* A picture is seen without the captions before it, so it repeats an obstacle rather than giving none. */
     if (out->has_picture && out->effect.size == 0 && harm->share != SENTENCE_NONE &&
@@ -156,4 +223,28 @@ void effect_text(const Captioning *self)
     if (out->effect.size == 0) say_share(self, harm, &out->effect);
     else if (opener->verb != VERB_SAY && opener->verb != VERB_CAUSE && !out->has_picture)
         say_share(self, harm, &out->event);
+}
+
+bool effect_text_displace(Captioning *self)
+{
+    const Episodes *episodes = self->episodes;
+    const Harm *assessed = harm_at(episodes, self->at);
+    EpisodeKind kind = groups_kind(episodes, self->groups.first);
+    Caption *out = self->out;
+    bool is_progress = kind == EPISODE_FAILOVER || kind == EPISODE_HANDOVER ||
+                       kind == EPISODE_RECOVERY || kind == EPISODE_JOIN || kind == EPISODE_HEALING;
+    if (self->at.time < episodes->events.items[self->events.end - 1].at.time + NEWS_TIME ||
+        assessed->slots == 0 || !has_assessment(self, assessed) ||
+        !(is_progress || is_unrelated(self, assessed)))
+        return false;
+    Harm harm = confirmed(self, assessed);
+    if (harm.obstacle.form == RECORDED_NONE) return false;
+    text_clear(&out->event);
+    text_clear(&out->effect);
+    out->named = harm.obstacle.data.who;
+    hosts_add_all(&out->named, harm.obstacle.data.other.words);
+    say_cause(self, &harm.obstacle, &out->event);
+    if (harm.stops_importer)
+        captioning_say(self, SENTENCE_IMPORTER_STOPS, harm.obstacle.data, &out->effect);
+    return true;
 }

@@ -251,13 +251,33 @@ static void write_caption(Captioning *self, Moment until)
     if (groups_kind(self->episodes, self->groups.first) != EPISODE_QUESTION) effect_text(self);
 }
 
-void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out)
+/* Writes the caption of a moment. Returns whether its first sentence gives a cause in place of an event. */
+static bool write_present(const Episodes *self, const TraceState *state, SimTime time, Caption *out)
 {
     Moment at = {state->seq, time};
     uint32_t group = groups_find(self, at);
-    Captioning captioning = {.state = state, .out = out};
+    Captioning captioning = {.state = state, .is_present = true, .out = out};
     captioning_init(&captioning, self, (IndexRange){group, group + 1}, at);
     write_caption(&captioning, at);
+    return effect_text_displace(&captioning) || groups_opener(self, group)->verb == VERB_CAUSE;
+}
+
+void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out)
+{
+    write_present(self, state, time, out);
+}
+
+void episodes_caption_follow(Episodes *self, const TraceState *state, SimTime time,
+                             Caption *caption)
+{
+    Caption present = {.has_picture = caption->has_picture};
+    if (!write_present(self, state, time, &present)) {
+        text_clear(&present.event);
+        text_append(&present.event, "%s", text_chars(&caption->event));
+        present.named = caption->named;
+    }
+    caption_deinit(caption);
+    *caption = present;
 }
 
 static void write_whole(Captioning *captioning, const Episodes *self, IndexRange groups,

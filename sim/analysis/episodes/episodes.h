@@ -94,7 +94,8 @@ const Episode *episodes_list(const Episodes *self, uint32_t *count);
 Moment episodes_begin_at(const Episodes *episodes, Moment moment);
 
 /* Replaces *out with the caption for `state` at `time`, which must be before the next record. The result depends on no
- * later record. It only words what was assessed while the trace was read, so it is fast enough for each frame. */
+ * later record. It words what was assessed while the trace was read, and only confirms that the obstacle still holds,
+ * so it is fast enough for each frame. */
 void episodes_caption_at(Episodes *self, const TraceState *state, SimTime time, Caption *out);
 /* Replaces *out with the caption of episode `index` at its moment `shown`. Only the first episode needs the `state` of
  * that moment; otherwise it may be NULL. */
@@ -102,6 +103,10 @@ void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state
 /* Replaces *out with the caption of the whole unmerged episode that contains `moment`, as far as it has been read.
  * While that episode lasts, the caption has no counts that would grow. */
 void episodes_caption_around(Episodes *self, Moment moment, const TraceState *state, Caption *out);
+/* Makes the caption of an episode, from one of the last two functions, true of a moment within that episode. The second
+ * sentence becomes that of the moment, and an obstacle that outlasts an older event replaces the first. */
+void episodes_caption_follow(Episodes *self, const TraceState *state, SimTime time,
+                             Caption *caption);
 /* Replaces *out with the harm of the run so far, and its cause. That is also the caption of EPISODE_END. */
 void episodes_verdict(Episodes *self, Caption *out);
 /* Returns a bit for each CauseForm that has kept requests from being served, or has put writes at risk. */

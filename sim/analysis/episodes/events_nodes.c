@@ -145,18 +145,21 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     if (!hosts_has(majority_of(self), record->host) && hosts_count(&self->majority) > 0) return;
     const Fault *cause = faults_behind(&self->facts->faults, record);
     if (bitset_has(self->majority.words, host) && was_on_smaller_side(cause, record)) return;
-    self->hosts.items[host].is_suspected = true;
-    SimTime down = failovers->failures.items[failovers->failure_of.items[node] - 1].down;
-    if (down < self->detected_until && !(groups_last(self)->verbs & VERB_BIT(VERB_SUSPECT))) return;
-    if (self->hosts.items[host].role != HOST_OWNER) return; /* no failover can follow */
-    if (down >= self->detected_until) self->detected_until = down + SIM_SEC;
     bool is_partial = bitset_has(self->majority.words, host) &&
                       !state_reachable_both_ways(outline, record->host, host);
     const HostState *process = &outline->hosts.items[host];
     bool was_cut_first = !state_runs_node(process) && cause && cause->kind == FAULT_NETWORK &&
                          cause->from < process->since;
-    groups_add(self, VERB_SUSPECT, host, is_partial || was_cut_first ? record->host : HOST_NONE, 0)
-        ->voters = outline->hosts.items[record->host].size;
+    HostId named = is_partial || was_cut_first ? record->host : HOST_NONE;
+    /* The suspicion of a replica does not count towards FAIL, so it is told only if the sentence names the replica. */
+    if (named == HOST_NONE && self->hosts.items[record->host].role != HOST_OWNER) return;
+    self->hosts.items[host].is_suspected = true;
+    SimTime down = failovers->failures.items[failovers->failure_of.items[node] - 1].down;
+    if (down < self->detected_until && !(groups_last(self)->verbs & VERB_BIT(VERB_SUSPECT))) return;
+    if (self->hosts.items[host].role != HOST_OWNER) return; /* no failover can follow */
+    if (down >= self->detected_until) self->detected_until = down + SIM_SEC;
+    groups_add(self, VERB_SUSPECT, host, named, 0)->voters =
+        outline->hosts.items[record->host].size;
 }
 
 /* Reading a setting takes all commands of the run, so it is done once for the many marks of a large failure. */

@@ -260,6 +260,10 @@ static Harm assess(Episodes *self, bool has_lasted)
     harm.risk = obstacle_find_risk(&assessment, harm.slots > 0);
     if (harm.slots > 0 || harm.is_felt) {
         harm.obstacle = obstacle_find(&assessment);
+        harm.question = assessment.question;
+        harm.query = assessment.query;
+        harm.query.state = NULL;
+        harm.query.subjects = assessment.subjects;
         harm.stops_importer = obstacle_stops_importer(&self->state, &harm.obstacle);
         harm.blame = blame_outage(&assessment, &harm.obstacle);
     }

@@ -14,6 +14,9 @@ typedef struct Assessment {
     Availability slots; /* what that sender gets */
     /* Set by obstacle_find: the hosts at which requests fail, or because of which others refuse them. */
     HostBits roots;
+    /* Also set by obstacle_find: the question that has found the obstacle, or WHY_COUNT; and its subjects. */
+    CauseQuestion question;
+    HostBits subjects;
 } Assessment;
 
 /* Use as for (EACH_RANGE(range, assessment)). */
@@ -44,8 +47,12 @@ static inline bool harm_is_unexplained(const Harm *harm)
 
 /* Returns what keeps requests from being served; its form is RECORDED_NONE if that is unknown. */
 RecordedCause obstacle_find(Assessment *self);
+/* Returns the harm's obstacle as the nodes report it in a later state. Its form is RECORDED_NONE if it has ended. */
+RecordedCause obstacle_confirm(const Harm *harm, const TraceState *state);
+/* Returns the replicas with a majority that wait for their election or its votes, with their primaries as `other`. */
+Clause obstacle_find_candidates(const Harm *harm, const TraceState *state);
 /* Returns why writes are at risk, or else the primaries that have lost their replicas. */
-RecordedCause obstacle_find_risk(const Assessment *self, bool has_outage);
+RecordedCause obstacle_find_risk(Assessment *self, bool has_outage);
 /* Returns whether the obstacle is an open import whose slot has no working owner in the importer's table, so that the
  * importer refuses all requests (protocol.md §9.8). */
 bool obstacle_stops_importer(const TraceState *state, const RecordedCause *obstacle);

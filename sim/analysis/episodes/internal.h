@@ -82,6 +82,9 @@ typedef struct Harm {
     bool is_felt;   /* a client has had a failed or overdue request, and has not recovered */
     bool stops_importer; /* see obstacle_stops_importer */
     RecordedCause obstacle, risk;
+    /* The question that the obstacle answers, or WHY_COUNT if it was found otherwise. The query has no state. */
+    CauseQuestion question;
+    CauseQuery query;
     Blame blame;
 } Harm;
 _Static_assert(RECORDED_COUNT <= 64, "a set of forms is one word");

@@ -87,13 +87,15 @@ static Failures read_failures(Assessment *self)
 }
 
 /* These two set *found unless it has a cause already, so that the first of several candidates counts. */
-static void ask(const Assessment *self, CauseQuestion question, const HostBits *subjects,
+static void ask(Assessment *self, CauseQuestion question, const HostBits *subjects,
                 RecordedCause *found)
 {
     CauseQuery query = self->query;
     query.subjects = *subjects;
-    if (found->form == RECORDED_NONE && hosts_count(subjects) > 0)
-        *found = recorded_find(&query, question);
+    if (found->form != RECORDED_NONE || hosts_count(subjects) == 0) return;
+    *found = recorded_find(&query, question);
+    self->question = found->form == RECORDED_NONE ? WHY_COUNT : question;
+    self->subjects = *subjects;
 }
 
 static void offer(CauseForm form, const HostBits *hosts, RecordedCause *found)
@@ -223,6 +225,7 @@ RecordedCause obstacle_find(Assessment *self)
 {
     Episodes *episodes = self->episodes;
     Diagnosed *last = &episodes->diagnosed;
+    self->question = WHY_COUNT;
     RecordedCause found = find_recorded_obstacle(self);
     bool is_served = self->slots.slots[SERVICE_REFUSED] + self->slots.slots[SERVICE_WAITING] == 0;
     if (!may_have_deeper_cause(found.form)) return found;
@@ -233,7 +236,39 @@ RecordedCause obstacle_find(Assessment *self)
     if (has_cause ||
         (!is_known && (is_cheap || (self->has_lasted && found.form != RECORDED_DETECTING))))
         *last = (Diagnosed){episodes->events.count, found.form, diagnose(self, found.form)};
-    return last->cause.form != RECORDED_NONE ? last->cause : found;
+    if (last->cause.form == RECORDED_NONE) return found;
+    self->question = WHY_COUNT;
+    return last->cause;
+}
+
+RecordedCause obstacle_confirm(const Harm *harm, const TraceState *state)
+{
+    if (harm->obstacle.form == RECORDED_NONE || harm->question == WHY_COUNT) return harm->obstacle;
+    CauseQuery query = harm->query;
+    query.state = state;
+    RecordedCause found = recorded_find(&query, harm->question);
+    return found.form == harm->obstacle.form ? found : (RecordedCause){.form = RECORDED_NONE};
+}
+
+Clause obstacle_find_candidates(const Harm *harm, const TraceState *state)
+{
+    Clause clause = {.noun = "replicas"};
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const HostState *host = &state->hosts.items[i];
+        Reason reason = host->observed.reasons[DECISION_ELECTION];
+        if ((reason.id != REASON_ELECTION_DELAY && reason.id != REASON_AWAITING_VOTES) ||
+            !hosts_has(&harm->query.majority, i) || !sides_is_responsive(host))
+            continue;
+        const Belief *own = state_own_entry(state, (HostId)i);
+        HostId primary = state_host_of(state, reason.peer);
+        if (primary == HOST_NONE || own->primary != reason.peer ||
+            !(state_belief(state, (HostId)i, reason.peer)->flags & FLAG_FAIL))
+            continue;
+        bitset_add(clause.who.words, i);
+        bitset_add(clause.other.words, primary);
+        clause.k = sides_quorum(host->size);
+    }
+    return clause;
 }
 
 bool obstacle_stops_importer(const TraceState *state, const RecordedCause *obstacle)
@@ -273,7 +308,7 @@ static HostBits find_exposed(const Assessment *self)
     return exposed;
 }
 
-RecordedCause obstacle_find_risk(const Assessment *self, bool has_outage)
+RecordedCause obstacle_find_risk(Assessment *self, bool has_outage)
 {
     const TraceState *state = self->query.state;
     RecordedCause found = {.form = RECORDED_NONE};

@@ -2,6 +2,7 @@
  * tests/sentences checks that their sentences are true. */
 #include "sim/analysis/episodes/episodes.h"
 #include "sim/trace/file/file.h"
+#include "sim/trace/record.h"
 #include "tests/support/depth.h"
 #include "tests/support/stories.h"
 
@@ -126,6 +127,62 @@ static void reasons_omit_disabled_rules(void)
                  cases[0].reason, false);
 }
 
+/* --- captions while a run plays --- */
+
+/* Writes the caption that the window shows `delay` after the last record of a type. */
+static void write_played(const Trace *trace, TraceType type, SimSpan delay, Text *out)
+{
+    TraceRecord record = {0};
+    TraceState state;
+    Caption caption = {.has_picture = true};
+    Episodes *episodes = episodes_of(trace);
+    for (uint64_t seq = trace_count(trace); seq > 0 && record.type != type; seq--)
+        trace_get(trace, seq, &record);
+    CU_ASSERT_EQUAL(record.type, type);
+    SimTime time = record.time + delay;
+    state_init(&state, NULL);
+    trace_state_advance(trace, trace_last_at(trace, time), &state);
+    episodes_caption_around(episodes, (Moment){state.seq, time}, &state, &caption);
+    episodes_caption_follow(episodes, &state, time, &caption);
+    text_append(&caption.event, " %s", text_chars(&caption.effect));
+    append_without_markup(text_chars(&caption.event), out);
+    caption_deinit(&caption);
+    state_deinit(&state);
+    episodes_destroy(episodes);
+}
+
+static void a_caption_follows_the_run(void)
+{
+    static const char crash[] = "c.n1:kill()";
+    static const char stale[] =
+        "shop:stop() client { name = 'till', rate = 1, keys = '{06S}' } wait '1s' c.n1:kill()";
+    static const char open[] = "c.n2:setslot(1, 'importing', c.n1) c.n1:kill() wait '5s'";
+    static const struct {
+        const char *actions;
+        TraceType type;
+        SimSpan delay;
+        const char *phrases;
+    } cases[] = {
+        {crash, TRACE_ELECTION_DELAYED, 0,
+         "n1 is marked FAIL|n5 stands for election to replace n1"},
+        {crash, TRACE_ELECTION_STARTED, 0, "n5 stands for election|takes 2 votes|!waits"},
+        {stale, TRACE_CLIENT_MAP, 0, "!old slot map"},
+        {open, TRACE_ELECTION_WON, SIM_SEC / 2, "n5 wins the election"},
+        {open, TRACE_ELECTION_WON, 7 * SIM_SEC, "n2 still imports slot 1|n2 refuses all|!wins"},
+    };
+    for (size_t i = 0; i < ARRAY_LENGTH(cases); i++) {
+        Text caption = {0};
+        ScriptRun run = stories_play(&(StoryCase){"", cases[i].actions, "", false}, "");
+        write_played(sim_trace(script_sim(run.script)), cases[i].type, cases[i].delay, &caption);
+        if (!has_phrases(text_chars(&caption), cases[i].phrases)) {
+            printf("\n%s\n%s\n", cases[i].actions, text_chars(&caption));
+            CU_FAIL("the caption does not have its phrases");
+        }
+        script_run_close(&run);
+        text_deinit(&caption);
+    }
+}
+
 /* --- random runs --- */
 
 static bool is_before(Moment a, Moment b)
@@ -199,5 +256,6 @@ void test_episodes_suite(void)
     CU_pSuite suite = CU_add_suite("episodes", NULL, NULL);
     CU_ADD_TEST(suite, stories_have_their_phrases);
     CU_ADD_TEST(suite, reasons_omit_disabled_rules);
+    CU_ADD_TEST(suite, a_caption_follows_the_run);
     CU_ADD_TEST(suite, captions_depend_on_no_later_record);
 }

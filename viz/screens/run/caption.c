@@ -160,6 +160,8 @@ void run_caption_follow_step(RunScreen *screen)
     else if (step->is_result)
         episodes_caption_at(screen->episodes, &model->state, model->time, &next);
     else episodes_caption_of(screen->episodes, step->episode, &model->state, &next);
+    if (!slot && !screen->is_slide && !run_screen_is_end(screen))
+        episodes_caption_follow(screen->episodes, &model->state, model->time, &next);
     bool has_changed = strcmp(text_chars(&next.event), text_chars(&kept->words.event)) != 0 ||
                        strncmp(text_chars(&next.effect), text_chars(&kept->words.effect),
                                kept->words.effect.size) != 0;
