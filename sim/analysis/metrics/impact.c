@@ -116,9 +116,9 @@ static void append_requests(const ClientImpact *impact, Text *out)
     text_append(out, "; ");
 }
 
-static void append_keys(uint64_t count, const char *state, Text *out)
+static void append_count(uint64_t count, const char *noun, const char *state, Text *out)
 {
-    if (count > 0) text_append(out, "; %" PRIu64 " key%s %s", count, count == 1 ? "" : "s", state);
+    text_append(out, "%" PRIu64 " %s%s %s", count, noun, count == 1 ? "" : "s", state);
 }
 
 void impact_append(const ClientImpact *impact, Text *out)
@@ -130,11 +130,19 @@ void impact_append(const ClientImpact *impact, Text *out)
         text_append(out, "discarded writes unknown (not in this trace)");
         return;
     }
-    text_append(out, "%" PRIu64 " write%s discarded", impact->discarded,
-                impact->discarded == 1 ? "" : "s");
-    if (impact->at_risk > 0) text_append(out, ", %" PRIu64 " at risk", impact->at_risk);
-    append_keys(impact->lost_keys, "lost", out);
-    append_keys(impact->keys_at_risk, "at risk", out);
+    /* Lost writes are in lost keys, or the reverse, so one loss gets one number: the larger. */
+    bool are_keys = impact->lost_keys > impact->discarded;
+    bool risks_keys = impact->keys_at_risk > impact->at_risk;
+    if (are_keys) append_count(impact->lost_keys, "key", "lost", out);
+    else append_count(impact->discarded, "write", "discarded", out);
+    if (!risks_keys && impact->at_risk == 0) return;
+    if (!risks_keys && !are_keys) {
+        text_append(out, ", %" PRIu64 " at risk", impact->at_risk);
+        return;
+    }
+    text_append(out, "; ");
+    if (risks_keys) append_count(impact->keys_at_risk, "key", "at risk", out);
+    else append_count(impact->at_risk, "write", "at risk", out);
 }
 
 void impact_add_json(const ClientImpact *impact, cJSON *object)

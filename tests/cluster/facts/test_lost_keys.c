@@ -359,8 +359,7 @@ static void the_impact_of_a_run_without_clients_has_keys_and_unserved_time(void)
     check_impact(trace, SIM_SEC / 2, "");
     check_impact(trace, 2 * SIM_SEC,
                  "slots unserved for 1.0 s; 0 writes discarded; 1001 keys at risk");
-    check_impact(trace, SIM_TIME_NEVER,
-                 "slots unserved for 2.0 s; 0 writes discarded; 1001 keys lost");
+    check_impact(trace, SIM_TIME_NEVER, "slots unserved for 2.0 s; 1001 keys lost");
     script_run_close(&run);
 }
 

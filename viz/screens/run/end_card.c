@@ -127,8 +127,6 @@ static ResultCell loss_cell(const ClientImpact *impact, const ClientImpact *orig
               impact->keys_at_risk == 1 ? "" : "s");
     else if (impact->at_risk > 0)
         PRINT(cell.detail, "%s at risk", count_text(impact->at_risk).chars);
-    else if (are_keys && writes > 0)
-        PRINT(cell.detail, "and %s write%s", count_text(writes).chars, writes == 1 ? "" : "s");
     else if (!impact->knows_keys) PRINT(cell.detail, "lost keys are unknown");
     return cell;
 }
