@@ -51,11 +51,21 @@ static bool say_cause(const Captioning *self, const RecordedCause *cause, Text *
     return true;
 }
 
+/* Every client has an old slot map just after a failover. That is too short to be read while the run plays. */
+static bool is_passing(const Captioning *self, const Harm *harm)
+{
+    if (harm->obstacle.form != RECORDED_STALE_MAP) return false;
+    while (harm[-1].obstacle.form == RECORDED_STALE_MAP) harm--;
+    return self->at.time < harm->since + CONFIRM_TIME;
+}
+
 /* Returns the harm without an obstacle that has ended since it was assessed, as far as the caption's state shows. */
 static Harm confirmed(const Captioning *self, const Harm *assessed)
 {
     Harm harm = *assessed;
-    if (self->is_present) harm.obstacle = obstacle_confirm(assessed, self->state);
+    if (!self->is_present) return harm;
+    harm.obstacle = obstacle_confirm(assessed, self->state);
+    if (is_passing(self, assessed)) harm.obstacle.form = RECORDED_NONE;
     return harm;
 }
 

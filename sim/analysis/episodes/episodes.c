@@ -271,7 +271,9 @@ void episodes_caption_follow(Episodes *self, const TraceState *state, SimTime ti
                              Caption *caption)
 {
     Caption present = {.has_picture = caption->has_picture};
-    if (!write_present(self, state, time, &present)) {
+    bool is_cause = write_present(self, state, time, &present);
+    /* The picture counts a loss up to this moment, so the sentence must not give another number. */
+    if (!is_cause && present.lost == caption->lost) {
         text_clear(&present.event);
         text_append(&present.event, "%s", text_chars(&caption->event));
         present.named = caption->named;

@@ -53,6 +53,7 @@ typedef struct Caption {
     bool has_picture;
     bool is_harmful;     /* requests fail, or data is at risk */
     HostBits named;      /* the hosts that the first sentence is about */
+    uint64_t lost;       /* the number of lost writes or keys that it gives, or 0 */
     RecordedCause cause; /* the cause that one of the sentences gives, if any */
     bool is_risk;        /* that cause puts data at risk, and is no obstacle */
 } Caption;
@@ -104,7 +105,7 @@ void episodes_caption_of(Episodes *self, uint32_t index, const TraceState *state
  * While that episode lasts, the caption has no counts that would grow. */
 void episodes_caption_around(Episodes *self, Moment moment, const TraceState *state, Caption *out);
 /* Makes the caption of an episode, from one of the last two functions, true of a moment within that episode. The second
- * sentence becomes that of the moment, and an obstacle that outlasts an older event replaces the first. */
+ * sentence becomes that of the moment, as does the number of a loss. An obstacle replaces an older event. */
 void episodes_caption_follow(Episodes *self, const TraceState *state, SimTime time,
                              Caption *caption);
 /* Replaces *out with the harm of the run so far, and its cause. That is also the caption of EPISODE_END. */

@@ -148,6 +148,7 @@ static void write_verbs(Captioning *self, const VerbList *list, IndexRange event
     text_clear(out);
     self->verbs = 0;
     self->out->named = previous;
+    self->out->lost = 0;
     for (uint32_t i = 0; i < list->count; i++) {
         EventClause clause = {.values.names_max = style.names_max};
         const Clause *values = &clause.values;
@@ -155,6 +156,7 @@ static void write_verbs(Captioning *self, const VerbList *list, IndexRange event
         clause.values.omits_counts = self->omits_counts;
         add_subjects(self, values);
         self->verbs |= VERB_BIT(list->items[i]);
+        if (template_verb(list->items[i])->kind == EPISODE_LOSS) self->out->lost = values->m;
         const char *text = list->count == 1 ? clause.full : clause.brief;
         if (list->items[i] == VERB_COVERAGE && style.omits_directive)
             text = template_text(SENTENCE_COVERAGE_PLAIN);

@@ -5,6 +5,8 @@
 #include "sim/analysis/episodes/internal.h"
 #include "sim/analysis/facts/availability.h"
 
+#define CONFIRM_TIME SIM_SEC /* a shorter change gets no episode of its own */
+
 /* The input for assessing the moment that has just been read. */
 typedef struct Assessment {
     Episodes *episodes;

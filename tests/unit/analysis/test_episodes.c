@@ -129,8 +129,8 @@ static void reasons_omit_disabled_rules(void)
 
 /* --- captions while a run plays --- */
 
-/* Writes the caption that the window shows `delay` after the last record of a type. */
-static void write_played(const Trace *trace, TraceType type, SimSpan delay, Text *out)
+/* Writes the caption that the window shows `delay` ns after the last record of a type. */
+static void write_played(const Trace *trace, TraceType type, int64_t delay, Text *out)
 {
     TraceRecord record = {0};
     TraceState state;
@@ -139,7 +139,7 @@ static void write_played(const Trace *trace, TraceType type, SimSpan delay, Text
     for (uint64_t seq = trace_count(trace); seq > 0 && record.type != type; seq--)
         trace_get(trace, seq, &record);
     CU_ASSERT_EQUAL(record.type, type);
-    SimTime time = record.time + delay;
+    SimTime time = (SimTime)((int64_t)record.time + delay);
     state_init(&state, NULL);
     trace_state_advance(trace, trace_last_at(trace, time), &state);
     episodes_caption_around(episodes, (Moment){state.seq, time}, &state, &caption);
@@ -155,18 +155,25 @@ static void a_caption_follows_the_run(void)
 {
     static const char crash[] = "c.n1:kill()";
     static const char stale[] =
-        "shop:stop() client { name = 'till', rate = 1, keys = '{06S}' } wait '1s' c.n1:kill()";
+        "shop:stop() client { name = 'till', rate = 50, policy = 'lettuce' } "
+        "wait '1s' c.n1:kill() wait '5s'";
+    static const char losses[] = "cut(c.n1, c.n5) cut(c.n2, c.n6) wait '1.5s' c.n1:power_off() "
+                                 "wait '500ms' c.n2:power_off()";
     static const char open[] = "c.n2:setslot(1, 'importing', c.n1) c.n1:kill() wait '5s'";
     static const struct {
         const char *actions;
         TraceType type;
-        SimSpan delay;
+        int64_t delay;
         const char *phrases;
     } cases[] = {
         {crash, TRACE_ELECTION_DELAYED, 0,
          "n1 is marked FAIL|n5 stands for election to replace n1"},
         {crash, TRACE_ELECTION_STARTED, 0, "n5 stands for election|takes 2 votes|!waits"},
+        {crash, TRACE_ELECTION_WON, SIM_SEC / 4, "n5 wins the election|!old slot map"},
+        {stale, TRACE_CLIENT_MAP, -1, "till still has an old slot map"},
         {stale, TRACE_CLIENT_MAP, 0, "!old slot map"},
+        {losses, TRACE_WRITES_DISCARDED, -1, "acknowledged writes are lost|!66"},
+        {losses, TRACE_WRITES_DISCARDED, 0, "66 acknowledged writes are lost"},
         {open, TRACE_ELECTION_WON, SIM_SEC / 2, "n5 wins the election"},
         {open, TRACE_ELECTION_WON, 7 * SIM_SEC, "n2 still imports slot 1|n2 refuses all|!wins"},
     };

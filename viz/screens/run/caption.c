@@ -167,7 +167,7 @@ void run_caption_follow_step(RunScreen *screen)
                                kept->words.effect.size) != 0;
     /* What belongs to an event, such as the loss of keys at a restart, is recorded a moment later. */
     bool is_unseen = kept->shown_ms < WORD_MS && now.time <= begin.time + EPISODES_DELAY;
-    stays &= has_changed && !is_unseen;
+    stays &= has_changed && !is_unseen && (kept->words.lost == 0 || next.lost == kept->words.lost);
     kept->is_overdue = stays && kept->words.cause.form != RECORDED_NONE &&
                        next.cause.form != kept->words.cause.form;
     if (stays) {
