@@ -499,6 +499,7 @@ SENTENCE_HOLDS(ELECTING)
 }
 
 /* clang-format off */
+SENTENCE_HOLDS(ELECTIONS)   { return sentence_holds_ELECTING(claim); }
 FORM_HOLDS(ELECTION_LOST)   { return are_candidates(claim, has_lost); }
 FORM_HOLDS(ELECTION_MISSED) { return are_candidates(claim, has_missed); }
 FORM_HOLDS(AWAITING_VOTES)  { return are_candidates(claim, lacks_votes); }

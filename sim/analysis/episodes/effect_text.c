@@ -142,8 +142,10 @@ static bool say_election(const Captioning *self)
     EpisodeKind kind = groups_kind(self->episodes, self->groups.first);
     if (!self->is_present || (kind != EPISODE_DETECTION && kind != EPISODE_OUTAGE)) return false;
     Clause clause = obstacle_find_candidates(harm_at(self->episodes, self->at), self->state);
+    /* The candidates of several shards come and go too quickly to be named. */
+    Sentence sentence = hosts_count(&self->out->named) > 1 ? SENTENCE_ELECTIONS : SENTENCE_ELECTING;
     return hosts_count(&clause.who) > 0 &&
-           captioning_say(self, SENTENCE_ELECTING, clause, &self->out->effect);
+           captioning_say(self, sentence, clause, &self->out->effect);
 }
 
 /* What is new goes before what still holds, and within each, failing requests go before data at risk. */
@@ -209,6 +211,7 @@ void effect_text(const Captioning *self)
                       (harm->risk.form != RECORDED_NONE && harm->risk.form != RECORDED_EXPOSED);
     bool is_assessed = has_assessment(self, harm) || opener->verb == VERB_SAY;
     Harm told = confirmed(self, is_assessed ? harm : episodes->harms.items);
+    bool has_ended = told.obstacle.form != harm->obstacle.form; /* its share is outdated too */
     harm = &told;
     /* The obstacle of another fault is left out, unless it is news that no other episode would tell. */
     if (is_unrelated(self, harm) &&
@@ -227,7 +230,7 @@ void effect_text(const Captioning *self)
         say_cause(self, &harm->obstacle, &out->effect);
     if (opener->verb == VERB_CAUSE) before = &episodes->harms.items[opener->number];
     bool is_stopped = harm->share == SENTENCE_NONE_SERVED && self->verbs & VERB_BIT(VERB_COVERAGE);
-    if (harm->share == SENTENCE_NONE || is_stopped) return;
+    if (harm->share == SENTENCE_NONE || is_stopped || has_ended) return;
     if (limits_recovery(self, harm)) say_share(self, harm, &out->event);
     if (opener->verb != VERB_SAY && harm_has_same_share(before, harm)) return;
     if (out->effect.size == 0) say_share(self, harm, &out->effect);

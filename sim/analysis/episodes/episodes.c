@@ -271,9 +271,22 @@ void episodes_caption_follow(Episodes *self, const TraceState *state, SimTime ti
                              Caption *caption)
 {
     Caption present = {.has_picture = caption->has_picture};
+    Moment at = {state->seq, time};
+    uint32_t group = groups_find(self, at);
+    EpisodeKind kind = groups_kind(self, group);
     bool is_cause = write_present(self, state, time, &present);
     /* The picture counts a loss up to this moment, so the sentence must not give another number. */
     if (!is_cause && present.lost == caption->lost) {
+        /* A caption holds still unless a cause or an election begins or ends. A fault is assessed a moment late. */
+        bool is_early = kind == EPISODE_FAULT &&
+                        moment_is_after(groups_opener(self, group)->at, harm_at(self, at)->at);
+        bool may_change = kind == EPISODE_DETECTION || kind == EPISODE_OUTAGE ||
+                          present.cause.form != RECORDED_NONE ||
+                          caption->cause.form != RECORDED_NONE;
+        if (is_early || !may_change) {
+            caption_deinit(&present);
+            return;
+        }
         text_clear(&present.event);
         text_append(&present.event, "%s", text_chars(&caption->event));
         present.named = caption->named;
