@@ -739,6 +739,11 @@ SENTENCE_HOLDS(RULE_SUSPECT)
     return find_flagged(claim, false, counts_quorum) != 0;
 }
 
+SENTENCE_HOLDS(RULE_NEW_MAP)
+{
+    return claim_find(claim, is_elected).hosts != 0;
+}
+
 SENTENCE_HOLDS(RULE_TAKEOVER)
 {
     return claim_find(claim, is_takeover).hosts != 0;

@@ -224,6 +224,10 @@ void effect_text(const Captioning *self)
     if (out->has_picture && out->effect.size == 0 && self->verbs & VERB_BIT(VERB_COVERAGE) &&
         !self->is_present)
         captioning_say(self, SENTENCE_RULE_COVERAGE, (Clause){0}, &out->effect);
+    /* This rule stands for the old slot maps of clients, which pass too quickly to be told. */
+    if (self->is_present && out->effect.size == 0 && harm->obstacle.form == RECORDED_NONE &&
+        self->verbs == VERB_BIT(VERB_PROMOTE))
+        captioning_say(self, SENTENCE_RULE_NEW_MAP, (Clause){0}, &out->effect);
     /* A picture is seen without the captions before it, so it repeats an obstacle rather than giving none. */
     if (out->has_picture && out->effect.size == 0 && harm->share != SENTENCE_NONE &&
         !is_stated(self, &harm->obstacle))

@@ -280,7 +280,7 @@ void episodes_caption_follow(Episodes *self, const TraceState *state, SimTime ti
         /* A caption holds still unless a cause or an election begins or ends. A fault is assessed a moment late. */
         bool is_early = kind == EPISODE_FAULT &&
                         moment_is_after(groups_opener(self, group)->at, harm_at(self, at)->at);
-        bool may_change = kind == EPISODE_DETECTION || kind == EPISODE_OUTAGE ||
+        bool may_change = (kind >= EPISODE_DETECTION && kind <= EPISODE_FAILOVER) ||
                           present.cause.form != RECORDED_NONE ||
                           caption->cause.form != RECORDED_NONE;
         if (is_early || !may_change) {
