@@ -1,6 +1,7 @@
 /* test_run_screen.c -- the caption's pace, the places of the buttons, and the shapes of the run screen. */
 #include "tests/viz/live_bench.h"
 
+#include "viz/screens/run/parts.h"
 #include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
@@ -34,7 +35,7 @@ static float size_of(const char *words)
     return 0;
 }
 
-/* Plays for a minute, checks that each caption stays for 250 ms a word, and returns the number of captions. */
+/* Plays for a minute, checks that each sentence stays for 250 ms a word, and returns the number of captions. */
 static uint32_t check_reading_times(void)
 {
     char shown[512] = "", next[512];
@@ -48,8 +49,11 @@ static uint32_t check_reading_times(void)
         bool is_continued = strncmp(shown, next, strlen(shown)) == 0; /* by its second sentence */
         CU_assertImplementation(is_continued || stood + 100 >= needed, __LINE__, shown, __FILE__,
                                 "", CU_FALSE);
+        bool is_shortened =
+            strncmp(shown, next, strlen(next)) == 0; /* what remains has been read */
         memcpy(shown, next, sizeof(shown));
         needed = stood = 0;
+        if (is_shortened) continue;
         count++;
         for (const char *at = shown; *at; at++) needed += at[0] == ' ' && at[1] != '\0' ? 250 : 0;
     }
@@ -81,10 +85,88 @@ static void free_play_shows_no_cause_that_has_passed(void)
     for (uint32_t ms = 0; ms < 45000; ms += 100) {
         bench_play(&bench, 100);
         causes += screen->step_caption.words.cause.form != RECORDED_NONE;
-        CU_ASSERT_FALSE(screen->step_caption.is_outdated);
+        CU_ASSERT_FALSE(screen->step_caption.is_early);
     }
     CU_ASSERT(causes > 0 && bench_says(&bench, "served again"));
     bench_close(&bench);
+}
+
+/* Returns whether the caption gives a cause that the run had earlier in this step, and no longer has. */
+static bool shows_ended_cause(CauseForm *held)
+{
+    Caption now = {.has_picture = true};
+    CauseForm shown = screen->step_caption.words.cause.form;
+    episodes_caption_at(screen->episodes, &app->model.state, app->time, &now);
+    if (now.cause.form == shown) *held = shown;
+    bool has_ended = shown != RECORDED_NONE && shown == *held && now.cause.form != shown;
+    caption_deinit(&now);
+    return has_ended;
+}
+
+/* Plays frame by frame. The clock must advance unless the controls say that the run is paused or shows stills. */
+static void check_motion(uint32_t wall_ms)
+{
+    uint32_t stood = 0, outdated = 0, step = screen->step;
+    CauseForm held = RECORDED_NONE;
+    for (uint32_t ms = 0; ms < wall_ms && !app->ui.paused; ms += 20) {
+        SimTime before = app->time;
+        bool shows_stills = strcmp(controls_speed(screen).chars, "Step by step") == 0;
+        while (run_has_work(app)) run_pass_time(app, 0, NULL);
+        run_pass_time(app, 20, NULL);
+        run_caption_read(screen);
+        stood += app->time <= before && !shows_stills && !app->ui.paused;
+        if (screen->step != step) held = RECORDED_NONE;
+        step = screen->step;
+        outdated += shows_ended_cause(&held);
+    }
+    CU_ASSERT_EQUAL(stood, 0);
+    CU_ASSERT_EQUAL(outdated, 0);
+}
+
+static void free_play_never_stands_still(void)
+{
+    open_free_play();
+    bench_command(&bench, RUN_CRASH, N1);
+    check_motion(50000);
+    CU_ASSERT(bench_says(&bench, "served again"));
+    bench_close(&bench);
+
+    open_free_play();
+    bench_command(&bench, RUN_ISOLATE, N1);
+    check_motion(50000);
+    bench_command(&bench, RUN_HEAL, HOST_NONE);
+    check_motion(20000);
+    bench_close(&bench);
+
+    open_free_play();
+    bench_command(&bench, RUN_ADD_NODE, HOST_NONE);
+    bench_command(&bench, RUN_REBALANCE, HOST_NONE);
+    check_motion(3000);
+    CU_ASSERT(app->model.operation.moved > 0 && app->model.operation.ended == 0);
+    bench_command(&bench, RUN_CRASH, N2);
+    check_motion(50000);
+    bench_close(&bench);
+}
+
+static void a_scripted_run_never_stands_still(void)
+{
+    static const char *const faults[] = {"c.n1:kill()", "isolate(c.n1) wait '4s' heal()",
+                                         "c:reshard { slots = 900, from = c.n1, to = c.n2, "
+                                         "background = true } wait '200ms' c.n1:kill()"};
+    for (size_t i = 0; i < ARRAY_LENGTH(faults); i++) {
+        char script[400];
+        snprintf(
+            script, sizeof(script),
+            "local c = cluster { primaries = 3, replicas = 1, node_timeout = '1s', keys = 3000, "
+            "formed = true } c:client { rate = 50 } wait '1s' %s wait '6s'",
+            faults[i]);
+        bench_open(&bench, script);
+        run_complete(app);
+        frame(&bench);
+        check_motion(200000);
+        CU_ASSERT(run_screen_is_end(screen));
+        bench_close(&bench);
+    }
 }
 
 static void a_growing_count_is_left_to_the_meter(void)
@@ -223,6 +305,8 @@ void test_run_screen_suite(void)
     CU_pSuite suite = CU_add_suite("the run screen", NULL, NULL);
     CU_ADD_TEST(suite, a_caption_stays_until_it_can_be_read);
     CU_ADD_TEST(suite, free_play_shows_no_cause_that_has_passed);
+    CU_ADD_TEST(suite, free_play_never_stands_still);
+    CU_ADD_TEST(suite, a_scripted_run_never_stands_still);
     CU_ADD_TEST(suite, a_growing_count_is_left_to_the_meter);
     CU_ADD_TEST(suite, a_refusal_is_as_large_as_the_caption);
     CU_ADD_TEST(suite, an_action_stands_on_its_object);

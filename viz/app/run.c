@@ -16,8 +16,7 @@
 #define SLOT_STEP_MS    2500U
 #define PROGRESS_MS     400U /* the time between two frames on the way to a moment */
 #define EVENT_MS        6000U
-#define PATIENCE_MS     300U   /* the progress of a replay is shown if it takes longer */
-#define INSTANT         SIM_MS /* a step shorter than this is one still picture */
+#define PATIENCE_MS     300U /* the progress of a replay is shown if it takes longer */
 #define RECORDS_A_FRAME 10000U
 
 static Moment now_of(const App *app)
@@ -150,7 +149,7 @@ void run_go_to(App *app, uint32_t step, bool is_final)
 void run_play_step(App *app, uint32_t step)
 {
     const WalkStep *played = &app->run.screen.steps.items[step];
-    bool is_instant = played->end.time - played->begin.time < INSTANT && played->slot.count == 0;
+    bool is_instant = walk_step_is_instant(played) && played->slot.count == 0;
     Moment begin = is_instant ? played->shown : played->begin;
     /* Skip the records at the step's start time. Except in the first step, do so only if they fit into one frame. */
     if (played->shown.time > begin.time && played->slot.count == 0) {
@@ -485,14 +484,9 @@ static void advance(App *app, SimSpan span, Moment end)
     move_to(app, next);
 }
 
-static bool awaits_reader(const App *app)
-{
-    const RunScreen *screen = &app->run.screen;
-    return screen->is_endless && app->ui.speed_permille == 0 && screen->step_caption.is_overdue;
-}
-
-/* Simulates the present of an endless run. The speed that it reaches is averaged over some frames. */
-static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
+/* Simulates the present of an endless run. The speed that it reaches is averaged over some frames. If the frame has
+ * something that must be shown slowly, it leaves the picture behind the simulation, and returns false. */
+static bool play_present(App *app, uint32_t wall_ms, const Wall *wall)
 {
     RunScreen *screen = &app->run.screen;
     SimTime before = app->time;
@@ -505,11 +499,12 @@ static void play_present(App *app, uint32_t wall_ms, const Wall *wall)
     screen->speed = screen->speed > 0 ? 0.9 * screen->speed + 0.1 * speed : speed;
     screen->is_slide = false;
     settle(app);
-    if (screen->step == step) run_caption_follow_step(screen);
-    /* The picture stays one frame behind the simulation if that frame has something that must be shown slowly. */
-    if ((screen->step > step && run_must_hold(app, step + 1)) || awaits_reader(app) ||
-        run_slowed_span(app, before, app->time - before, wall_ms) < app->time - before)
-        move_to(app, shown);
+    SimSpan played = app->time - before;
+    if (run_slowed_span(app, before, played, wall_ms) == played &&
+        run_reading_span(app, step, before, played, wall_ms) == played)
+        return true;
+    move_to(app, shown);
+    return false;
 }
 
 static void play(App *app, uint32_t wall_ms)
@@ -518,29 +513,30 @@ static void play(App *app, uint32_t wall_ms)
     run->screen.is_slide &= !run->screen.is_endless;
     const WalkStep *step = present_step(app);
     const SlotWalk *slot = run_screen_slot(&run->screen);
-    SimSpan span = step->end.time - step->begin.time;
     bool is_last = run->screen.step + 1 == run->screen.steps.count;
     run->held_ms += (uint32_t)(wall_ms * fmax(run_fixed_speed(app), 1));
     run->screen.speed = 0;
     if (slot) {
         play_slot(app, slot);
-    } else if (span < INSTANT && !run->screen.is_endless) {
+    } else if (walk_step_is_instant(step) && !run->screen.is_endless) {
         if (is_last) app->ui.paused = run->has_ended;
-        else if (run->held_ms >= RUN_STEP_MS_MIN && !run_must_hold(app, run->screen.step + 1))
-            play_next(app);
+        else if (run->held_ms >= RUN_STEP_MS_MIN && run_unread_ms(app) == 0) play_next(app);
     } else {
         SimSpan usual = (SimSpan)(run_usual_speed(app) * wall_ms * SIM_MS);
         SimSpan slowed = run_slowed_span(app, app->time, usual, wall_ms);
         bool is_slow =
             slowed < usual && (decisive_is_in_wave(&app->index.decisive, app->time) ||
                                protocol_waiting_replica(&app->model, &app->index) != HOST_NONE);
-        run->screen.speed = is_slow ? (double)slowed / SIM_MS / wall_ms : run_usual_speed(app);
         run->slowed_ms += is_slow ? wall_ms : 0;
+        SimSpan readable = run_reading_span(app, run->screen.step, app->time, slowed, wall_ms);
+        is_slow |= readable < slowed;
+        slowed = readable;
+        run->screen.speed = is_slow ? (double)slowed / SIM_MS / wall_ms : run_usual_speed(app);
         SimTime before = app->time;
         if (moment_is_after(step->end, now_of(app))) advance(app, slowed, step->end);
         bool is_over = !moment_is_after(step->end, now_of(app));
         run_measure_speed(app, is_over && !is_last ? 0 : slowed, app->time - before, wall_ms);
-        if (is_over && !is_last && !run_must_hold(app, run->screen.step + 1)) play_next(app);
+        if (is_over && !is_last) play_next(app);
     }
 }
 
@@ -620,10 +616,9 @@ void run_pass_time(App *app, uint32_t wall_ms, const Wall *wall)
     /* Play and seek first, so that simulating ahead gets only the wall time that is left in this frame. */
     bool plays = wall_ms > 0 && is_playing(app) && !learner_is_replaying(app);
     run_time_caption(app, plays ? wall_ms : 0);
-    plays &= !awaits_reader(app);
-    if (plays && screen->is_endless && screen->followed.count == 0 && run_is_at_present(app))
-        play_present(app, wall_ms, wall);
-    else if (plays) play(app, wall_ms);
+    bool is_present =
+        plays && screen->is_endless && screen->followed.count == 0 && run_is_at_present(app);
+    if (plays && !(is_present && play_present(app, wall_ms, wall))) play(app, wall_ms);
     continue_seek(app);
     if (!is_seeking(run) && !run->target.is_set) run_work(app, wall);
     if (run_is_shown(app)) settle(app);

@@ -141,9 +141,14 @@ double run_usual_speed(
 /* Returns the part of `span` by which playback may advance from `now` in `wall_ms`, so that decisive messages can be
  * followed. */
 SimSpan run_slowed_span(const App *app, SimTime now, SimSpan span, uint32_t wall_ms);
-/* Whether the clock must stop before this step, so that the caption before it can be read. What the user
- * does is never delayed, only its consequences. */
-bool run_must_hold(const App *app, uint32_t step);
+/* Returns the wall time that the caption still needs to be read; 0 at a speed that the user or the script has set. */
+uint32_t run_unread_ms(const App *app);
+/* Returns the part of `span` by which playback may advance from `now` in `wall_ms`, so that the caption of `step` is
+ * read before the step or its cause ends. It never stops the clock. */
+SimSpan run_reading_span(const App *app, uint32_t step, SimTime now, SimSpan span,
+                         uint32_t wall_ms);
+/* Returns how far an endless run must be simulated, so that playback can slow down in time for its caption; or 0. */
+SimTime run_foresight(const App *app);
 void run_time_caption(App *app, uint32_t wall_ms); /* counts how long the caption has stood */
 /* Adds a frame to the measurement of whether the machine keeps up with playback. */
 void run_measure_speed(App *app, SimSpan wanted, SimSpan played, uint32_t wall_ms);

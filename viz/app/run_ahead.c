@@ -141,7 +141,7 @@ bool run_can_simulate(const App *app)
         return source_end(source) < app->run.pending_at || source_is_suspended(source);
     if (app->run.opens_free_play) return true;
     if (is_needed && app->run.wanted_time <= app->run.run_until) return true;
-    if (app->run.screen.is_endless) return false;
+    if (app->run.screen.is_endless) return source_end(source) < run_foresight(app);
     if (is_needed) return !is_simulated(app);
     return source->script && !is_simulated(app) && !app->ui.is_served &&
            source_end(source) < app->time + factor * AHEAD_SPAN &&
@@ -159,6 +159,8 @@ static void simulate_slice(App *app)
     if (!is_starting(source)) until += SLICE_MAX / (app->index.facts->outline.hosts.count + 1);
     if (run->pending.action) last = run->pending_at;
     else if (seeks_end) last = runner_limit_time(RUN_LIMIT_PICTURE);
+    else if (run->screen.is_endless && !run->wants_time && !run->screen.is_loading)
+        last = run_foresight(app);
     else if (!is_running) last = run->run_until;
     if (until > last) until = last;
     if (run->pending.action) source_follow_slice(source, until, &run->replayed);

@@ -1,5 +1,5 @@
 /* run_pace.c -- decides how fast the run screen plays: the usual speed of a step, slow motion for decisive messages,
- * and the time for which a caption stands; see run.h.
+ * and slow motion for a caption that has not been read; see run.h.
  *
  * The whole run slows down, and not only a message's animation, so that a message arrives on screen at the moment
  * when it takes effect. */
@@ -62,16 +62,53 @@ SimSpan run_slowed_span(const App *app, SimTime now, SimSpan span, uint32_t wall
                          app->run.screen.protocol.hides_wave);
 }
 
-bool run_must_hold(const App *app, uint32_t step)
+uint32_t run_unread_ms(const App *app)
 {
     const RunScreen *screen = &app->run.screen;
-    uint32_t count, episode = screen->steps.items[step].episode;
-    EpisodeKind kind = episodes_list(screen->episodes, &count)[episode].kind;
-    bool is_consequence = (kind >= EPISODE_DETECTION && kind <= EPISODE_FAILOVER) ||
-                          kind == EPISODE_RECOVERY || kind == EPISODE_LOSS;
     bool is_auto = screen->is_endless ? app->ui.speed_permille == 0 : run_fixed_speed(app) == 0;
-    return is_auto && (is_consequence || !screen->is_endless) &&
-           screen->step_caption.shown_ms < run_caption_reading_ms(screen);
+    uint32_t needed = run_caption_reading_ms(screen), shown = screen->step_caption.shown_ms;
+    return is_auto && shown < needed ? needed - shown : 0;
+}
+
+/* What the user does in an endless run is never delayed, only its consequences. */
+static bool may_delay(const RunScreen *screen, uint32_t step)
+{
+    uint32_t count;
+    if (step == screen->steps.count) return false;
+    EpisodeKind kind =
+        episodes_list(screen->episodes, &count)[screen->steps.items[step].episode].kind;
+    return !screen->is_endless || (kind >= EPISODE_DETECTION && kind <= EPISODE_FAILOVER) ||
+           kind == EPISODE_RECOVERY || kind == EPISODE_LOSS;
+}
+
+SimSpan run_reading_span(const App *app, uint32_t step, SimTime now, SimSpan span, uint32_t wall_ms)
+{
+    const RunScreen *screen = &app->run.screen;
+    uint32_t unread = run_unread_ms(app);
+    if (unread == 0 || step >= screen->steps.count) return span;
+    SimTime step_end = screen->steps.items[step].end.time;
+    SimTime end = run_caption_end(screen, (Stretch){now, step_end});
+    if (end == SIM_TIME_NEVER && !may_delay(screen, step + 1)) return span;
+    SimSpan left = clock_since(end < step_end ? end : step_end, now);
+    SimSpan most = left * wall_ms / unread + 1;
+    return left > 0 && unread > wall_ms && most < span ? most : span;
+}
+
+/* While slots move, live_run_for sets the pace by their number, which it can do only at the present. */
+static bool are_slots_moving(const App *app)
+{
+    const SlotMigration *last = migrations_last(&app->index.facts->migrations, UINT64_MAX);
+    return last && last->moves.count > 0 &&
+           last->moves.items[last->moves.count - 1].time + RUN_TRAIL_MAX > app->time;
+}
+
+SimTime run_foresight(const App *app)
+{
+    const RunScreen *screen = &app->run.screen;
+    bool is_needed = screen->is_endless && !screen->lab && !app->ui.paused && !app->ui.is_served &&
+                     screen->step_caption.is_playing && screen->step > 0 &&
+                     !app->source.limit.text[0] && run_unread_ms(app) > 0 && !are_slots_moving(app);
+    return is_needed ? app->time + RUN_TRAIL_MAX : 0;
 }
 
 void run_time_caption(App *app, uint32_t wall_ms)

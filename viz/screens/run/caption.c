@@ -13,6 +13,8 @@
 #define FIRST_HINT "Click a node for its menu, or drag across the picture to cut the network."
 #define TOUCH_HINT "Tap a node for its menu, or Cut to split the network."
 #define WORD_MS    250U
+#define END_PRECISION                                                                              \
+    32U /* the end of a cause is found to within this fraction of the time until then */
 #define EMPTY_HINT                                                                                 \
     "No node has slots yet. In the terminal, form a cluster with `redis-cli --cluster create`."
 
@@ -138,21 +140,75 @@ uint32_t run_caption_reading_ms(const RunScreen *screen)
     return run_caption_words(screen) * WORD_MS;
 }
 
+/* Returns whether the run has, at `time`, the cause that these words give. Words without a cause report the past. */
+static bool cause_holds(const RunScreen *screen, const Caption *words, const TraceState *state,
+                        SimTime time)
+{
+    Caption then = {.has_picture = true};
+    if (words->cause.form == RECORDED_NONE) return true;
+    episodes_caption_at(screen->episodes, state, time, &then);
+    bool holds = then.cause.form == words->cause.form;
+    caption_deinit(&then);
+    return holds;
+}
+
+/* Returns whether the moment that is shown is after `sure_until`, and lacks the cause that these words give. */
+static bool is_false_now(const RunScreen *screen, const Caption *words, SimTime sure_until)
+{
+    const Model *model = screen->source->model;
+    return model->time > sure_until && !cause_holds(screen, words, &model->state, model->time);
+}
+
+/* The model has no state for a later time. The outline serves instead, as it has the names of all hosts. */
+static bool will_hold(const RunScreen *screen, SimTime time)
+{
+    const StepCaption *kept = &screen->step_caption;
+    if (time <= kept->sure_until) return true;
+    TraceState state = screen->source->index->facts->outline;
+    state.seq = trace_last_at(screen->source->model->trace, time);
+    return cause_holds(screen, &kept->words, &state, time);
+}
+
+SimTime run_caption_end(const RunScreen *screen, Stretch period)
+{
+    SimTime holds = period.from, fails = period.to;
+    if (fails <= holds || will_hold(screen, fails)) return SIM_TIME_NEVER;
+    while (fails - holds > (holds - period.from) / END_PRECISION + SIM_US) {
+        SimTime middle = holds + (fails - holds) / 2;
+        if (will_hold(screen, middle)) holds = middle;
+        else fails = middle;
+    }
+    return holds;
+}
+
+/* Removes the sentence that gives the cause. If that is the only one, the words of the moment take its place. */
+static void drop_cause(const RunScreen *screen, Caption *words)
+{
+    const Model *model = screen->source->model;
+    bool is_second = words->effect.size > 0;
+    text_clear(&words->effect);
+    words->cause.form = RECORDED_NONE;
+    if (!is_second) episodes_caption_at(screen->episodes, &model->state, model->time, words);
+}
+
 /* A step that has ended has one caption. While it is still being simulated, its second sentence may follow the
- * first, but other words replace them only after they have been read. */
+ * first, but other words replace them only after they have been read. A cause leaves as soon as it has ended. */
 void run_caption_follow_step(RunScreen *screen)
 {
     const Model *model = screen->source->model;
     const SlotWalk *slot = run_screen_slot(screen);
     const WalkStep *step = &screen->steps.items[screen->step];
     StepCaption *kept = &screen->step_caption;
-    bool is_open = screen->step + 1 == screen->steps.count && !run_screen_is_end(screen);
+    bool is_end = run_screen_is_end(screen);
+    bool is_open = screen->step + 1 == screen->steps.count && !is_end;
     bool is_live = is_open || ((screen->is_endless || screen->ui->is_served) && !screen->is_slide);
     Moment now = {model->state.seq, model->time};
     Moment begin = is_live ? episodes_begin_at(screen->episodes, now) : step->begin;
-    bool stays = kept->is_playing && !slot && !step->is_result && !run_screen_is_end(screen) &&
-                 screen->step > 0 && begin.seq == kept->begin.seq &&
-                 begin.time == kept->begin.time && kept->shown_ms < run_caption_reading_ms(screen);
+    SimTime sure_until = is_end    ? SIM_TIME_NEVER
+                         : is_live ? begin.time + EPISODES_DELAY
+                                   : step->shown.time;
+    bool is_same = kept->is_playing && !slot && !step->is_result && !is_end && screen->step > 0 &&
+                   begin.seq == kept->begin.seq && begin.time == kept->begin.time;
 
     Caption next = {.has_picture = true};
     if (slot) slot_walk_caption(slot, model, &next.event, &next.effect);
@@ -160,37 +216,27 @@ void run_caption_follow_step(RunScreen *screen)
     else if (step->is_result)
         episodes_caption_at(screen->episodes, &model->state, model->time, &next);
     else episodes_caption_of(screen->episodes, step->episode, &model->state, &next);
-    if (!slot && !screen->is_slide && !run_screen_is_end(screen))
-        episodes_caption_follow(screen->episodes, &model->state, model->time, &next);
-    bool has_changed = strcmp(text_chars(&next.event), text_chars(&kept->words.event)) != 0 ||
-                       strncmp(text_chars(&next.effect), text_chars(&kept->words.effect),
-                               kept->words.effect.size) != 0;
+    bool is_false = is_false_now(screen, &next, sure_until);
+    if (is_false) drop_cause(screen, &next);
+    bool has_same_event = strcmp(text_chars(&next.event), text_chars(&kept->words.event)) == 0;
+    bool has_changed =
+        !has_same_event || strncmp(text_chars(&next.effect), text_chars(&kept->words.effect),
+                                   kept->words.effect.size) != 0;
     /* What belongs to an event, such as the loss of keys at a restart, is recorded a moment later. */
     bool is_unseen = kept->shown_ms < WORD_MS && now.time <= begin.time + EPISODES_DELAY;
-    stays &= has_changed && !is_unseen && (kept->words.lost == 0 || next.lost == kept->words.lost);
-    kept->is_overdue = stays && kept->words.cause.form != RECORDED_NONE &&
-                       next.cause.form != kept->words.cause.form;
-    if (stays) {
+    bool is_unread = !is_unseen && kept->shown_ms < run_caption_reading_ms(screen);
+    if (is_same && has_changed && (is_unread || is_false) &&
+        !is_false_now(screen, &kept->words, sure_until)) {
         caption_deinit(&next);
         return;
     }
-    if (has_changed || next.effect.size != kept->words.effect.size) kept->shown_ms = 0;
+    bool is_shortened = has_same_event && next.effect.size == 0;
+    if (!is_shortened && (has_changed || next.effect.size != kept->words.effect.size))
+        kept->shown_ms = 0;
     caption_deinit(&kept->words);
     kept->words = next;
     kept->begin = begin;
-}
-
-static bool is_outdated(const RunScreen *screen)
-{
-    const Model *model = screen->source->model;
-    const StepCaption *kept = &screen->step_caption;
-    Caption now = {.has_picture = true};
-    if (kept->words.cause.form == RECORDED_NONE || screen->is_slide ||
-        model->time <= kept->begin.time + EPISODES_DELAY)
-        return false;
-    episodes_caption_at(screen->episodes, &model->state, model->time, &now);
-    caption_deinit(&now);
-    return now.cause.form != kept->words.cause.form;
+    kept->sure_until = sure_until;
 }
 
 void run_caption_read(RunScreen *screen)
@@ -211,7 +257,9 @@ void run_caption_read(RunScreen *screen)
         text_append(&caption->effect, "%s", text_chars(&words->effect));
     caption->is_harmful = words->is_harmful;
     bool is_preview = read_preview(screen);
-    screen->step_caption.is_outdated = !is_preview && !screen->is_loading && is_outdated(screen);
+    screen->step_caption.is_early =
+        !is_preview && !screen->is_loading && !screen->is_slide &&
+        is_false_now(screen, words, screen->step_caption.begin.time + EPISODES_DELAY);
     if (is_preview) text_append(&screen->note, "%s", text_chars(&screen->event));
     else read_note(screen);
 }
@@ -321,7 +369,7 @@ void run_caption_draw(RunScreen *screen, Rect room)
     if (layout.has_effect) {
         Prose prose = layout.prose;
         Color emphasis = caption->is_harmful ? colors->danger_text : colors->text;
-        if (screen->step_caption.is_outdated) prose.color = emphasis = colors->text3;
+        if (screen->step_caption.is_early) prose.color = emphasis = colors->text3;
         prose_draw_emphasized(screen->surface, prose, at, live_text(&caption->effect), emphasis);
         at.y += height_of(screen, layout.prose, &caption->effect);
     }

@@ -141,12 +141,23 @@ FigureText run_speed_name(int64_t permille)
     return name;
 }
 
+/* The steps of one slot's migration, and a step without duration, are still pictures that follow each other. */
+static bool shows_stills(const RunScreen *screen)
+{
+    if (screen->lab) return false;
+    return run_screen_slot(screen) ||
+           (!screen->is_endless && screen->step + 1 < screen->steps.count &&
+            walk_step_is_instant(&screen->steps.items[screen->step]));
+}
+
 FigureText controls_speed(const RunScreen *screen)
 {
     const UiState *ui = screen->ui;
     FigureText text = run_speed_name(ui->speed_permille);
     double limit = screen->cpu_limit;
     if (ui->paused || ui->question_open) return text;
+    if (shows_stills(screen))
+        return figure_text(trace_text(is_narrow(screen) ? "Steps" : "Step by step"));
     if (limit > 0 && is_narrow(screen)) return (FigureText){"CPU limit"};
     if (limit >= 1) snprintf(text.chars, sizeof(text.chars), "CPU limit: ×%.0f", limit);
     else if (limit > 0)
@@ -195,7 +206,10 @@ FigureText controls_clock(const RunScreen *screen)
     int64_t speed = screen->ui->speed_permille;
     bool is_short = step->end.time - step->begin.time < SIM_SEC / 2 &&
                     screen->step + 1 < screen->steps.count && !screen->is_endless;
-    bool is_exact = is_short || run_screen_slot(screen) || (speed > 0 && speed <= 100);
+    bool is_crawling =
+        screen->is_endless && !screen->ui->paused && screen->speed > 0 && screen->speed <= 0.1;
+    bool is_exact =
+        is_short || is_crawling || run_screen_slot(screen) || (speed > 0 && speed <= 100);
     bool is_slowed = screen->protocol.model && protocol_is_in_wave(&screen->protocol);
     FigureText text;
     snprintf(text.chars, sizeof(text.chars), "%.*f s",

@@ -15,6 +15,12 @@ typedef struct WalkStep {
 
 typedef ARRAY_OF(WalkStep) WalkSteps;
 
+/* A step that is too short to be played is one still picture. */
+static inline bool walk_step_is_instant(const WalkStep *step)
+{
+    return step->end.time - step->begin.time < SIM_MS;
+}
+
 /* Replaces the contents of *steps by the steps of these episodes, in order. There is at least one. */
 void walk_steps_read(WalkSteps *steps, const Episodes *episodes, const RunIndex *index);
 /* Returns the index of the step that contains a moment. On the boundary of two steps, the step `preferred` wins. */
