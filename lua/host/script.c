@@ -553,11 +553,18 @@ const ScriptSetting *script_setting(const Script *script, uint32_t index)
     return saved ? &saved->setting : NULL;
 }
 
-const char *script_unused_setting(const Script *script)
+uint32_t script_first_unused_setting(const Script *script)
 {
     const ScriptSetting *setting;
-    for (uint32_t i = 0; (setting = script_setting(script, i)) != NULL; i++) {
-        if (setting->value && !script_uses_setting(script, i)) return setting->name;
-    }
-    return NULL;
+    uint32_t i = 0;
+    while ((setting = script_setting(script, i)) != NULL &&
+           (!setting->value || script_uses_setting(script, i)))
+        i++;
+    return i;
+}
+
+const char *script_unused_setting(const Script *script)
+{
+    const ScriptSetting *setting = script_setting(script, script_first_unused_setting(script));
+    return setting ? setting->name : NULL;
 }

@@ -5,13 +5,11 @@
 
 bool unused_settings_check(const Script *script, Error *err)
 {
-    for (uint32_t i = 0; !script_is_saved_setting(script, i); i++) {
-        const ScriptSetting *setting = script_setting(script, i);
-        if (!setting->value || script_uses_setting(script, i)) continue;
-        unused_settings_describe(SETTING_OF_OPTION, setting->name, SIM_TIME_NEVER, err);
-        return false;
-    }
-    return true;
+    uint32_t index = script_first_unused_setting(script);
+    if (script_is_saved_setting(script, index)) return true;
+    unused_settings_describe(SETTING_OF_OPTION, script_setting(script, index)->name, SIM_TIME_NEVER,
+                             err);
+    return false;
 }
 
 bool unused_settings_has(Script *script, RunStatus status, uint32_t index, Error *warning)

@@ -37,17 +37,25 @@ static void read_name(const char *message, char name[NAME_SIZE])
              quote ? quote + 1 : "");
 }
 
+/* Returns the token of the name in the last assignment to the variable at token `use`, or NO_TOKEN. */
+static uint32_t find_assignment(const Tokens *tokens, uint32_t use)
+{
+    const Token *name = &tokens->items[use];
+    for (uint32_t i = use; i-- > 0;) {
+        const Token *other = &tokens->items[i];
+        if (slice_equal((Slice){other->chars, other->size}, (Slice){name->chars, name->size}) &&
+            token_is(tokens, token_after(tokens, i), "="))
+            return i;
+    }
+    return NO_TOKEN;
+}
+
 /* Returns whether the script has a loop such as "for i = 0, 2" over the variable at token `use`, before that token. */
 static bool counts_from_zero(const Tokens *tokens, uint32_t use)
 {
-    const Token *name = &tokens->items[use];
-    for (uint32_t i = use; i-- > 1;) {
-        const Token *other = &tokens->items[i];
-        if (slice_equal((Slice){other->chars, other->size}, (Slice){name->chars, name->size}) &&
-            token_is(tokens, i + 1, "="))
-            return token_is(tokens, i - 1, "for") && token_is(tokens, i + 2, "0");
-    }
-    return false;
+    uint32_t name = find_assignment(tokens, use);
+    return name != NO_TOKEN && token_is(tokens, token_before(tokens, name), "for") &&
+           token_is(tokens, name + 2, "0");
 }
 
 static bool has_index_zero(const Tokens *tokens, int line)
@@ -76,19 +84,6 @@ static const char *nil_source_on(const Tokens *tokens, int line)
     return NULL;
 }
 
-/* Returns the line of the last assignment to the variable at token `use`, or 0. */
-static int line_of_assignment(const Tokens *tokens, uint32_t use)
-{
-    const Token *name = &tokens->items[use];
-    for (uint32_t i = use; i-- > 0;) {
-        const Token *other = &tokens->items[i];
-        if (other->size == name->size && memcmp(other->chars, name->chars, name->size) == 0 &&
-            token_is(tokens, token_after(tokens, i), "="))
-            return other->line;
-    }
-    return 0;
-}
-
 /* Looks for the call that gave nil: on this line, or where one of its variables was assigned. `name` is the variable,
  * if Lua has named one. */
 static const char *remedy_for_nil(Slice source, int line, const char *name, bool is_entry)
@@ -100,7 +95,8 @@ static const char *remedy_for_nil(Slice source, int line, const char *name, bool
         if (tokens.items[i].line != line || tokens.items[i].kind != KIND_NAME ||
             (*name && !token_is(&tokens, i, name)))
             continue;
-        remedy = nil_source_on(&tokens, line_of_assignment(&tokens, i));
+        uint32_t assigned = find_assignment(&tokens, i);
+        if (assigned != NO_TOKEN) remedy = nil_source_on(&tokens, tokens.items[assigned].line);
         tried++;
     }
     array_deinit(NULL, &tokens);
