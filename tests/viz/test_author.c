@@ -222,6 +222,29 @@ static void the_end_card_gives_values_warnings_and_results(void)
     desktop_end();
 }
 
+static void a_fault_that_stops_an_operation_is_no_script_error(void)
+{
+    static const char *const faults[] = {"c.n1:kill()", "c.n2:kill()", "isolate(c.n2)"};
+    for (size_t i = 0; i < ARRAY_LENGTH(faults); i++) {
+        char script[400];
+        snprintf(script, sizeof(script),
+                 "local c = cluster { primaries = 3, keys = 3000, formed = true } wait '1s'\n"
+                 "spawn(function() wait '100ms' %s wait '70s' end)\n"
+                 "c:reshard { slots = 900, from = c.n1, to = c.n2 } wait '1s'\n",
+                 faults[i]);
+        App *app = open_file(script);
+        const Banner *banner = &app->lesson.screen.surface.banner;
+        uint32_t count;
+        run_complete(app);
+        script_warnings(app->source.script, &count);
+        pause_at(app, SIM_SEC / 2);
+        CU_ASSERT(count > 0 && !banner->title.text[0]);
+        pause_at(app, SIM_TIME_MAX);
+        CU_ASSERT(!banner->title.text[0] && desktop_shows("stop"));
+        desktop_end();
+    }
+}
+
 static void a_save_gives_its_verdict_at_any_moment(void)
 {
     App *app = open_file(CRASH("x"));
@@ -491,6 +514,7 @@ void test_author_suite(void)
     CU_ADD_TEST(suite, an_error_is_shown_before_playback_reaches_it);
     CU_ADD_TEST(suite, the_end_card_names_a_failed_expectation);
     CU_ADD_TEST(suite, the_end_card_gives_values_warnings_and_results);
+    CU_ADD_TEST(suite, a_fault_that_stops_an_operation_is_no_script_error);
     CU_ADD_TEST(suite, a_save_gives_its_verdict_at_any_moment);
     CU_ADD_TEST(suite, a_version_with_an_error_does_not_lose_the_moment);
     CU_ADD_TEST(suite, saving_a_run_overwrites_nothing_unasked);

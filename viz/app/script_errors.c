@@ -49,6 +49,35 @@ static bool shows_warnings(const App *app)
            (app->file.is_edited || !lesson_is_available(app));
 }
 
+/* Returns whether a fault began during an operation that has failed at `time`. The story tells such a failure, which
+ * is what the scenario is about. */
+static bool is_stopped_by_fault(const App *app, SimTime time)
+{
+    const Trace *trace = app->source.trace;
+    const FaultList *faults = &app->index.facts->faults;
+    Records ends =
+        records_between(&app->index.records, TRACE_OPERATION_ENDED,
+                        time > 0 ? trace_last_at(trace, time - 1) : 0, trace_last_at(trace, time));
+    for (TraceRecord end; records_take_first(&ends, &end);) {
+        for (uint32_t i = 0; i < faults->all.count && !end.u.OPERATION_ENDED.done; i++) {
+            const Fault *fault = &faults->all.items[i];
+            if (fault->planned == PLANNED_NONE && fault->seq > end.u.OPERATION_ENDED.operation &&
+                fault->seq < end.seq)
+                return true;
+        }
+    }
+    return false;
+}
+
+/* The failure of an operation is judged only when the trace has been read up to it. */
+static bool is_for_author(const App *app, const ScriptWarning *warning)
+{
+    if (warning->is_said) return false;
+    return !warning->is_logged ||
+           (app->index.seq >= trace_last_at(app->source.trace, warning->time) &&
+            !is_stopped_by_fault(app, warning->time));
+}
+
 static void begin_row(Text *out)
 {
     text_append(out, "%s", out->size > 0 ? "\n" : "");
@@ -61,7 +90,7 @@ static void append_warnings(const App *app, uint32_t first, uint32_t only, Text 
     const ScriptWarning *warnings = script_warnings(app->source.script, &count);
     for (uint32_t i = first; i < count && listed < ITEMS_NAMED; i++) {
         uint32_t line = warnings[i].line;
-        if (warnings[i].is_said || line == 0 || (only > 0 && line != only)) continue;
+        if (line == 0 || (only > 0 && line != only) || !is_for_author(app, &warnings[i])) continue;
         begin_row(out);
         text_append(out, "Line %u: %s: %s.", line, warnings[i].problem.text,
                     warnings[i].reason.text);
@@ -78,7 +107,7 @@ static Banner describe_warnings(const App *app)
     Error title;
     if (!shows_warnings(app) || app->file.hides_hint) return (Banner){0};
     const ScriptWarning *warnings = script_warnings(source->script, &count);
-    while (first < count && warnings[first].is_said) first++;
+    while (first < count && !is_for_author(app, &warnings[first])) first++;
     if (first == count) return (Banner){0};
     const ScriptWarning *warning = &warnings[first];
     if (warning->line == 0) error_set(&title, "%s: %s", source->name, warning->problem.text);
