@@ -395,6 +395,24 @@ static void the_questions_can_be_read(void)
     bench_close(&bench);
 }
 
+static void the_question_dims_the_whole_window(void)
+{
+    Bench bench;
+    bool is_dimmed = false;
+    bench_open_at(&bench, one_dies, 5 * SIM_SEC);
+    app_resize(&bench.app, 1264, 656, 1);
+    type(&bench, "f");
+    frame(&bench);
+    const DrawList *list = bench.app.shell->drawn.list;
+    for (uint32_t i = 0; i < list->items.count; i++) {
+        const DrawItem *item = &list->items.items[i];
+        is_dimmed |= item->kind == DRAW_RECT && (item->fill & 0xFF) < 0xFF &&
+                     item->rect.w >= 1264 && item->rect.h >= 656;
+    }
+    CU_ASSERT(is_dimmed);
+    bench_close(&bench);
+}
+
 static void lines_of_lua_have_words(void)
 {
     static const struct {
@@ -434,4 +452,5 @@ void test_branch_screen_suite(void)
     CU_add_test(suite, "readable", both_stages_can_be_read);
     CU_add_test(suite, "questions", the_questions_can_be_read);
     CU_add_test(suite, "changes in words", lines_of_lua_have_words);
+    CU_ADD_TEST(suite, the_question_dims_the_whole_window);
 }

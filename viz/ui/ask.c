@@ -88,8 +88,6 @@ void ask_draw(const Ui *ui, const Ask *ask, float width, float height)
 {
     const Theme *theme = ui->theme;
     Rect panel = panel_of(ask, ui->projector, width, height);
-    draw_rect(ui->list, (Rect){0, 0, width, height}, 0, color_alpha(theme->stage, 0.72f),
-              STROKE_NONE);
     draw_rect(ui->list, panel, 10, theme->panel, stroke_solid(theme->line2, 1));
     label_cut(ui, (Point){panel.x + MARGIN, panel.y + 32}, panel.w - 2 * MARGIN, TYPE_STAGE_TITLE,
               theme->text, ask->title);

@@ -302,6 +302,8 @@ static void frame(void *self, Shell *shell)
              .theme = theme_get(shell->theme),
              .projector = true};
     ask_draw(&ui, &app->what_if.ask, GRID.w, GRID.h);
+    draw_rect(shell->drawn.list, shell->window, 0, color_alpha(ui.theme->stage, 0.72F),
+              STROKE_NONE);
     draw_copy(shell->drawn.list, &list, 0, list.items.count, to_window(shell), 1);
     shell->drawn.hits = NULL;
     draw_deinit(&list);
