@@ -26,7 +26,7 @@ static uint64_t tick(void *state)
 }
 
 /* Shows the end card, and returns the number of frames that its changes took. */
-static uint32_t show_end(void)
+static uint32_t show_summary(void)
 {
     uint64_t now = 0;
     uint32_t frames = 0;
@@ -34,6 +34,15 @@ static uint32_t show_end(void)
     run_complete(app);
     press(&bench, KEY_END);
     for (; end_trials_have_work(app); frames++) play_turn(app, &wall);
+    frame(&bench);
+    return frames;
+}
+
+/* The same, and then asks for the table of the changes that help, if there are any. */
+static uint32_t show_end(void)
+{
+    uint32_t frames = show_summary();
+    if (bench_says(&bench, "Show changes")) click_on(&bench, LESSON_CHOOSE, 1);
     frame(&bench);
     return frames;
 }
@@ -65,6 +74,21 @@ static void each_row_opens_the_branch_that_it_measures(void)
         press(&bench, KEY_ESCAPE);
         frame(&bench);
     }
+    bench_close(&bench);
+}
+
+static void the_summary_stays_until_the_user_asks_for_the_changes(void)
+{
+    bench_open(&bench, CLUSTER TWO_FAULTS);
+    show_summary();
+    CU_ASSERT_EQUAL(draw_occurs(&app->list, "changes would have helped"), 1);
+    CU_ASSERT_EQUAL(draw_occurs(&app->list, "As it ran"), 0);
+
+    click_on(&bench, LESSON_CHOOSE, 1);
+    frame(&bench);
+
+    CU_ASSERT_EQUAL(draw_occurs(&app->list, "As it ran"), 1);
+    CU_ASSERT(!app->branches && !bench_says(&bench, "Show changes"));
     bench_close(&bench);
 }
 
@@ -165,6 +189,7 @@ void test_end_card_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the end card of a run", NULL, NULL);
     CU_ADD_TEST(suite, each_row_opens_the_branch_that_it_measures);
+    CU_ADD_TEST(suite, the_summary_stays_until_the_user_asks_for_the_changes);
     CU_ADD_TEST(suite, the_table_is_legible);
     CU_ADD_TEST(suite, a_fault_of_the_user_is_omitted_and_later_actions_stay);
     CU_ADD_TEST(suite, a_kept_branch_keeps_its_change_in_further_trials);

@@ -83,6 +83,9 @@ void controls_add_context(const RunScreen *screen, Content *content)
             content_add_button(content, "Play with this cluster", LESSON_PLAY, 0);
         if (screen->alternatives && screen->alternatives->status == ALTERNATIVES_COSTLY)
             content_add_button(content, "Try changes", LESSON_CHOOSE, 1);
+        else if (screen->alternatives && !screen->lists_changes &&
+                 alternatives_shown(screen->alternatives, 0))
+            content_add_button(content, "Show changes", LESSON_CHOOSE, 1)->mark = CONTENT_PRIMARY;
     } else {
         stage_buttons_add(screen, content);
         if (screen->setup[0] && screen->is_restored && !run_screen_is_upright(screen))

@@ -136,7 +136,9 @@ static ResultTable read_table(const RunScreen *screen)
     const Alternatives *all = screen->ui->question_open ? NULL : screen->alternatives;
     ResultTable table = {.count = 1, .result = episodes_result(screen->episodes)};
     const ClientImpact *original = all ? &all->original : &table.result.impact;
-    while (all && table.count < ROWS_MAX && alternatives_shown(all, table.count - 1)) table.count++;
+    uint32_t helpful = 0;
+    while (all && helpful < ALTERNATIVES_SHOWN && alternatives_shown(all, helpful)) helpful++;
+    if (screen->lists_changes) table.count += helpful;
     for (uint32_t i = 0; i < table.count; i++) {
         const Alternative *change = i > 0 ? alternatives_shown(all, i - 1) : NULL;
         const ClientImpact *impact = change ? &change->impact : original;
@@ -150,6 +152,8 @@ static ResultTable read_table(const RunScreen *screen)
         describe_delays(outage, screen->source);
     Text note = {0};
     if (all) alternatives_append_note(all, &note);
+    if (note.size == 0 && helpful >= table.count)
+        text_append(&note, "%u change%s would have helped.", helpful, helpful == 1 ? "" : "s");
     PRINT(table.note, "%s", text_chars(&note));
     text_deinit(&note);
     return table;

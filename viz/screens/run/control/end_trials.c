@@ -80,6 +80,7 @@ void end_trials_work(App *app, const Wall *wall)
     if (!app->run.trials) begin_trials(app);
     Trials *trials = &app->run.trials->trials;
     const Alternatives *results = &trials->results;
+    app->run.screen.lists_changes |= !wall; /* an export has nobody to ask for them */
     uint32_t progress = results->count + results->tried;
     uint64_t deadline = wall ? wall->milliseconds(wall->state) + WORK_MS : 0;
     while (trials_work(trials) && (!wall || wall->milliseconds(wall->state) < deadline)) continue;
@@ -95,7 +96,9 @@ void end_trials_choose(App *app, uint32_t number)
     bool has_fixed_end = trials->subject.outlasts_script;
     Error err = {{0}};
     trials_request(trials);
-    if (!alternatives_shown(&trials->results, number - 1)) return;
+    bool was_listed = app->run.screen.lists_changes;
+    app->run.screen.lists_changes = app->dirty = true;
+    if (!was_listed || !alternatives_shown(&trials->results, number - 1)) return;
     for (uint32_t i = 0; i < ALTERNATIVES_SHOWN; i++) {
         const Alternative *shown = alternatives_shown(&trials->results, i);
         FutureChange *change = &changes[i];
@@ -119,4 +122,5 @@ void end_trials_forget(App *app)
     mem_free(NULL, app->run.trials, sizeof(*app->run.trials));
     app->run.trials = NULL;
     app->run.screen.alternatives = NULL;
+    app->run.screen.lists_changes = false;
 }
