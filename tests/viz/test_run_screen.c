@@ -169,6 +169,22 @@ static void a_scripted_run_never_stands_still(void)
     }
 }
 
+static void a_crash_takes_effect_at_the_slot_that_is_shown(void)
+{
+    open_free_play();
+    bench_command(&bench, RUN_ADD_NODE, HOST_NONE);
+    bench_command(&bench, RUN_REBALANCE, HOST_NONE);
+    bench_play(&bench, 4000);
+    app->ui.paused = true;
+    run_seek(app, app->time / RUN_ACTION_GRAIN * RUN_ACTION_GRAIN - 290 * SIM_MS);
+    uint32_t shown = app->model.operation.moved;
+
+    bench_command(&bench, RUN_CRASH, N2);
+
+    CU_ASSERT(shown > 0 && app->model.operation.moved == shown);
+    bench_close(&bench);
+}
+
 static void a_growing_count_is_left_to_the_meter(void)
 {
     bench_open(&bench, "local c = cluster { primaries = 15, replicas = 1, node_timeout = '1s', "
@@ -307,6 +323,7 @@ void test_run_screen_suite(void)
     CU_ADD_TEST(suite, free_play_shows_no_cause_that_has_passed);
     CU_ADD_TEST(suite, free_play_never_stands_still);
     CU_ADD_TEST(suite, a_scripted_run_never_stands_still);
+    CU_ADD_TEST(suite, a_crash_takes_effect_at_the_slot_that_is_shown);
     CU_ADD_TEST(suite, a_growing_count_is_left_to_the_meter);
     CU_ADD_TEST(suite, a_refusal_is_as_large_as_the_caption);
     CU_ADD_TEST(suite, an_action_stands_on_its_object);

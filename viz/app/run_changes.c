@@ -10,6 +10,8 @@
 #include "viz/screens/run/control/terminal.h"
 #include "viz/terminal/terminal.h"
 
+#include <math.h>
+
 #define AFTERMATH    ((SimSpan)45 * SIM_SEC)
 #define WAIT_STEP    ((SimSpan)100 * SIM_MS)
 #define REPLACED_MAX 16U
@@ -206,7 +208,10 @@ SimTime run_action_time(const App *app, SimTime time)
     if (!screen->script.can_save || (app->ui.paused && !screen->is_endless) ||
         run_screen_slot(screen))
         return time;
-    double speed = decisive_is_in_wave(&app->index.decisive, time) ? 0 : run_usual_speed(app);
+    /* The picture must not change visibly before the action. Dozens of slots move in the usual grain. */
+    bool is_exact = decisive_is_in_wave(&app->index.decisive, time) || run_is_moving_slots(app);
+    double speed = is_exact ? 0 : run_usual_speed(app);
+    if (screen->speed > 0 && run_unread_ms(app) > 0) speed = fmin(speed, screen->speed);
     while (grain > FINEST_GRAIN && (double)grain > 5 * speed * (double)RUN_ACTION_GRAIN)
         grain /= 10;
     for (;; grain /= 10) {

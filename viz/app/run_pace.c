@@ -94,20 +94,22 @@ SimSpan run_reading_span(const App *app, uint32_t step, SimTime now, SimSpan spa
     return left > 0 && unread > wall_ms && most < span ? most : span;
 }
 
-/* While slots move, live_run_for sets the pace by their number, which it can do only at the present. */
-static bool are_slots_moving(const App *app)
+bool run_is_moving_slots(const App *app)
 {
-    const SlotMigration *last = migrations_last(&app->index.facts->migrations, UINT64_MAX);
-    return last && last->moves.count > 0 &&
-           last->moves.items[last->moves.count - 1].time + RUN_TRAIL_MAX > app->time;
+    uint64_t seq = app->model.state.seq;
+    const SlotMigration *last = migrations_last(&app->index.facts->migrations, seq);
+    uint32_t moved = last ? array_until(&last->moves, seq) : 0;
+    return moved > 0 && last->moves.items[moved - 1].time + RUN_TRAIL_MAX > app->time;
 }
 
+/* While slots move, live_run_for sets the pace by their number, which it can do only at the present. */
 SimTime run_foresight(const App *app)
 {
     const RunScreen *screen = &app->run.screen;
     bool is_needed = screen->is_endless && !screen->lab && !app->ui.paused && !app->ui.is_served &&
                      screen->step_caption.is_playing && screen->step > 0 &&
-                     !app->source.limit.text[0] && run_unread_ms(app) > 0 && !are_slots_moving(app);
+                     !app->source.limit.text[0] && run_unread_ms(app) > 0 &&
+                     !run_is_moving_slots(app);
     return is_needed ? app->time + RUN_TRAIL_MAX : 0;
 }
 
