@@ -234,6 +234,34 @@ static void an_action_stands_on_its_object(void)
     bench_close(&bench);
 }
 
+static bool offers_rebalance(void)
+{
+    frame(&bench);
+    return find_hit(&bench, RUN_REBALANCE, 0) != NULL;
+}
+
+static void rebalance_is_offered_only_when_it_can_work(void)
+{
+    bench_open_at(
+        &bench,
+        "local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s', formed = true } "
+        "c:add_node() wait(duration '10s' - now()) c.n1:kill() wait '10s'",
+        9 * SIM_SEC);
+    CU_ASSERT(offers_rebalance());
+    go(&bench, 11 * SIM_SEC);
+    CU_ASSERT_FALSE(offers_rebalance());
+    go(&bench, 19 * SIM_SEC);
+    CU_ASSERT(offers_rebalance());
+    bench_close(&bench);
+
+    bench_open_at(&bench,
+                  "cluster { primaries = 3, replicas = 1, formed = true }:scale { primaries = 4, "
+                  "replicas = 1 }",
+                  6 * SIM_SEC);
+    CU_ASSERT(app->model.operation.planned == 0 && !offers_rebalance());
+    bench_close(&bench);
+}
+
 static void a_cut_by_keyboard_names_the_key_that_ends_it(void)
 {
     open_free_play();
@@ -327,6 +355,7 @@ void test_run_screen_suite(void)
     CU_ADD_TEST(suite, a_growing_count_is_left_to_the_meter);
     CU_ADD_TEST(suite, a_refusal_is_as_large_as_the_caption);
     CU_ADD_TEST(suite, an_action_stands_on_its_object);
+    CU_ADD_TEST(suite, rebalance_is_offered_only_when_it_can_work);
     CU_ADD_TEST(suite, a_cut_by_keyboard_names_the_key_that_ends_it);
     CU_ADD_TEST(suite, the_label_of_a_zone_chooses_it);
     CU_ADD_TEST(suite, every_shape_of_window_is_filled);

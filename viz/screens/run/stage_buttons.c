@@ -18,18 +18,29 @@ static HostId find_new_primary(const Model *model)
     return HOST_NONE;
 }
 
+/* redis-cli refuses to rebalance while a slot is open or has no running owner. An operation that moves slots, or may
+ * move them in a later step, must not get a rival. */
+static bool can_rebalance(const Model *model)
+{
+    const OperationModel *operation = &model->operation;
+    uint32_t slots = 0;
+    for (uint32_t host = 0; host < model->hosts.count; host++)
+        if (model->state.hosts.items[host].status == PROCESS_RUNNING)
+            slots += model->hosts.items[host].slot_count;
+    return slots >= SLOT_COUNT && model->open_slots.count == 0 &&
+           (operation->planned == 0 || operation->ended) &&
+           (model->procedure.seq == 0 || model->procedure.ended);
+}
+
 /* redis-cli cannot fix a slot across a cut, and refuses to rebalance while a slot is open. So one action is offered. */
 void stage_buttons_add(const RunScreen *screen, Content *content)
 {
     const Model *model = screen->source->model;
-    const OperationModel *operation = &model->operation;
     ViewAction action = RUN_REBALANCE;
     if (screen->is_loading || screen->ui->question_open) return;
     if (user_action_is_enabled(RUN_HEAL, model, screen->ui, HOST_NONE)) action = RUN_HEAL;
     else if (user_action_is_enabled(RUN_FIX, model, screen->ui, HOST_NONE)) action = RUN_FIX;
-    else if (model->open_slots.count > 0 || find_new_primary(model) == HOST_NONE ||
-             (operation->planned > 0 && !operation->ended))
-        return;
+    else if (find_new_primary(model) == HOST_NONE || !can_rebalance(model)) return;
     if (!hit_find(&screen->surface->hits, action, 0))
         content_add_button(content, user_action_label(action, model, HOST_NONE), (int)action, 0);
 }
