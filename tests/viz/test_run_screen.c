@@ -185,6 +185,40 @@ static void a_crash_takes_effect_at_the_slot_that_is_shown(void)
     bench_close(&bench);
 }
 
+static void the_time_bar_names_both_ends_of_an_operation(void)
+{
+    static const char *const operations[] = {"c:scale { primaries = 4, replicas = 1 }",
+                                             "c:rolling_restart { pause = '2s' }"};
+    for (size_t i = 0; i < ARRAY_LENGTH(operations); i++) {
+        char script[200];
+        uint32_t first = 0, last = 0, count;
+        snprintf(script, sizeof(script),
+                 "local c = cluster { primaries = 3, replicas = 1, formed = true } "
+                 "wait '9s' %s wait '30s'",
+                 operations[i]);
+        bench_open(&bench, script);
+        app_resize(app, 1280, 720, 1);
+        run_complete(app);
+        const Episode *episodes = episodes_list(screen->episodes, &count);
+        for (uint32_t step = 1; step < screen->steps.count; step++) {
+            uint32_t episode = screen->steps.items[step].episode;
+            if (episodes[episode].kind != (i == 0 ? EPISODE_MIGRATION : EPISODE_HANDOVER) ||
+                episode == screen->steps.items[step - 1].episode)
+                continue;
+            first = first > 0 ? first : step;
+            last = step;
+        }
+        CU_ASSERT(first > 0 && last > first);
+        for (uint32_t step = 0; step + 1 < screen->steps.count; step++) {
+            run_go_to(app, step, true);
+            frame(&bench);
+            CU_ASSERT(find_hit(&bench, LESSON_GO_TO, first) &&
+                      find_hit(&bench, LESSON_GO_TO, last));
+        }
+        bench_close(&bench);
+    }
+}
+
 static void a_growing_count_is_left_to_the_meter(void)
 {
     bench_open(&bench, "local c = cluster { primaries = 15, replicas = 1, node_timeout = '1s', "
@@ -352,6 +386,7 @@ void test_run_screen_suite(void)
     CU_ADD_TEST(suite, free_play_never_stands_still);
     CU_ADD_TEST(suite, a_scripted_run_never_stands_still);
     CU_ADD_TEST(suite, a_crash_takes_effect_at_the_slot_that_is_shown);
+    CU_ADD_TEST(suite, the_time_bar_names_both_ends_of_an_operation);
     CU_ADD_TEST(suite, a_growing_count_is_left_to_the_meter);
     CU_ADD_TEST(suite, a_refusal_is_as_large_as_the_caption);
     CU_ADD_TEST(suite, an_action_stands_on_its_object);

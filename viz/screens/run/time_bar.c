@@ -108,28 +108,88 @@ static void draw_failed_expectations(RunScreen *screen)
 
 /* --- the names of actions --- */
 
+/* If not all names fit, they are placed in this order. */
+typedef enum NameRank { RANK_MAJOR, RANK_OPENING, RANK_MINOR, RANK_UNNAMED } NameRank;
+
 typedef struct ActionNames {
+    const Episode *episodes;
+    uint32_t episode_count, present;
     Rect row, taken[WORDS_MAX];
     uint32_t count;
     int spare_words;
 } ActionNames;
 
-static void draw_name(RunScreen *screen, ActionNames *names, const Episode *episode, uint32_t step)
+static const TextStyle name_style = {RUN_TEXT_MIN, .weight = WEIGHT_SEMIBOLD};
+
+static bool is_action(EpisodeKind kind)
 {
-    Diagram *page = &screen->surface->page;
-    EpisodeKind kind = episode->kind;
-    TextStyle style = {RUN_TEXT_MIN, WEIGHT_SEMIBOLD, .color = page->colors.text2};
-    int words = (int)letters_count_words(episode->label);
-    if (kind != EPISODE_FAULT && kind != EPISODE_HEALING && kind != EPISODE_JOIN &&
-        kind != EPISODE_MIGRATION && kind != EPISODE_HANDOVER)
-        return;
-    float x = x_of(screen, episode->begin.time);
-    Rect rect = {x, names->row.y, diagram_text_width(page, style, episode->label) + 9,
+    return kind == EPISODE_FAULT || kind == EPISODE_HEALING || kind == EPISODE_JOIN ||
+           kind == EPISODE_MIGRATION || kind == EPISODE_HANDOVER;
+}
+
+/* Returns whether the nearest action before (-1) or after (1) an episode is of the same kind. */
+static bool is_repeated(const ActionNames *names, uint32_t index, int direction)
+{
+    const Episode *episodes = names->episodes;
+    for (int64_t i = (int64_t)index + direction; i >= 0 && i < names->episode_count; i += direction)
+        if (is_action(episodes[i].kind)) return episodes[i].kind == episodes[index].kind;
+    return false;
+}
+
+/* Faults and both ends of an operation are major, and so is the end of a fault while it is shown. A rolling restart is
+ * a series of handovers, and a scale-out opens with a series of joins. */
+static NameRank rank_of(const ActionNames *names, uint32_t index)
+{
+    EpisodeKind kind = names->episodes[index].kind;
+    if (!is_action(kind)) return RANK_UNNAMED;
+    if (kind == EPISODE_FAULT || kind == EPISODE_MIGRATION) return RANK_MAJOR;
+    if (kind == EPISODE_HEALING && index == names->present) return RANK_MAJOR;
+    bool is_first = !is_repeated(names, index, -1);
+    if (kind == EPISODE_HANDOVER && (is_first || !is_repeated(names, index, 1))) return RANK_MAJOR;
+    return kind == EPISODE_JOIN && is_first ? RANK_OPENING : RANK_MINOR;
+}
+
+/* A name follows its mark, or stands before it at the end of the row. */
+static Rect usual_place(const RunScreen *screen, const ActionNames *names, uint32_t index)
+{
+    const Episode *episode = &names->episodes[index];
+    Rect rect = {x_of(screen, episode->begin.time), names->row.y,
+                 diagram_text_width(&screen->surface->page, name_style, episode->label) + 9,
                  names->row.h};
     if (rect_right(rect) > rect_right(names->row)) rect.x -= rect.w;
-    if (x > rect_right(names->row) || words > names->spare_words ||
-        rect_meets_any(rect, names->taken, names->count))
-        return;
+    return rect;
+}
+
+/* Returns whether a name in `rect` would take the place of the next major one. */
+static bool covers_major(const RunScreen *screen, const ActionNames *names, uint32_t index,
+                         Rect rect)
+{
+    for (uint32_t i = index + 1; i < names->episode_count; i++)
+        if (rank_of(names, i) == RANK_MAJOR) return rect_meets(rect, usual_place(screen, names, i));
+    return false;
+}
+
+static bool is_free(const ActionNames *names, Rect rect)
+{
+    return rect.x >= names->row.x && rect_right(rect) <= rect_right(names->row) &&
+           !rect_meets_any(rect, names->taken, names->count);
+}
+
+/* A name also moves before its mark to leave room for a major one. */
+static void draw_name(RunScreen *screen, ActionNames *names, uint32_t step)
+{
+    Diagram *page = &screen->surface->page;
+    uint32_t index = screen->steps.items[step].episode;
+    const Episode *episode = &names->episodes[index];
+    TextStyle style = name_style;
+    style.color = page->colors.text2;
+    int words = (int)letters_count_words(episode->label);
+    float x = x_of(screen, episode->begin.time);
+    Rect rect = usual_place(screen, names, index);
+    Rect before = {x - rect.w, rect.y, rect.w, rect.h};
+    bool gives_way = rank_of(names, index) < RANK_MINOR && covers_major(screen, names, index, rect);
+    if (gives_way && is_free(names, before)) rect = before;
+    if (words > names->spare_words || !is_free(names, rect)) return;
     names->taken[names->count++] = rect;
     names->spare_words -= words;
     diagram_label(page, (Point){rect.x + 5, rect.y + 13}, style, "%s", episode->label);
@@ -137,19 +197,19 @@ static void draw_name(RunScreen *screen, ActionNames *names, const Episode *epis
     hit_add(&screen->surface->hits, rect, LESSON_GO_TO, step);
 }
 
-/* If not all names fit, that of the present step goes first, then those of faults. The latest before the cursor go
- * before the next ones. */
+/* Within a rank, the present step goes first, and the latest before the cursor go before the next ones. */
 static void draw_names(RunScreen *screen, Rect row, const Episode *episodes, uint32_t count)
 {
     int spare = run_screen_is_end(screen) ? run_end_spare_words(screen) : WORDS_MAX;
-    ActionNames names = {.row = row, .spare_words = spare < WORDS_MAX ? spare : WORDS_MAX};
-    for (uint32_t pass = 0; pass < 2; pass++) {
+    ActionNames names = {episodes, count, screen->steps.items[screen->step].episode, row,
+                         .spare_words = spare < WORDS_MAX ? spare : WORDS_MAX};
+    for (NameRank rank = RANK_MAJOR; rank < RANK_UNNAMED; rank++) {
         for (uint32_t i = 0; i < screen->steps.count; i++) {
             uint32_t at = i <= screen->step ? screen->step - i : i;
             const WalkStep *step = &screen->steps.items[at];
             if (at > 0 && step->episode < count && step->episode != step[-1].episode &&
-                (i == 0 || episodes[step->episode].kind == EPISODE_FAULT) == (pass == 0))
-                draw_name(screen, &names, &episodes[step->episode], at);
+                rank_of(&names, step->episode) == rank)
+                draw_name(screen, &names, at);
         }
     }
 }
