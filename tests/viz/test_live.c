@@ -469,7 +469,7 @@ static void a_restart_that_loses_keys_is_reported(void)
     pass(&bench, 1500);
     CU_ASSERT(bench_says(&bench, " are lost") &&
               bench_says(&bench, "because its primary n2 restarted empty"));
-    pass(&bench, 1500);
+    pass(&bench, 8000); /* the run is slow until that caption has been read */
     choose(&bench, N6, RUN_CRASH, HOST_NONE);
     choose(&bench, N3, RUN_RESTART, HOST_NONE);
     pass(&bench, 1000);

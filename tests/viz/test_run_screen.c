@@ -35,27 +35,32 @@ static float size_of(const char *words)
     return 0;
 }
 
-/* Plays for a minute, checks that each sentence stays for 250 ms a word, and returns the number of captions. */
+static uint32_t reading_ms(const char *text)
+{
+    uint32_t ms = 0;
+    for (const char *at = text; *at; at++) ms += at[0] == ' ' && at[1] != '\0' ? 250 : 0;
+    return ms;
+}
+
+/* Plays for a minute, checks that each caption stays for 250 ms a word, and returns the number of captions. A first
+ * sentence that stays while the second one changes need not be read twice. */
 static uint32_t check_reading_times(void)
 {
-    char shown[512] = "", next[512];
-    uint32_t count = 0, needed = 0, stood = 0;
+    char shown[512] = "", first[512], next[1024];
+    uint32_t count = 0, stood = 0;
     for (uint32_t ms = 0; ms < 60000; ms += 100) {
         bench_play(&bench, 100);
         stood += 100;
-        snprintf(next, sizeof(next), " %s %s", text_chars(&screen->caption.event),
-                 text_chars(&screen->caption.effect));
+        snprintf(first, sizeof(first), " %s ", text_chars(&screen->caption.event));
+        snprintf(next, sizeof(next), "%s%s", first, text_chars(&screen->caption.effect));
         if (strcmp(shown, next) == 0) continue;
         bool is_continued = strncmp(shown, next, strlen(shown)) == 0; /* by its second sentence */
-        CU_assertImplementation(is_continued || stood + 100 >= needed, __LINE__, shown, __FILE__,
-                                "", CU_FALSE);
-        bool is_shortened =
-            strncmp(shown, next, strlen(next)) == 0; /* what remains has been read */
-        memcpy(shown, next, sizeof(shown));
-        needed = stood = 0;
-        if (is_shortened) continue;
+        CU_assertImplementation(is_continued || stood + 100 >= reading_ms(shown), __LINE__, shown,
+                                __FILE__, "", CU_FALSE);
+        uint32_t read = strncmp(shown, first, strlen(first)) == 0 ? reading_ms(first) : 0;
+        stood = stood < read ? stood : read;
+        snprintf(shown, sizeof(shown), "%.511s", next);
         count++;
-        for (const char *at = shown; *at; at++) needed += at[0] == ' ' && at[1] != '\0' ? 250 : 0;
     }
     return count;
 }
@@ -76,6 +81,17 @@ static void a_caption_stays_until_it_can_be_read(void)
     bench_close(&bench);
 }
 
+static bool shows_ended_cause(void)
+{
+    Caption now = {.has_picture = true};
+    CauseForm shown = screen->step_caption.words.cause.form;
+    episodes_caption_at(screen->episodes, &app->model.state, app->time, &now);
+    bool has_ended =
+        shown != RECORDED_NONE && now.cause.form != shown && !run_screen_is_end(screen);
+    caption_deinit(&now);
+    return has_ended;
+}
+
 /* A cause may change within a step, as when a client loads the new slot map. */
 static void free_play_shows_no_cause_that_has_passed(void)
 {
@@ -85,29 +101,16 @@ static void free_play_shows_no_cause_that_has_passed(void)
     for (uint32_t ms = 0; ms < 45000; ms += 100) {
         bench_play(&bench, 100);
         causes += screen->step_caption.words.cause.form != RECORDED_NONE;
-        CU_ASSERT_FALSE(screen->step_caption.is_early);
+        CU_ASSERT_FALSE(shows_ended_cause());
     }
     CU_ASSERT(causes > 0 && bench_says(&bench, "served again"));
     bench_close(&bench);
 }
 
-/* Returns whether the caption gives a cause that the run had earlier in this step, and no longer has. */
-static bool shows_ended_cause(CauseForm *held)
-{
-    Caption now = {.has_picture = true};
-    CauseForm shown = screen->step_caption.words.cause.form;
-    episodes_caption_at(screen->episodes, &app->model.state, app->time, &now);
-    if (now.cause.form == shown) *held = shown;
-    bool has_ended = shown != RECORDED_NONE && shown == *held && now.cause.form != shown;
-    caption_deinit(&now);
-    return has_ended;
-}
-
 /* Plays frame by frame. The clock must advance unless the controls say that the run is paused or shows stills. */
 static void check_motion(uint32_t wall_ms)
 {
-    uint32_t stood = 0, outdated = 0, step = screen->step;
-    CauseForm held = RECORDED_NONE;
+    uint32_t stood = 0, outdated = 0, crawled_ms = 0;
     for (uint32_t ms = 0; ms < wall_ms && !app->ui.paused; ms += 20) {
         SimTime before = app->time;
         bool shows_stills = strcmp(controls_speed(screen).chars, "Step by step") == 0;
@@ -115,12 +118,15 @@ static void check_motion(uint32_t wall_ms)
         run_pass_time(app, 20, NULL);
         run_caption_read(screen);
         stood += app->time <= before && !shows_stills && !app->ui.paused;
-        if (screen->step != step) held = RECORDED_NONE;
-        step = screen->step;
-        outdated += shows_ended_cause(&held);
+        outdated += shows_ended_cause();
+        bool is_crawling = screen->is_endless && app->time - before < 20 * SIM_MS / 40 &&
+                           !decisive_is_in_wave(&app->index.decisive, before) &&
+                           !run_is_moving_slots(app);
+        crawled_ms += is_crawling ? 20 : 0;
     }
     CU_ASSERT_EQUAL(stood, 0);
     CU_ASSERT_EQUAL(outdated, 0);
+    CU_ASSERT(crawled_ms < 500); /* below 1/40 of real time, a heartbeat seems to hang in the air */
 }
 
 static void free_play_never_stands_still(void)

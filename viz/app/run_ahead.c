@@ -160,7 +160,7 @@ static void simulate_slice(App *app)
     if (run->pending.action) last = run->pending_at;
     else if (seeks_end) last = runner_limit_time(RUN_LIMIT_PICTURE);
     else if (run->screen.is_endless && !run->wants_time && !run->screen.is_loading)
-        last = run_foresight(app);
+        until = last = run_foresight(app);
     else if (!is_running) last = run->run_until;
     if (until > last) until = last;
     if (run->pending.action) source_follow_slice(source, until, &run->replayed);

@@ -208,8 +208,9 @@ SimTime run_action_time(const App *app, SimTime time)
     if (!screen->script.can_save || (app->ui.paused && !screen->is_endless) ||
         run_screen_slot(screen))
         return time;
-    /* The picture must not change visibly before the action. Dozens of slots move in the usual grain. */
-    bool is_exact = decisive_is_in_wave(&app->index.decisive, time) || run_is_moving_slots(app);
+    /* A moment that the user has chosen must not change visibly, and dozens of slots move in the usual grain. */
+    bool is_exact = decisive_is_in_wave(&app->index.decisive, time) ||
+                    (app->ui.paused && run_is_moving_slots(app));
     double speed = is_exact ? 0 : run_usual_speed(app);
     if (screen->speed > 0 && run_unread_ms(app) > 0) speed = fmin(speed, screen->speed);
     while (grain > FINEST_GRAIN && (double)grain > 5 * speed * (double)RUN_ACTION_GRAIN)
@@ -227,9 +228,12 @@ void run_command(App *app, RunCommand command)
     SimTime time = app->time;
     bool is_undo = command.action == RUN_UNDO;
     if (run->pending.action || learner_is_replaying(app)) return;
-    /* A picture that is shown slowly is a frame behind the simulation. A large run is not replayed for that. */
+    /* The picture may be just behind the simulation. A replay for that is worth its delay only if the picture is in
+     * slow motion, and the run is small. */
+    bool is_slow = run->screen.speed > 0 && run->screen.speed < 0.8;
     if (run->screen.is_endless && !app->ui.paused && app->ui.speed_permille == 0 &&
-        !panel_has_few_nodes(&app->model) && source_end(source) <= time + RUN_TRAIL_MAX)
+        !(is_slow && panel_has_few_nodes(&app->model)) &&
+        source_end(source) <= time + RUN_TRAIL_MAX)
         time = source_end(source);
     if (!is_undo && (!run_prepare(app, &command, &time) || !hand_can_change(app, time))) return;
     if (!is_undo && command.action != RUN_MESSAGE_FAULT && command.action != LESSON_PLAY &&

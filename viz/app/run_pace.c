@@ -14,6 +14,7 @@
 #define DELAY_MS    3000U /* the least wall time in which the delay before an election is played */
 #define DELAY_MIN   ((SimSpan)200 * SIM_MS) /* a shorter delay is played at the speed of this one */
 #define SAMPLE_MS   1000U
+#define SEARCH_MS   10U /* the end of a cause is found to within this wall time at the usual speed */
 #define SLOWED_MS_MAX                                                                              \
     20000U /* the most wall time in an episode that is slowed for decisive messages */
 
@@ -67,18 +68,37 @@ uint32_t run_unread_ms(const App *app)
     const RunScreen *screen = &app->run.screen;
     bool is_auto = screen->is_endless ? app->ui.speed_permille == 0 : run_fixed_speed(app) == 0;
     uint32_t needed = run_caption_reading_ms(screen), shown = screen->step_caption.shown_ms;
+    if (screen->is_endless && needed < RUN_STEP_MS_MIN) needed = RUN_STEP_MS_MIN;
     return is_auto && shown < needed ? needed - shown : 0;
+}
+
+static bool is_consequence(EpisodeKind kind)
+{
+    return (kind >= EPISODE_DETECTION && kind <= EPISODE_FAILOVER) || kind == EPISODE_RECOVERY ||
+           kind == EPISODE_LOSS;
 }
 
 /* What the user does in an endless run is never delayed, only its consequences. */
 static bool may_delay(const RunScreen *screen, uint32_t step)
 {
     uint32_t count;
-    if (step == screen->steps.count) return false;
-    EpisodeKind kind =
-        episodes_list(screen->episodes, &count)[screen->steps.items[step].episode].kind;
-    return !screen->is_endless || (kind >= EPISODE_DETECTION && kind <= EPISODE_FAILOVER) ||
-           kind == EPISODE_RECOVERY || kind == EPISODE_LOSS;
+    const Episode *episodes = episodes_list(screen->episodes, &count);
+    return step < screen->steps.count &&
+           (!screen->is_endless ||
+            is_consequence(episodes[screen->steps.items[step].episode].kind));
+}
+
+/* Returns the wall time for the waves of decisive messages that lie within a period. The user reads during it, too. */
+static uint32_t slow_motion_ms(const App *app, Stretch period)
+{
+    const DecisiveIndex *index = &app->index.decisive;
+    uint32_t ms = 0;
+    if (!slows_for_messages(app) || app->run.screen.protocol.hides_wave) return 0;
+    for (uint32_t i = 0; i < index->waves.count; i++) {
+        const Wave *wave = &index->waves.items[i];
+        if (wave->from > period.from && wave->to <= period.to) ms += WAVE_MS;
+    }
+    return app->run.slowed_ms + ms < SLOWED_MS_MAX ? ms : 0;
 }
 
 SimSpan run_reading_span(const App *app, uint32_t step, SimTime now, SimSpan span, uint32_t wall_ms)
@@ -87,11 +107,16 @@ SimSpan run_reading_span(const App *app, uint32_t step, SimTime now, SimSpan spa
     uint32_t unread = run_unread_ms(app);
     if (unread == 0 || step >= screen->steps.count) return span;
     SimTime step_end = screen->steps.items[step].end.time;
-    SimTime end = run_caption_end(screen, (Stretch){now, step_end});
+    const CauseSearch *search = &screen->step_caption.search;
+    SimTime end = search->has_ended && !screen->step_caption.omits_cause ? search->holds_until
+                                                                         : SIM_TIME_NEVER;
     if (end == SIM_TIME_NEVER && !may_delay(screen, step + 1)) return span;
-    SimSpan left = clock_since(end < step_end ? end : step_end, now);
-    SimSpan most = left * wall_ms / unread + 1;
-    return left > 0 && unread > wall_ms && most < span ? most : span;
+    if (step_end < end) end = step_end;
+    uint32_t later_ms = slow_motion_ms(app, (Stretch){now, end});
+    if (unread <= later_ms + wall_ms) return span;
+    SimSpan left = clock_since(end, now);
+    SimSpan most = left * wall_ms / (unread - later_ms) + 1;
+    return left > 0 && most < span ? most : span;
 }
 
 bool run_is_moving_slots(const App *app)
@@ -106,11 +131,18 @@ bool run_is_moving_slots(const App *app)
 SimTime run_foresight(const App *app)
 {
     const RunScreen *screen = &app->run.screen;
-    bool is_needed = screen->is_endless && !screen->lab && !app->ui.paused && !app->ui.is_served &&
-                     screen->step_caption.is_playing && screen->step > 0 &&
-                     !app->source.limit.text[0] && run_unread_ms(app) > 0 &&
-                     !run_is_moving_slots(app);
-    return is_needed ? app->time + RUN_TRAIL_MAX : 0;
+    const StepCaption *caption = &screen->step_caption;
+    if (!screen->is_endless || screen->lab || screen->step == 0 || !caption->is_playing ||
+        app->ui.paused || app->ui.is_served || app->ui.speed_permille > 0 ||
+        app->source.limit.text[0])
+        return 0;
+    EpisodeKind kind = run_screen_episode(screen)->kind;
+    if (kind == EPISODE_MIGRATION || run_is_moving_slots(app)) return 0;
+    /* The second sentence follows soon after the first. Later, only trouble makes a quick change likely. */
+    bool is_young = app->time < caption->begin.time + 2 * EPISODES_DELAY;
+    bool has_trouble = caption->words.is_harmful || caption->words.cause.form != RECORDED_NONE ||
+                       is_consequence(kind);
+    return is_young || (has_trouble && run_unread_ms(app) > 0) ? app->time + RUN_TRAIL_MAX : 0;
 }
 
 void run_time_caption(App *app, uint32_t wall_ms)
@@ -127,8 +159,11 @@ void run_time_caption(App *app, uint32_t wall_ms)
     run_caption_follow_step(&run->screen);
     /* A user who starts playback in the middle of a step does not wait for its caption. */
     if (!caption->is_playing && app->time > caption->begin.time + EPISODES_DELAY)
-        caption->shown_ms = run_caption_reading_ms(&run->screen);
+        caption->shown_ms = RUN_STEP_MS_MIN + run_caption_reading_ms(&run->screen);
     caption->is_playing = true;
+    double speed = run_usual_speed(app);
+    SimTime until = app->time + (SimSpan)(speed * run_unread_ms(app) * SIM_MS);
+    run_caption_look_ahead(&run->screen, until, (SimSpan)(speed * SEARCH_MS * SIM_MS) + 1);
 }
 
 void run_measure_speed(App *app, SimSpan wanted, SimSpan played, uint32_t wall_ms)

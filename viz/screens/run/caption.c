@@ -1,6 +1,7 @@
 /* caption.c -- the text below the figure, and the choices of a question. */
 #include "viz/screens/run/parts.h"
 
+#include "sim/trace/file/file.h"
 #include "sim/trace/record.h"
 #include "viz/draw/letters.h"
 #include "viz/scene/choice.h"
@@ -13,8 +14,9 @@
 #define FIRST_HINT "Click a node for its menu, or drag across the picture to cut the network."
 #define TOUCH_HINT "Tap a node for its menu, or Cut to split the network."
 #define WORD_MS    250U
-#define END_PRECISION                                                                              \
-    32U /* the end of a cause is found to within this fraction of the time until then */
+/* To read about a cause that lasts less than this, the picture would have to stand almost still. */
+#define CAUSE_MIN    (RUN_TRAIL_MAX * 3 / 4)
+#define CAUSE_STRIDE ((SimSpan)10 * SIM_MS)
 #define EMPTY_HINT                                                                                 \
     "No node has slots yet. In the terminal, form a cluster with `redis-cli --cluster create`."
 
@@ -140,55 +142,46 @@ uint32_t run_caption_reading_ms(const RunScreen *screen)
     return run_caption_words(screen) * WORD_MS;
 }
 
-/* Returns whether the run has, at `time`, the cause that these words give. Words without a cause report the past. */
-static bool cause_holds(const RunScreen *screen, const Caption *words, const TraceState *state,
-                        SimTime time)
-{
-    Caption then = {.has_picture = true};
-    if (words->cause.form == RECORDED_NONE) return true;
-    episodes_caption_at(screen->episodes, state, time, &then);
-    bool holds = then.cause.form == words->cause.form;
-    caption_deinit(&then);
-    return holds;
-}
-
-/* Returns whether the moment that is shown is after `sure_until`, and lacks the cause that these words give. */
-static bool is_false_now(const RunScreen *screen, const Caption *words, SimTime sure_until)
+/* A second state would cost a large cluster too much, so its causes may end before they have been read. */
+static void look_ahead(RunScreen *screen, CauseForm form, SimTime until, SimSpan stride)
 {
     const Model *model = screen->source->model;
-    return model->time > sure_until && !cause_holds(screen, words, &model->state, model->time);
-}
-
-/* The model has no state for a later time. The outline serves instead, as it has the names of all hosts. */
-static bool will_hold(const RunScreen *screen, SimTime time)
-{
-    const StepCaption *kept = &screen->step_caption;
-    if (time <= kept->sure_until) return true;
-    TraceState state = screen->source->index->facts->outline;
-    state.seq = trace_last_at(screen->source->model->trace, time);
-    return cause_holds(screen, &kept->words, &state, time);
-}
-
-SimTime run_caption_end(const RunScreen *screen, Stretch period)
-{
-    SimTime holds = period.from, fails = period.to;
-    if (fails <= holds || will_hold(screen, fails)) return SIM_TIME_NEVER;
-    while (fails - holds > (holds - period.from) / END_PRECISION + SIM_US) {
-        SimTime middle = holds + (fails - holds) / 2;
-        if (will_hold(screen, middle)) holds = middle;
-        else fails = middle;
+    CauseSearch *search = &screen->step_caption.search;
+    SimTime step_end = screen->steps.items[screen->step].end.time;
+    if (until > step_end) until = step_end;
+    if (form == RECORDED_NONE || until <= model->time || !panel_has_few_nodes(model)) return;
+    if (search->holds_until == 0) {
+        state_deinit(&search->state);
+        state_init(&search->state, NULL);
+        trace_state_at(model->trace, model->state.seq, &search->state);
+        search->holds_until = model->time;
     }
-    return holds;
+    Caption then = {.has_picture = true};
+    while (!search->has_ended && search->holds_until < until) {
+        SimTime next = until - search->holds_until > stride ? search->holds_until + stride : until;
+        trace_state_advance(model->trace, trace_last_at(model->trace, next), &search->state);
+        episodes_caption_at(screen->episodes, &search->state, next, &then);
+        search->has_ended = then.cause.form != form;
+        if (!search->has_ended) search->holds_until = next;
+    }
+    caption_deinit(&then);
 }
 
-/* Removes the sentence that gives the cause. If that is the only one, the words of the moment take its place. */
-static void drop_cause(const RunScreen *screen, Caption *words)
+void run_caption_look_ahead(RunScreen *screen, SimTime until, SimSpan stride)
 {
-    const Model *model = screen->source->model;
-    bool is_second = words->effect.size > 0;
-    text_clear(&words->effect);
-    words->cause.form = RECORDED_NONE;
-    if (!is_second) episodes_caption_at(screen->episodes, &model->state, model->time, words);
+    look_ahead(screen, screen->step_caption.words.cause.form, until, stride);
+}
+
+/* Begins the search for the end of a new cause. Playback at Auto leaves out its sentence if that end is too near. */
+static void begin_search(RunScreen *screen, const Caption *words)
+{
+    StepCaption *kept = &screen->step_caption;
+    kept->search.holds_until = 0;
+    kept->search.has_ended = false;
+    if (kept->is_playing && screen->ui->speed_permille == 0 && words->effect.size > 0)
+        look_ahead(screen, words->cause.form, screen->source->model->time + CAUSE_MIN,
+                   CAUSE_STRIDE);
+    kept->omits_cause = kept->search.has_ended;
 }
 
 /* A step that has ended has one caption. While it is still being simulated, its second sentence may follow the
@@ -204,9 +197,6 @@ void run_caption_follow_step(RunScreen *screen)
     bool is_live = is_open || ((screen->is_endless || screen->ui->is_served) && !screen->is_slide);
     Moment now = {model->state.seq, model->time};
     Moment begin = is_live ? episodes_begin_at(screen->episodes, now) : step->begin;
-    SimTime sure_until = is_end    ? SIM_TIME_NEVER
-                         : is_live ? begin.time + EPISODES_DELAY
-                                   : step->shown.time;
     bool is_same = kept->is_playing && !slot && !step->is_result && !is_end && screen->step > 0 &&
                    begin.seq == kept->begin.seq && begin.time == kept->begin.time;
 
@@ -216,8 +206,17 @@ void run_caption_follow_step(RunScreen *screen)
     else if (step->is_result)
         episodes_caption_at(screen->episodes, &model->state, model->time, &next);
     else episodes_caption_of(screen->episodes, step->episode, &model->state, &next);
-    bool is_false = is_false_now(screen, &next, sure_until);
-    if (is_false) drop_cause(screen, &next);
+    if (!slot && !screen->is_slide && !is_end)
+        episodes_caption_follow(screen->episodes, &model->state, model->time, &next);
+    bool has_same_cause = next.cause.form == kept->words.cause.form;
+    if (!is_same || !has_same_cause) begin_search(screen, &next);
+    /* Just after a failover, the share of unserved slots changes faster than it is assessed. The picture has it. */
+    bool is_late_share = is_same && run_screen_episode(screen)->kind == EPISODE_FAILOVER &&
+                         next.cause.form == RECORDED_NONE &&
+                         (!has_same_cause || kept->words.effect.size == 0);
+    if (kept->omits_cause || is_late_share) text_clear(&next.effect);
+    bool is_restated = has_same_cause && (kept->words.lost == 0 || next.lost == kept->words.lost) &&
+                       (next.effect.size > 0 || kept->words.effect.size == 0);
     bool has_same_event = strcmp(text_chars(&next.event), text_chars(&kept->words.event)) == 0;
     bool has_changed =
         !has_same_event || strncmp(text_chars(&next.effect), text_chars(&kept->words.effect),
@@ -225,18 +224,18 @@ void run_caption_follow_step(RunScreen *screen)
     /* What belongs to an event, such as the loss of keys at a restart, is recorded a moment later. */
     bool is_unseen = kept->shown_ms < WORD_MS && now.time <= begin.time + EPISODES_DELAY;
     bool is_unread = !is_unseen && kept->shown_ms < run_caption_reading_ms(screen);
-    if (is_same && has_changed && (is_unread || is_false) &&
-        !is_false_now(screen, &kept->words, sure_until)) {
+    if (is_same && has_changed && is_unread && is_restated) {
         caption_deinit(&next);
         return;
     }
-    bool is_shortened = has_same_event && next.effect.size == 0;
-    if (!is_shortened && (has_changed || next.effect.size != kept->words.effect.size))
-        kept->shown_ms = 0;
+    uint32_t first_ms = has_same_event ? letters_count_words(text_chars(&next.event)) * WORD_MS : 0;
+    if (has_changed || next.effect.size != kept->words.effect.size) {
+        bool is_shortened = has_same_event && next.effect.size == 0;
+        if (!is_shortened && kept->shown_ms > first_ms) kept->shown_ms = first_ms;
+    }
     caption_deinit(&kept->words);
     kept->words = next;
     kept->begin = begin;
-    kept->sure_until = sure_until;
 }
 
 void run_caption_read(RunScreen *screen)
@@ -256,11 +255,7 @@ void run_caption_read(RunScreen *screen)
     if (!screen->is_loading && !screen->ui->question_open)
         text_append(&caption->effect, "%s", text_chars(&words->effect));
     caption->is_harmful = words->is_harmful;
-    bool is_preview = read_preview(screen);
-    screen->step_caption.is_early =
-        !is_preview && !screen->is_loading && !screen->is_slide &&
-        is_false_now(screen, words, screen->step_caption.begin.time + EPISODES_DELAY);
-    if (is_preview) text_append(&screen->note, "%s", text_chars(&screen->event));
+    if (read_preview(screen)) text_append(&screen->note, "%s", text_chars(&screen->event));
     else read_note(screen);
 }
 
@@ -367,10 +362,9 @@ void run_caption_draw(RunScreen *screen, Rect room)
     prose_draw(screen->surface, layout.prose, at, live_text(first));
     at.y += height_of(screen, layout.prose, first);
     if (layout.has_effect) {
-        Prose prose = layout.prose;
         Color emphasis = caption->is_harmful ? colors->danger_text : colors->text;
-        if (screen->step_caption.is_early) prose.color = emphasis = colors->text3;
-        prose_draw_emphasized(screen->surface, prose, at, live_text(&caption->effect), emphasis);
+        prose_draw_emphasized(screen->surface, layout.prose, at, live_text(&caption->effect),
+                              emphasis);
         at.y += height_of(screen, layout.prose, &caption->effect);
     }
     draw_note(screen, layout.prose, at);

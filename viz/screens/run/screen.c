@@ -400,6 +400,7 @@ void run_screen_deinit(RunScreen *screen)
     episodes_destroy(screen->episodes);
     array_deinit(NULL, &screen->steps);
     caption_deinit(&screen->step_caption.words);
+    state_deinit(&screen->step_caption.search.state);
     caption_deinit(&screen->caption);
     live_figure_deinit(&screen->figure);
     protocol_deinit(&screen->protocol);

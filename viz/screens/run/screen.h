@@ -17,14 +17,21 @@
 /* The most virtual time by which the picture of free play stays behind its simulation, to show something slowly. */
 #define RUN_TRAIL_MAX ((SimSpan)200 * SIM_MS)
 
+/* A second state of the cluster, which goes ahead of the picture to find when the caption's cause ends. */
+typedef struct CauseSearch {
+    TraceState state;
+    SimTime holds_until; /* the cause holds at least until then; 0 before the search has begun */
+    bool has_ended;      /* it ends just after that */
+} CauseSearch;
+
 /* The caption of the step that is shown. Playback slows down so that it can be read before its facts end. */
 typedef struct StepCaption {
     Caption words;
-    Moment begin;       /* of its episode */
-    SimTime sure_until; /* its cause cannot have ended by this time */
-    uint32_t shown_ms;  /* the wall time for which these words have been shown */
-    bool is_playing;    /* the moment was reached by playback, and not by a jump or an action */
-    bool is_early;      /* its cause does not hold yet at the moment that is shown */
+    Moment begin;      /* of its episode */
+    uint32_t shown_ms; /* the wall time for which these words have been shown */
+    bool is_playing;   /* the moment was reached by playback, and not by a jump or an action */
+    bool omits_cause;  /* the cause is too brief to be read, so its sentence is left out */
+    CauseSearch search;
 } StepCaption;
 
 /* The tab of the side panel that is drawn with the widgets of viz/ui, at a scale of its own. */
@@ -119,9 +126,8 @@ int run_screen_slot_at(const RunScreen *screen, Point at);
 
 /* Updates only screen->step_caption, on which the pace of playback depends. */
 void run_caption_follow_step(RunScreen *screen);
-/* Returns a time shortly before the cause that the caption gives ends, or SIM_TIME_NEVER if that holds in all of
- * `period`. The episodes must have been read up to the end of the period. */
-SimTime run_caption_end(const RunScreen *screen, Stretch period);
+/* Continues step_caption.search up to `until`, but not beyond the step, in intervals of `stride`. */
+void run_caption_look_ahead(RunScreen *screen, SimTime until, SimSpan stride);
 /* Updates the texts below the figure (screen->caption and screen->note) for the moment that is shown. */
 void run_caption_read(RunScreen *screen);
 /* Returns the wall time in which the step's caption can be read. */

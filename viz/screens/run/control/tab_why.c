@@ -79,10 +79,12 @@ static uint64_t branch_budget(const App *app)
     return panel_has_few_nodes(&app->model) && !app->ui.is_served ? BRANCH_BUDGET_QUICK : 0;
 }
 
-/* Returns the live simulator if the view shows the latest moment of the run; otherwise NULL. */
+/* Returns the live simulator if the view shows the latest moment, or plays just behind it; otherwise NULL. */
 static Sim *present_sim(const App *app)
 {
-    return app->source.script && run_is_at_present(app) ? script_sim(app->source.script) : NULL;
+    bool is_present = run_is_at_present(app) ||
+                      (run_foresight(app) > 0 && source_end(&app->source) <= run_foresight(app));
+    return app->source.script && is_present ? script_sim(app->source.script) : NULL;
 }
 
 static bool is_current(const App *app)
