@@ -83,6 +83,9 @@ static void a_caption_stays_until_it_can_be_read(void)
 
 static bool shows_ended_cause(void)
 {
+    const Episode *episode = run_screen_episode(screen);
+    if (episode->kind == EPISODE_FAULT && app->time <= episode->begin.time + EPISODES_DELAY)
+        return false; /* the fault has not been assessed yet */
     Caption now = {.has_picture = true};
     CauseForm shown = screen->step_caption.words.cause.form;
     episodes_caption_at(screen->episodes, &app->model.state, app->time, &now);
@@ -169,6 +172,8 @@ static void a_scripted_run_never_stands_still(void)
         bench_open(&bench, script);
         run_complete(app);
         frame(&bench);
+        check_motion(i == 0 ? 6000 : 0);
+        CU_ASSERT(i > 0 || bench_says(&bench, "must wait for the node timeout"));
         check_motion(200000);
         CU_ASSERT(run_screen_is_end(screen));
         bench_close(&bench);

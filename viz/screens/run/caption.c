@@ -154,7 +154,11 @@ static void look_ahead(RunScreen *screen, CauseForm form, SimTime until, SimSpan
         state_deinit(&search->state);
         state_init(&search->state, NULL);
         trace_state_at(model->trace, model->state.seq, &search->state);
-        search->holds_until = model->time;
+        /* The caption of a fault gives its cause just before that has been assessed. */
+        const Episode *episode = run_screen_episode(screen);
+        SimTime assessed =
+            episode->kind == EPISODE_FAULT ? episode->begin.time + EPISODES_DELAY : 0;
+        search->holds_until = model->time > assessed ? model->time : assessed;
     }
     Caption then = {.has_picture = true};
     while (!search->has_ended && search->holds_until < until) {
@@ -210,11 +214,7 @@ void run_caption_follow_step(RunScreen *screen)
         episodes_caption_follow(screen->episodes, &model->state, model->time, &next);
     bool has_same_cause = next.cause.form == kept->words.cause.form;
     if (!is_same || !has_same_cause) begin_search(screen, &next);
-    /* Just after a failover, the share of unserved slots changes faster than it is assessed. The picture has it. */
-    bool is_late_share = is_same && run_screen_episode(screen)->kind == EPISODE_FAILOVER &&
-                         next.cause.form == RECORDED_NONE &&
-                         (!has_same_cause || kept->words.effect.size == 0);
-    if (kept->omits_cause || is_late_share) text_clear(&next.effect);
+    if (kept->omits_cause) text_clear(&next.effect);
     bool is_restated = has_same_cause && (kept->words.lost == 0 || next.lost == kept->words.lost) &&
                        (next.effect.size > 0 || kept->words.effect.size == 0);
     bool has_same_event = strcmp(text_chars(&next.event), text_chars(&kept->words.event)) == 0;
