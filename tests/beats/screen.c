@@ -4,6 +4,7 @@
  * draw list and the clickable areas of each frame. */
 #include "tests/beats/screen.h"
 
+#include "sim/base/hash/hash.h"
 #include "sim/trace/record.h"
 #include "viz/screens/run/control/end_trials.h"
 #include "viz/ui/rect.h"
@@ -134,6 +135,24 @@ static void check_legibility(ScreenCheck *self)
     }
 }
 
+/* Hashes what may change a caption within a step: its cause, the number of its loss, and a running election. */
+static uint64_t hash_facts(const RunScreen *screen)
+{
+    const Caption *words = &screen->step_caption.words;
+    const uint64_t facts[] = {words->cause.form, words->lost,
+                              strstr(text_chars(&words->effect), "election") != NULL};
+    return hash_bytes(HASH_START, facts, sizeof(facts));
+}
+
+/* The consequence of an event may follow it, and an obstacle that lasts may take the place of the event. */
+static bool has_advanced(const Caption *before, const Caption *now)
+{
+    const char *event = text_chars(&now->event);
+    if (before->effect.size == 0) return strcmp(event, text_chars(&before->event)) == 0;
+    return now->cause.form != RECORDED_NONE && strcmp(event, text_chars(&before->event)) != 0 &&
+           strncmp(event, text_chars(&before->effect), now->event.size) == 0;
+}
+
 /* Names are drawn as nodes, and code has a font of its own. In the migration of one slot, each command is a step. */
 static void check_caption(ScreenCheck *self)
 {
@@ -147,13 +166,21 @@ static void check_caption(ScreenCheck *self)
             host_named(self->app, text->chars) == HOST_NONE)
             report(self->checker, "the caption has a size of %.1f px", (double)text->item->size);
     }
-    bool is_same_step = screen->step == self->step &&
+    bool is_same_step = screen->step == self->step && hash_facts(screen) == self->facts &&
                         (!run_screen_slot(screen) || self->app->model.state.seq == self->seq);
-    if (is_same_step && strcmp(text_chars(&words), text_chars(&self->caption)) != 0)
+    const Caption *now = &screen->step_caption.words;
+    bool is_advance =
+        now->effect.size + self->sentences.effect.size > 0 && has_advanced(&self->sentences, now);
+    if (is_same_step && !is_advance && strcmp(text_chars(&words), text_chars(&self->caption)) != 0)
         report(self->checker, "the caption changes from \"%s\" to \"%s\"",
                text_chars(&self->caption), text_chars(&words));
     text_deinit(&self->caption);
     self->caption = words;
+    self->facts = hash_facts(screen);
+    text_clear(&self->sentences.event);
+    text_clear(&self->sentences.effect);
+    text_append(&self->sentences.event, "%s", text_chars(&now->event));
+    text_append(&self->sentences.effect, "%s", text_chars(&now->effect));
 }
 
 static void check_meter(ScreenCheck *self)
@@ -267,4 +294,5 @@ void check_run_screen(Checker *checker, bool is_damaged)
     hit_deinit(&self.hits);
     hit_deinit(&self.header);
     text_deinit(&self.caption);
+    caption_deinit(&self.sentences);
 }

@@ -30,7 +30,9 @@ typedef struct ScreenCheck {
     uint32_t crowded_step; /* 1 + the last step that had too many words */
     /* These describe the frame before. */
     ARRAY_OF(ShownNode) nodes;
-    Text caption;
+    Text caption;      /* as drawn */
+    Caption sentences; /* only its two texts */
+    uint64_t facts;    /* a hash of those that the caption follows */
     uint32_t step;
     uint64_t seq;
     uint64_t nodes_seq; /* an action after this record may still move the nodes */

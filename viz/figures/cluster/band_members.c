@@ -407,6 +407,13 @@ static void read_data(Bands *self)
             read_last_copies(self, member);
         place_writes(self, member);
     }
+    /* One loss has one number, as in the caption: that of the keys, if they are more than the writes. */
+    for (uint32_t i = 0; i < self->members.count && self->is_stage; i++) {
+        const Member *loser = &self->members.items[i];
+        const BandShard *shard = &self->shards.items[loser->shard];
+        for (uint32_t k = 0; k < shard->count && bands_has_lost_keys(loser); k++)
+            if (shard->members[k].lost < loser->emptied->keys) shard->members[k].lost = 0;
+    }
 }
 
 /* Returns the PFAIL and FAIL flags that any peer on the main side of the partition has set for `member`, whose ID is
