@@ -188,7 +188,14 @@ void bands_draw_plan_key(Bands *self)
     const BandShard *target = &self->shards.items[range.shard];
     Color color = diagram_fill(diagram, target->members->look.shard);
     Rect bar = self->bands->bar, strip = strip_of(self, self->bands, range);
-    FigureText text = bands_text("planned for %s", target->members->look.name);
+    /* Targets that share a colour cannot be told apart in the strip. */
+    bool is_shared = false;
+    for (uint32_t i = 0; i < self->planned.count; i++) {
+        const BandShard *other = &self->shards.items[self->planned.items[i].shard];
+        is_shared |= other != target && diagram_fill(diagram, other->members->look.shard) == color;
+    }
+    FigureText text = is_shared ? bands_text("planned to move")
+                                : bands_text("planned for %s", target->members->look.name);
     TextStyle style = {BAND_TEXT, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
                        .on = diagram->background};
     float width = diagram_text_width(diagram, style, text.chars) + 16;
