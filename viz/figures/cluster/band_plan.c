@@ -7,6 +7,7 @@
 #include <math.h>
 #include <string.h>
 
+#define PAUSE_MAX    (200 * SIM_MS) /* between two slots of a real redis-cli */
 #define CLICK_REACH  4.0F
 #define CURSOR_LEAST 160U /* the cursor would hide a migration of fewer slots */
 
@@ -99,17 +100,34 @@ void bands_find_plan(Bands *self)
     }
 }
 
+/* Moves without a plan count as running for a while after the last one, in case another follows. */
+bool bands_are_slots_moving(const Bands *self)
+{
+    Moment end = self->migration.last->end;
+    return self->migration.progress.status == MIGRATION_RUNNING &&
+           (self->migration.progress.planned > 0 || end.seq == 0 ||
+            end.seq > self->model->state.seq || self->model->time < end.time + PAUSE_MAX);
+}
+
 uint32_t bands_current_slot(const Bands *self)
 {
     const MigrationGroup *group = &self->migration;
     uint32_t count = array_until(&group->last->transfers, self->model->state.seq);
-    if (group->progress.status != MIGRATION_RUNNING || group->progress.is_atomic) return SLOT_COUNT;
+    if (!bands_are_slots_moving(self) || group->progress.is_atomic) return SLOT_COUNT;
     return group->progress.open_slot == SLOT_COUNT && count > 0
                ? group->last->transfers.items[count - 1].slot
                : group->progress.open_slot;
 }
 
 /* --- drawing --- */
+
+/* In a dark theme, the darker hues are too close to each other for a thin strip. */
+static Color strip_color(const Diagram *diagram, const BandShard *target)
+{
+    uint16_t shard = target->members->look.shard;
+    return diagram->colors.name == THEME_LIGHT ? diagram_fill(diagram, shard)
+                                               : diagram_stroke(diagram, shard);
+}
 
 static Rect strip_of(const Bands *self, const Band *band, ShardRange range)
 {
@@ -162,8 +180,7 @@ void bands_draw_plan(const Bands *self, const Band *band)
         object->last_slot = range.last;
         draw_rect(&diagram->list, (Rect){strip.x, strip.y - 2, strip.w, 2}, 0, diagram->background,
                   STROKE_NONE);
-        draw_rect(&diagram->list, strip, 0, diagram_fill(diagram, target->members->look.shard),
-                  STROKE_NONE);
+        draw_rect(&diagram->list, strip, 0, strip_color(diagram, target), STROKE_NONE);
     }
     if (band == self->bands) draw_cursor(self, band);
 }
@@ -186,13 +203,13 @@ void bands_draw_plan_key(Bands *self)
     describe_plan(self);
     ShardRange range = self->planned.items[self->planned.count - 1];
     const BandShard *target = &self->shards.items[range.shard];
-    Color color = diagram_fill(diagram, target->members->look.shard);
+    Color color = strip_color(diagram, target);
     Rect bar = self->bands->bar, strip = strip_of(self, self->bands, range);
     /* Targets that share a colour cannot be told apart in the strip. */
     bool is_shared = false;
     for (uint32_t i = 0; i < self->planned.count; i++) {
         const BandShard *other = &self->shards.items[self->planned.items[i].shard];
-        is_shared |= other != target && diagram_fill(diagram, other->members->look.shard) == color;
+        is_shared |= other != target && strip_color(diagram, other) == color;
     }
     FigureText text = is_shared ? bands_text("planned to move")
                                 : bands_text("planned for %s", target->members->look.name);

@@ -190,7 +190,8 @@ void bands_draw_key_arrows(Bands *self)
     const MigrationProgress *progress = &self->migration.progress;
     uint32_t count = 0;
     Point middle = {0};
-    if (!self->shows_migration || problem_text(self).chars[0]) return;
+    if (!self->shows_migration || !bands_are_slots_moving(self) || stall_text(self).chars[0])
+        return;
     for (uint32_t i = 0; i < progress->pairs.count; i++) {
         const PairProgress *pair = &progress->pairs.items[i];
         const Member *from = bands_member(self, pair->from), *to = bands_member(self, pair->to);

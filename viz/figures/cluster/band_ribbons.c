@@ -17,13 +17,6 @@ typedef struct Ribbons {
     uint32_t count;
 } Ribbons;
 
-/* Whether the migration is adding slots to the end of this range. */
-static bool is_growing(const Bands *self, ShardRange range)
-{
-    uint32_t slot = bands_current_slot(self);
-    return slot < SLOT_COUNT && slot + 1 >= range.first && slot <= range.last + 1U;
-}
-
 /* Finds the ranges that get a ribbon. Returns false if there are too many. */
 static bool find_ribbons(const Bands *self, const Member *owner, Ribbons *ribbons)
 {
@@ -37,8 +30,7 @@ static bool find_ribbons(const Bands *self, const Member *owner, Ribbons *ribbon
         Ribbon ribbon = {bands_range_rect(self, bar, range.first, range.last),
                          bitset_next(self->moved, SLOT_COUNT, range.first) <= range.last};
         float distance = fabsf(rect_center(ribbon.range).x - rect_center(owner->rect).x);
-        bool is_gain = shard->is_target && ribbon.has_moved &&
-                       (distance <= NEARBY * bar.w || is_growing(self, range));
+        bool is_gain = shard->is_target && ribbon.has_moved && distance <= NEARBY * bar.w;
         if (range.first != shard->first_slot &&
             (ribbon.range.w < RIBBON_LEAST || (!has_all && !is_gain)))
             continue;
@@ -75,13 +67,17 @@ static void draw_ribbons(const Bands *self, const Member *member, bool have_move
         total -= sqrtf(ribbon.range.w);
         if (ribbon.has_moved != have_moved) continue;
         float alpha = (part.h > 0 ? 0.16F : 0.25F) * (ribbon.has_moved ? 2.2F : 1.0F);
+        if (ribbon.has_moved && ribbon.range.w <= 2 * RANGE_WIDTH_MIN) alpha = 0.9F;
         DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "");
         object->host = member->look.host;
         object->id += member->look.shard + (uint64_t)member->band * HOSTS_MAX;
+        Color hue =
+            member->is_replaced ? diagram->colors.text3 : diagram_fill(diagram, member->look.shard);
+        /* Yellow alone would vanish in the light theme. */
+        if (ribbon.has_moved)
+            hue = color_mix(hue, diagram_stroke(diagram, member->look.shard), 0.3F);
         symbol_funnel(diagram, ribbon.range, part,
-                      color_alpha(member->is_replaced ? diagram->colors.text3
-                                                      : diagram_fill(diagram, member->look.shard),
-                                  member->look.is_down ? alpha / 2 : alpha));
+                      color_alpha(hue, member->look.is_down ? alpha / 2 : alpha));
     }
 }
 

@@ -257,6 +257,7 @@ void bands_find_plan(Bands *self);      /* the shards must be known */
 bool bands_migration_is_open(const Bands *self);
 void bands_draw_plan(const Bands *self, const Band *band);
 void bands_draw_plan_key(Bands *self);
+bool bands_are_slots_moving(const Bands *self);
 /* Returns the slot that is being migrated, or else the last one of a running migration, or else SLOT_COUNT. */
 uint32_t bands_current_slot(const Bands *self);
 
