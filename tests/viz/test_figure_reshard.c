@@ -433,13 +433,33 @@ static void only_the_smaller_side_of_a_large_move_has_colours(void)
         Moment moments[] = {play.slides.plan, play.slides.middle, play.migration->end};
         for (size_t i = 0; i < ARRAY_LENGTH(moments); i++) {
             draw(&play, FIGURE_CLUSTER, moments[i], FIGURE_AREA, THEME_DARK);
-            static const uint8_t hues[] = {0, 0, 0, 0, 0, 2, 1, 3};
+            static const uint8_t hues[] = {0, 0, 0, 0, 0, 1, 3, 4};
             for (uint16_t shard = 0; shard < 8; shard++)
                 CU_ASSERT_EQUAL(diagram_fill(&play.still, shard),
                                 play.still.colors.shard[hues[shard]]);
         }
         play_close(&play);
     }
+}
+
+static void a_resumed_scale_out_keeps_its_hues(void)
+{
+    Play play;
+    Color hues[2][2];
+    play_open(&play,
+              script_run_whole(
+                  CLUSTER(8) "local run = c:scale { primaries = 12, background = true } "
+                             "while #c < 11 or c.n11:slots() == 0 do wait '10ms' end run:kill() "
+                             "wait '3s' c:fix() c:scale { primaries = 12 }",
+                  1));
+    Moment moments[] = {play.index.facts->migrations.list.items->end, play.slides.plan};
+    for (size_t i = 0; i < ARRAY_LENGTH(moments); i++) {
+        draw(&play, FIGURE_CLUSTER, moments[i], FIGURE_AREA, THEME_DARK);
+        for (HostId k = 0; k < 2; k++)
+            hues[i][k] = diagram_fill(&play.still, figure_node_look(&play.model, 11 + k).shard);
+    }
+    CU_ASSERT(hues[0][0] == hues[1][0] && hues[0][1] == hues[1][1] && hues[0][0] != hues[0][1]);
+    play_close(&play);
 }
 
 static void an_unfinished_plan_stays_after_a_repair(void)
@@ -478,6 +498,7 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, a_new_shard_stands_among_its_sources);
     CU_ADD_TEST(suite, only_the_smaller_side_of_a_large_move_has_colours);
     CU_ADD_TEST(suite, a_crash_only_adds_its_marks);
+    CU_ADD_TEST(suite, a_resumed_scale_out_keeps_its_hues);
     CU_ADD_TEST(suite, an_unfinished_plan_stays_after_a_repair);
     CU_ADD_TEST(suite, each_target_gets_its_own_strip);
 }

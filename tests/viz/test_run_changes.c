@@ -657,6 +657,20 @@ static void fix_is_offered_only_while_no_primary_is_down(void)
     bench_close(&bench);
 }
 
+static void a_scale_out_is_not_offered_again_while_its_target_is_down(void)
+{
+    bench_open_at(&bench,
+                  "local c = cluster { primaries = 3, formed = true, node_timeout = '2s' } "
+                  "c:scale { primaries = 4, background = true } "
+                  "while #c < 4 or c.n4:slots() == 0 do wait '10ms' end c.n4:kill() "
+                  "wait(duration '20s' - now()) c.n4:restart() wait '10s'",
+                  19 * SIM_SEC);
+    CU_ASSERT_FALSE(user_action_is_enabled(RUN_KILL_STEPS, &app->model, &app->ui, HOST_NONE));
+    go(&bench, 29 * SIM_SEC);
+    CU_ASSERT(user_action_is_enabled(RUN_KILL_STEPS, &app->model, &app->ui, HOST_NONE));
+    bench_close(&bench);
+}
+
 static void an_uninvolved_node_stays_in_place_through_a_failover(void)
 {
     open_free_play();
@@ -824,6 +838,7 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, after_a_crash_of_the_target_the_nodes_stay_in_place);
     CU_ADD_TEST(suite, fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced);
     CU_ADD_TEST(suite, fix_is_offered_only_while_no_primary_is_down);
+    CU_ADD_TEST(suite, a_scale_out_is_not_offered_again_while_its_target_is_down);
     CU_ADD_TEST(suite, an_uninvolved_node_stays_in_place_through_a_failover);
     CU_ADD_TEST(suite, the_buttons_stay_in_place_beside_meters_and_panels);
     CU_ADD_TEST(suite, the_plan_stays_until_the_migration_is_finished);

@@ -117,10 +117,12 @@ static void check_motion(uint32_t wall_ms)
     for (uint32_t ms = 0; ms < wall_ms && !app->ui.paused; ms += 20) {
         SimTime before = app->time;
         bool shows_stills = strcmp(controls_speed(screen).chars, "Step by step") == 0;
+        float share = screen->still_share;
         while (run_has_work(app)) run_pass_time(app, 0, NULL);
         run_pass_time(app, 20, NULL);
         run_caption_read(screen);
-        stood += app->time <= before && !shows_stills && !app->ui.paused;
+        stood += app->time <= before && !(shows_stills && screen->still_share != share) &&
+                 !app->ui.paused;
         outdated += shows_ended_cause();
         bool is_crawling = screen->is_endless && app->time - before < 20 * SIM_MS / 40 &&
                            !decisive_is_in_wave(&app->index.decisive, before) &&

@@ -456,13 +456,20 @@ static void play_next(App *app)
     app->run.has_jumped = had_slot || run_screen_slot(screen);
 }
 
+/* Returns whether a still picture has stood for less than `needed_ms`. If so, the stage shows how much has passed. */
+static bool holds_still(App *app, uint32_t needed_ms)
+{
+    if (app->run.held_ms >= needed_ms) return false;
+    app->run.screen.still_share = (float)app->run.held_ms / (float)needed_ms;
+    app->dirty = true;
+    return true;
+}
+
 /* Plays the migration of one slot. Its steps are microseconds apart, so each is held until its caption is read. */
 static void play_slot(App *app, const SlotWalk *slot)
 {
-    uint32_t next = 0;
-    if (app->run.held_ms < SLOT_STEP_MS ||
-        app->run.held_ms < run_caption_reading_ms(&app->run.screen))
-        return;
+    uint32_t next = 0, reading_ms = run_caption_reading_ms(&app->run.screen);
+    if (holds_still(app, reading_ms > SLOT_STEP_MS ? reading_ms : SLOT_STEP_MS)) return;
     while (next < slot->count && !moment_is_after(slot->steps[next].at, now_of(app))) next++;
     if (next < slot->count) move_to(app, slot->steps[next].at);
     else if (app->run.screen.followed.count > 0) run_stop_following(app);
@@ -516,11 +523,14 @@ static void play(App *app, uint32_t wall_ms)
     bool is_last = run->screen.step + 1 == run->screen.steps.count;
     run->held_ms += (uint32_t)(wall_ms * fmax(run_fixed_speed(app), 1));
     run->screen.speed = 0;
+    run->screen.still_share = 0;
     if (slot) {
         play_slot(app, slot);
     } else if (walk_step_is_instant(step) && !run->screen.is_endless) {
+        uint32_t read_ms = run_unread_ms(app) > 0 ? run->held_ms + run_unread_ms(app) : 0;
         if (is_last) app->ui.paused = run->has_ended;
-        else if (run->held_ms >= RUN_STEP_MS_MIN && run_unread_ms(app) == 0) play_next(app);
+        else if (!holds_still(app, read_ms > RUN_STEP_MS_MIN ? read_ms : RUN_STEP_MS_MIN))
+            play_next(app);
     } else {
         SimSpan usual = (SimSpan)(run_usual_speed(app) * wall_ms * SIM_MS);
         SimSpan slowed = run_slowed_span(app, app->time, usual, wall_ms);

@@ -57,12 +57,13 @@ static bool is_connected(const Model *model, HostId host)
 }
 
 /* Returns whether a running node lists a primary that is down or marked FAIL, even one without slots. `--cluster fix`
- * then refuses to work (protocol.md §9.14). */
+ * then refuses to work (protocol.md §9.14), and so does an operation that has slots left to move. */
 static bool lists_lost_primary(const Model *model)
 {
     const TraceState *state = &model->state;
-    HostId observer = model->open_slots.items[0].target;
-    if (!panel_is_running(model, observer)) observer = model->open_slots.items[0].source;
+    HostId observer = HOST_NONE;
+    for (uint32_t i = 0; i < model->shards.count && !panel_is_running(model, observer); i++)
+        observer = model->shards.items[i].owner;
     if (!panel_is_running(model, observer)) return true;
     for (uint32_t node = 0; node < state->nodes.count; node++) {
         const Belief *belief = state_belief(state, observer, (NodeId)node);
@@ -92,7 +93,10 @@ bool user_action_is_enabled(ViewAction action, const Model *model, const UiState
         return model->open_slots.count > 0 && model->operation.ended > 0 &&
                !lists_lost_primary(model);
     case IF_STEPPING:
-        return procedure && !procedure->done && (action == RUN_KILL_STEPS || !procedure->ended);
+        if (!procedure || procedure->done) return false;
+        return !procedure->ended ||
+               (action == RUN_KILL_STEPS &&
+                (model->operation.moved >= model->operation.planned || !lists_lost_primary(model)));
     case IF_UNSERVED: return !ui->is_served;
     }
     return true;

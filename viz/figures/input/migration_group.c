@@ -108,12 +108,14 @@ void migration_group_color(const MigrationGroup *group, const Model *model, Shar
     palette->by_position = palette->has_side_hues = true;
     const MoveSide *side =
         progress->planned > 0 && sources.count < targets.count ? &sources : &targets;
-    /* With a plan, the hues follow the numbers of the shards, which do not depend on the order of the moves. */
-    for (uint32_t i = 0, next = 0; i < side->count; i++) {
-        uint32_t shard =
-            progress->planned > 0 ? bitset_next(side->members, HOSTS_MAX, next) : side->shards[i];
-        palette->side_hues[shard] = hues[i % ARRAY_LENGTH(hues)];
-        next = shard + 1;
+    /* A shard's number decides its hue if that is free, so that it keeps the hue when a stopped plan is resumed. */
+    uint64_t used = 0;
+    for (uint32_t i = 0; i < side->count; i++) {
+        uint32_t choice = side->shards[i] % ARRAY_LENGTH(hues);
+        while (i < ARRAY_LENGTH(hues) && bitset_has(&used, choice))
+            choice = (choice + 1) % ARRAY_LENGTH(hues);
+        bitset_add(&used, choice);
+        palette->side_hues[side->shards[i]] = hues[choice];
     }
 }
 

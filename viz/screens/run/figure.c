@@ -254,6 +254,16 @@ static void draw_choice(RunScreen *screen, Transform to_window)
                   stroke_dashed(color, 3, 10, 8));
 }
 
+/* A line grows along the lower edge of a still picture, to show that playback goes on by itself. */
+static void draw_still_share(RunScreen *screen, Rect area)
+{
+    Rect frame = rect_inset(figure_frame(area), 12, 0), line = rect_take_bottom(&frame, 3);
+    line.w *= screen->still_share;
+    if (line.w > 0 && !screen->ui->paused)
+        draw_rect(&screen->surface->figure, line, 0, screen->figure.still.colors.text3,
+                  STROKE_NONE);
+}
+
 Rect run_figure_draw(RunScreen *screen, Rect room)
 {
     Surface *surface = screen->surface;
@@ -287,6 +297,7 @@ Rect run_figure_draw(RunScreen *screen, Rect room)
     } else {
         area = draw_cluster(screen, input, room);
     }
+    draw_still_share(screen, area);
     cut_draw(&surface->figure, &screen->cut, still);
     draw_choice(screen, run_screen_figure_transform(screen));
     return area;

@@ -78,6 +78,7 @@ typedef struct RunScreen {
     /* The changes of the end card; NULL before it is shown, and where they are hidden. */
     const struct Alternatives *alternatives;
     bool lists_changes; /* the user has asked for them, so their table replaces the summary */
+    float still_share;  /* how much of its time a still picture of the playback has stood; else 0 */
     WalkSteps steps;
     uint32_t step;
     bool is_slide; /* the user jumped to this step, so the caption covers the whole episode */
