@@ -67,7 +67,7 @@ static bool has_share(const Claim *claim, Access access)
 SENTENCE_HOLDS(FOR_CLIENTS)  { return who_is_among(claim, claim->now.clients); }
 SENTENCE_HOLDS(UNSERVED)     { return has_share(claim, ACCESS_WRITE) && has_share(claim, ACCESS_READ); }
 SENTENCE_HOLDS(UNWRITABLE)   { return has_share(claim, ACCESS_WRITE); }
-SENTENCE_HOLDS(UNSERVED_LEAST) { return has_share(claim, ACCESS_WRITE); }
+SENTENCE_HOLDS(UNSERVED_LEAST) { return has_share(claim, ACCESS_READ); }
 SENTENCE_HOLDS(UNSERVED_FEW) { return has_share(claim, ACCESS_WRITE); }
 /* clang-format on */
 

@@ -301,7 +301,7 @@ static void write_whole(Captioning *captioning, const Episodes *self, IndexRange
     captioning_init(captioning, self, groups, episode->shown);
     bool is_whole = groups.end > groups.first + 1 ||
                     self->groups.items[groups.first].verbs & VERB_BIT(VERB_ROLL) ||
-                    (episode->kind == EPISODE_MIGRATION && !captioning->out->has_picture);
+                    !captioning->out->has_picture;
     write_caption(captioning, is_whole ? episode->end : episode->shown);
 }
 

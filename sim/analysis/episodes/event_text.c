@@ -49,20 +49,21 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
 {
     /* In each row, the first kind of event implies the second, so a caption that names the first omits the second. */
     static const Verb implied[][2] = {
-        {VERB_JOIN, VERB_NEW},         {VERB_MEET, VERB_NEW},      {VERB_LEAVE, VERB_FORGET},
-        {VERB_HEAL, VERB_RELINK},      {VERB_SERVED, VERB_ACCEPT}, {VERB_SERVED, VERB_RESUME},
-        {VERB_PROMOTE, VERB_DEMOTE},   {VERB_COVERAGE, VERB_MARK}, {VERB_SHUTDOWN, VERB_PAUSE},
-        {VERB_MIGRATE, VERB_MIGRATED}, {VERB_ERROR, VERB_FIX},     {VERB_RESTART, VERB_RELOAD},
-        {VERB_PROMOTE, VERB_ACCEPT},   {VERB_FORCE, VERB_ACCEPT},  {VERB_TAKEOVER, VERB_ACCEPT},
-        {VERB_RELOAD, VERB_ACCEPT},    {VERB_RESTART, VERB_ACCEPT}};
+        {VERB_JOIN, VERB_NEW},       {VERB_MEET, VERB_NEW},        {VERB_LEAVE, VERB_FORGET},
+        {VERB_HEAL, VERB_RELINK},    {VERB_SERVED, VERB_ACCEPT},   {VERB_SERVED, VERB_RESUME},
+        {VERB_PROMOTE, VERB_DEMOTE}, {VERB_COVERAGE, VERB_MARK},   {VERB_SHUTDOWN, VERB_PAUSE},
+        {VERB_ERROR, VERB_FIX},      {VERB_RESTART, VERB_RELOAD},  {VERB_PROMOTE, VERB_ACCEPT},
+        {VERB_FORCE, VERB_ACCEPT},   {VERB_TAKEOVER, VERB_ACCEPT}, {VERB_RELOAD, VERB_ACCEPT},
+        {VERB_RESTART, VERB_ACCEPT}};
     VerbList list = {.count = 0};
     uint64_t verbs = 0;
-    uint32_t handovers = 0;
+    uint32_t handovers = 0, migrations = 0;
     HostBits emptied = {{0}};
     for (uint32_t i = events.end; i-- > events.first;) {
         const RunEvent *event = &self->events.items[i];
         bool restarts = event->verb == VERB_RESTART || event->verb == VERB_RELOAD;
         handovers += event->verb == VERB_HANDOVER;
+        migrations += event->verb == VERB_MIGRATE;
         if (event->verb == VERB_EMPTY) bitset_add(emptied.words, event->host);
         if (!restarts || !bitset_has(emptied.words, event->host)) verbs |= VERB_BIT(event->verb);
     }
@@ -70,6 +71,7 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
         if (verbs & VERB_BIT(implied[i][0])) verbs &= ~VERB_BIT(implied[i][1]);
     verbs &= ~VERB_BIT(verb_of_loss(self, events) == VERB_ERASE ? VERB_DISCARD : VERB_ERASE);
     if (verbs != VERB_BIT(VERB_CAUSE)) verbs &= ~VERB_BIT(VERB_CAUSE);
+    if (migrations > 1) verbs &= ~VERB_BIT(VERB_MIGRATED);
     if (handovers > 1 && verbs & VERB_BIT(VERB_ROLL)) verbs &= ~VERB_BIT(VERB_HANDOVER);
     for (uint32_t i = events.first; i < events.end; i++) {
         Verb verb = self->events.items[i].verb;
@@ -240,10 +242,9 @@ void event_text(Captioning *self, Moment until)
     bool is_over = events.end == events.first + 2 && first->verb == VERB_MIGRATE &&
                    (first[1].verb == VERB_MIGRATED || first[1].verb == VERB_INTERRUPT) &&
                    first[1].number == first->number;
-    if (is_over) list = (VerbList){{first[1].verb}, 1};
     /* Slides show the plan of a short migration and its result apart, but the story has one line for both. */
-    if (is_over && first[1].verb == VERB_MIGRATED && !self->out->has_picture)
-        list = (VerbList){{VERB_MIGRATE, VERB_MIGRATED}, 2};
+    if (is_over && (first[1].verb == VERB_INTERRUPT || self->out->has_picture))
+        list = (VerbList){{first[1].verb}, 1};
     while (list.count > CAPTION_VERBS_MAX) drop_lightest(&list, UINT32_MAX);
     /* In a large cluster, a list of names grows as quickly as a count. */
     bool omits_names = self->omits_counts && episodes->hosts.count > FEW_HOSTS;

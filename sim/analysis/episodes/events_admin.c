@@ -177,6 +177,7 @@ static void take_operation(Episodes *self, const TraceRecord *record)
     if (record->type == TRACE_OPERATION_BEGUN) {
         TraceText name = record->u.OPERATION_BEGUN.name;
         self->open_operations++;
+        self->last_operation = record->seq;
         if (trace_text_equal(name, trace_text("fix")))
             groups_add(self, VERB_FIX, HOST_NONE, HOST_NONE, 0)->rule =
                 needs_fix(&self->facts->outline) ? SENTENCE_RULE_FIX : SENTENCE_NONE_OPEN;

@@ -33,10 +33,13 @@ static bool map_works(const Episodes *self, HostId client)
 static void look_for_recovery(Episodes *self, HostId client)
 {
     HostTrack *track = &self->hosts.items[client];
-    SimTime now = self->now.time;
+    const Harm *harm = harm_at(self, self->now);
+    SimTime now = self->now.time, quiet_since = track->affected_at;
+    /* No request may have met a new failure yet. */
+    if (harm->share != SENTENCE_NONE && harm->since > quiet_since) quiet_since = harm->since;
     if (!track->is_affected || self->facts->outline.hosts.items[client].observed.waiting > 0 ||
         now < track->settled_at || is_outage_open(self, client) ||
-        (now < track->affected_at + QUIET_TIME && !map_works(self, client)))
+        (now < quiet_since + QUIET_TIME && !map_works(self, client)))
         return;
     groups_add(self, VERB_SERVED, client, HOST_NONE, 0);
     track->is_affected = false;

@@ -85,36 +85,51 @@ static void assess_other_clusters(const Assessment *self, Harm *harm)
     }
 }
 
+/* Returns how many of the `count` slots that the last sender cannot write to fail its reads too. */
+static uint32_t count_unreadable(const Assessment *self, uint32_t count)
+{
+    return count > self->slots.readable ? count - self->slots.readable : 0;
+}
+
+/* Selects the sentence for more than a few slots. A few open ones do not change a percentage. */
+static Sentence share_of_many(const Assessment *self, const Harm *harm)
+{
+    bool is_whole = harm->slots == SLOT_COUNT;
+    if (harm->unreadable <= FEW_SLOTS) return SENTENCE_UNWRITABLE;
+    /* Further slots refuse only writes, or their requests can fail on a degraded link. */
+    if (harm->slots - harm->unreadable > (is_whole ? 0 : FEW_SLOTS) ||
+        self->slots.slots[SERVICE_DEGRADED] > 0)
+        return SENTENCE_UNSERVED_LEAST;
+    return is_whole ? SENTENCE_NONE_SERVED : SENTENCE_UNSERVED;
+}
+
 /* Finds the share of the clients that are worst off, and leaves the slots of one of them in self->slots. */
 static void assess_share(Assessment *self, Harm *harm)
 {
     const HostTrack *hosts = self->episodes->hosts.items;
     HostId worst = HOST_NONE;
-    uint32_t clients = 0, readable = 0;
+    uint32_t clients = 0, highest = 0;
     for (uint32_t i = 0; i < self->episodes->hosts.count; i++) {
         if (hosts[i].role != HOST_CLIENT) continue;
         uint32_t count = count_unserved(self, (HostId)i);
-        if (count > harm->slots) harm->hosts = (HostBits){{0}};
-        if (count >= harm->slots) bitset_add(harm->hosts.words, i);
-        if (clients++ == 0 || count > harm->slots ||
-            (count == harm->slots && hosts[i].is_affected && !hosts[worst].is_affected))
+        /* Of two clients that cannot write to equally many slots, the one that can read fewer is worse off. */
+        uint32_t rank = count * SLOT_COUNT + count_unreadable(self, count) / SHARE_STEP;
+        if (rank > highest) harm->hosts = (HostBits){{0}};
+        if (rank >= highest) bitset_add(harm->hosts.words, i);
+        if (clients++ == 0 || rank > highest ||
+            (rank == highest && hosts[i].is_affected && !hosts[worst].is_affected))
             worst = (HostId)i;
+        if (rank > highest) highest = rank;
         if (count > harm->slots) harm->slots = count;
-        if (self->slots.readable > readable) readable = self->slots.readable;
         harm->is_felt |= hosts[i].is_affected;
     }
     if (clients != 1)
         harm->slots = count_unserved(self, clients > 0 ? worst : majority_place(&self->query));
     if (hosts_count(&harm->hosts) == clients) harm->hosts = (HostBits){{0}};
-    if (self->slots.readable > readable) readable = self->slots.readable;
+    harm->unreadable = count_unreadable(self, harm->slots);
     if (harm->slots == 0) assess_other_clusters(self, harm);
     else if (harm->slots <= FEW_SLOTS) harm->share = share_of_few(self);
-    else if (self->slots.slots[SERVICE_DEGRADED] > 0) /* requests to these may fail too */
-        harm->share = SENTENCE_UNSERVED_LEAST;
-    /* A few open slots that can still be read do not change a percentage. */
-    else if (readable > (harm->slots == SLOT_COUNT ? 0 : FEW_SLOTS))
-        harm->share = SENTENCE_UNWRITABLE;
-    else harm->share = harm->slots == SLOT_COUNT ? SENTENCE_NONE_SERVED : SENTENCE_UNSERVED;
+    else harm->share = share_of_many(self, harm);
 }
 
 /* --- the list --- */
@@ -233,10 +248,10 @@ static bool is_same_cause(const RecordedCause *a, const RecordedCause *b)
 
 static bool is_same(const Harm *a, const Harm *b)
 {
-    return a->slots == b->slots && a->share == b->share && hosts_equal(&a->hosts, &b->hosts) &&
-           (a->slots > 0 || a->is_felt == b->is_felt) && a->stops_importer == b->stops_importer &&
-           is_same_cause(&a->obstacle, &b->obstacle) && is_same_cause(&a->risk, &b->risk) &&
-           memcmp(&a->blame, &b->blame, sizeof(a->blame)) == 0;
+    return a->slots == b->slots && a->unreadable == b->unreadable && a->share == b->share &&
+           hosts_equal(&a->hosts, &b->hosts) && (a->slots > 0 || a->is_felt == b->is_felt) &&
+           a->stops_importer == b->stops_importer && is_same_cause(&a->obstacle, &b->obstacle) &&
+           is_same_cause(&a->risk, &b->risk) && memcmp(&a->blame, &b->blame, sizeof(a->blame)) == 0;
 }
 
 /* Would a reader who knows `known` learn something from `harm`? A recovery has events of its own. */

@@ -75,9 +75,10 @@ typedef struct Blame {
 /* What clients suffer at one moment, and why. It holds until the next assessment that differs. */
 typedef struct Harm {
     Moment at;
-    SimTime since;  /* the first change that has led to this assessment */
-    uint32_t slots; /* that the clients who are worst off cannot write to */
-    Sentence share; /* the sentence on those slots; SENTENCE_NONE if all are served */
+    SimTime since;       /* the first change that has led to this assessment */
+    uint32_t slots;      /* that the clients who are worst off cannot write to */
+    uint32_t unreadable; /* how many of those they cannot read either */
+    Sentence share;      /* the sentence on those slots; SENTENCE_NONE if all are served */
     HostBits hosts; /* those clients, unless they are all; or the subject of SENTENCE_NO_WRITES */
     bool is_felt;   /* a client has had a failed or overdue request, and has not recovered */
     bool stops_importer; /* see obstacle_stops_importer */
@@ -188,6 +189,7 @@ struct Episodes {
     bool needs_coverage;
     uint32_t coverage_groups;
     uint32_t failed_checks, open_operations;
+    uint64_t last_operation; /* its first record, or 0 */
     TraceState
         state; /* the whole state at the last assessment; it only advances for the next one */
     RunEvent forgetting; /* a peer's removal that may be a FORGET or a RESET; at.seq is 0 if none */

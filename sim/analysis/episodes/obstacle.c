@@ -38,7 +38,7 @@ typedef struct Failures {
     HostBits hosts[RESULT_COUNT];
     HostBits working, degraded; /* `working` have a majority, but the client does not reach them */
     HostBits sources;           /* of open slots whose requests fail at another host */
-    uint32_t slots, working_slots;
+    uint32_t slots, working_slots, open_slots;
     HostId
         informed; /* a node with a majority that the client reaches, if possible one that refuses; or HOST_NONE */
 } Failures;
@@ -68,9 +68,13 @@ static Failures read_failures(Assessment *self)
             failures.informed = range->host;
         if (range->state < SERVICE_PAUSED || range->host == HOST_NONE) continue;
         failures.slots += count;
-        if (range->entry != range->host && count == 1)
+        if (range->entry != range->host && count == 1) {
             bitset_add(failures.sources.words, range->entry);
+            failures.open_slots++;
+        }
         if (range->result == RESULT_UNREACHABLE && hosts_has(&self->query.majority, range->host)) {
+            /* A node without slots would not serve the request if the client reached it. */
+            if (service_claim(self->query.state, range->host) == SLOTS_EMPTY) continue;
             bitset_add(failures.working.words, range->host);
             failures.working_slots += count;
             continue;
@@ -162,7 +166,8 @@ static RecordedCause find_recorded_obstacle(Assessment *self)
     ask(self, WHY_SUBJECT_REFUSING, &refusing, &found);
     for (uint32_t result = 0; result < RESULT_COUNT; result++)
         if (conditions[result]) offer(conditions[result], &failures.hosts[result], &found);
-    ask(self, WHY_SLOT_OPEN, &failures.sources, &found);
+    if (2 * failures.open_slots >= failures.slots)
+        ask(self, WHY_SLOT_OPEN, &failures.sources, &found);
     offer(RECORDED_SILENT, &failures.hosts[RESULT_REFUSED], &found);
     offer(RECORDED_SILENT, &failures.hosts[RESULT_NO_REPLY], &found);
     if (found.form == RECORDED_NONE && hosts_count(&failures.hosts[RESULT_UNREACHABLE]) > 0)
@@ -174,6 +179,15 @@ static RecordedCause find_recorded_obstacle(Assessment *self)
 }
 
 /* --- the diagnosis --- */
+
+/* A closed bus port explains nothing while all slots are served, or while its node is down or cut off anyway. */
+static bool suffers_from_port(const Assessment *self, HostId host)
+{
+    HostBits closed = hosts_one(host), connected = find_connected(self, &closed);
+    return self->slots.slots[SERVICE_REFUSED] + self->slots.slots[SERVICE_WAITING] > 0 &&
+           self->query.state->hosts.items[host].status == PROCESS_RUNNING &&
+           hosts_has(&connected, host);
+}
 
 /* Returns the first decisive cause of the diagnosis that no node records, such as a closed port or a lost node ID. */
 static RecordedCause diagnose(const Assessment *self, CauseForm recorded)
@@ -201,7 +215,7 @@ static RecordedCause diagnose(const Assessment *self, CauseForm recorded)
             found = cause->recorded;
         if (cause->kind == CAUSE_NEVER_SYNCED && is_successor && recorded == RECORDED_UNAWARE)
             found = (RecordedCause){RECORDED_NEVER_SYNCED, shard};
-        if (cause->kind == CAUSE_BUS_PORT_CLOSED)
+        if (cause->kind == CAUSE_BUS_PORT_CLOSED && suffers_from_port(self, cause->hosts.items[0]))
             found = (RecordedCause){is_successor ? RECORDED_REPLICA_CLOSED : RECORDED_BUS_CLOSED,
                                     shard};
         if (cause->kind == CAUSE_FAILURE_UNDETECTED) offer(RECORDED_UNDETECTED, &first, &found);

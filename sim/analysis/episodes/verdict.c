@@ -199,11 +199,33 @@ static bool say_stopped_migration(const Captioning *self)
     return is_short;
 }
 
+/* Names the last operation if it has failed, as a reshard does that the tool refuses to begin. */
+static void say_failed_operation(const Captioning *self)
+{
+    const Episodes *episodes = self->episodes;
+    const RunEvent *events = episodes->events.items;
+    for (const RunEvent *event = events + episodes->events.count - 1;
+         event > events && event->at.seq > episodes->last_operation; event--) {
+        if (event->verb != VERB_ERROR || event->number != episodes->last_operation) continue;
+        TraceRecord begun;
+        Text name = {0};
+        trace_get(episodes->trace, event->number, &begun);
+        text_append_bytes(&name, begun.u.OPERATION_BEGUN.name.chars,
+                          begun.u.OPERATION_BEGUN.name.size);
+        captioning_say(self, SENTENCE_NOT_FINISHED, (Clause){.state = text_chars(&name)},
+                       &self->out->effect);
+        text_deinit(&name);
+        return;
+    }
+}
+
 /* An unfinished operation is harm that no request shows. A later operation is taken to continue or replace it. */
 static void say_unfinished(const Captioning *self)
 {
     const Episodes *episodes = self->episodes;
     bool has_stopped = say_stopped_migration(self);
+    if (!has_stopped && !admin_events_operation(episodes, episodes->last_operation))
+        say_failed_operation(self);
     if (episodes->operations.count == 0) return;
     const PlannedOperation *last = &episodes->operations.items[episodes->operations.count - 1];
     Clause clause = {.n = hosts_count(&last->restarted), .m = last->restarts, .state = last->name};
