@@ -154,6 +154,9 @@ function executor.actions.move(state, step, view)
   record_moves(state)
   local ends = {}
   for _, member in ipairs(state.members) do ends[member.node] = member end
+  for _, node in ipairs { step[2], step.other } do
+    if not ends[node] then operation.abort(state, "%s is unreachable or marked FAIL.", node) end
+  end
   for _, slot in ipairs(step.slots) do
     state.moved.slots = state.moved.slots + 1
     state.moved.keys = state.moved.keys + migration.move(state, ends[step[2]], ends[step.other], slot, { pipeline = 10, quiet = true })
