@@ -21,7 +21,7 @@ from generate import Scenario, generate
 PROGRAM = Path(sys.argv[1]).resolve() / "slotscope"
 FIRST_SEED = int(sys.argv[2]) if len(sys.argv) > 2 else 1
 RUNS = 100 if os.environ.get("THOROUGH") else 5
-FIGURES = r"(?:no outage|outage [\d.]+ s).*?writes? discarded(?:, \d+ at risk)?(?:; \d+ keys? lost)?(?:; \d+ keys? at risk)?"
+FIGURES = r"(?:no outage|outage [\d.]+ s).*?(?:writes? discarded|keys? lost)(?:, \d+ at risk|; \d+ (?:keys?|writes?) at risk)?"
 
 
 def cluster(options: str = "", client: str = "c:client { rate = 20 }") -> str:
