@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import cached_property
 from typing import NamedTuple
 
 from timeline import Record, Timeline
@@ -11,7 +12,7 @@ ROUNDING = 0.061  # a story gives times in tenths of a second, and reports a con
 COUNTED = r"(?:the other |all |these )?(\d+) (?:of the \d+ )?(?:nodes|(?:old )?primaries|replicas)"
 ZONES = r"zones? [abc](?:(?:, | and )[abc]\b)*"
 ITEM = rf"(?:n\d+|app|web|(?:{COUNTED}|{ZONES})(?:, with \d+ primar(?:y|ies)(?:, and (?:app|web)|,))?)"
-HOSTS = rf"(?:(?:old )?primar(?:y|ies) |replicas? )?{ITEM}(?:(?:, | and | and from ){ITEM})*"
+HOSTS = rf"(?:(?:old )?primar(?:y|ies) |replicas? )?{ITEM}(?:(?:, | and | and from |(?<=[abc]), and (?=app|web)){ITEM})*"
 NUMBER = r"\d+(?:,\d{3})*"
 FIELDS = {"who": HOSTS, "other": HOSTS, "n": NUMBER, "m": NUMBER, "k": NUMBER, "t": r"[\d.]+ m?s"}
 WORDS = {"is": "(?:is|are)", "has": "(?:has|have)", "its": "(?:its|their)", "it": "(?:it|they)", "was": "(?:was|were)"}
@@ -21,7 +22,7 @@ JOINT = r"(?: \((?P<times>\d+) times\))?(?P<joint>\.$|\. |, and |, but |, then |
 class Form(NamedTuple):
     pattern: re.Pattern[str]
     holds: Callable[["Clause"], object]
-    tag: str  # "obstacle", "unknown", "share", "fault" or ""
+    tag: str  # what the checks of omissions need to know about it, such as "obstacle", "share", "fault" or "stop"
 
 
 FORMS: list[Form] = []
@@ -34,6 +35,7 @@ class Clause:
     end: float
     form: Form
     match: re.Match[str]
+    before: tuple["Clause", ...]  # the earlier clauses of its step
 
     def __getitem__(self, field: str) -> str:
         return (self.match.groupdict().get(field) or "").lower()
@@ -45,9 +47,9 @@ class Clause:
     def seconds(self) -> float:
         return float(self["t"].split()[0]) / (1000 if self["t"].endswith("ms") else 1)
 
-    @property
+    @cached_property
     def moments(self) -> list[float]:
-        return [self.begin, *(time for time in self.run.changes if self.begin < time < self.end), self.end]
+        return sorted([*self.run.moments(self.begin, self.end), min(self.begin + 2 * ROUNDING, self.end)])
 
     def find(self, kind: str, **fields: object) -> list[Record]:
         return self.run.find(kind, self.begin, self.end, **fields)
@@ -87,14 +89,14 @@ def state(template: str, holds: Callable[[Clause, float], object], tag: str = ""
     event(template, lambda clause: any(holds(clause, time) for time in clause.moments), tag)
 
 
-def parse(run: Timeline, begin: float, end: float, text: str) -> list[Clause] | None:
+def parse(run: Timeline, begin: float, end: float, text: str, before: tuple[Clause, ...] = ()) -> list[Clause] | None:
     """Returns the clauses of a text, or None unless they cover all of it."""
     if not text:
         return []
     matches = [(form, match) for form in FORMS if (match := form.pattern.match(text))]
     for form, match in sorted(matches, key=lambda pair: -pair[1].end()):
-        clause = Clause(run, begin, end, form, match)
+        clause = Clause(run, begin, end, form, match, before)
         subject = clause["who"] + " " if clause["joint"] == ", then " else ""
-        if (rest := parse(run, begin, end, subject + text[match.end() :])) is not None:
+        if (rest := parse(run, begin, end, subject + text[match.end() :], (*before, clause))) is not None:
             return [clause, *rest]
     return None

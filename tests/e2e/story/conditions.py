@@ -1,8 +1,8 @@
-"""The conditions of one node at one time that a step or a verdict can give as an obstacle."""
+"""The conditions of one node at one time. causes.py decides whether one of them explains an outage."""
 
 from collections.abc import Callable
 
-from timeline import SLOTS, Timeline
+from timeline import SLOTS, Timeline, remembered
 
 Condition = Callable[[Timeline, str, float], object]
 CRON = 0.2  # a node notices within this time that a delay has ended
@@ -26,22 +26,24 @@ def is_unreachable(run: Timeline, node: str, time: float, client: str) -> bool:
 
 def lacks_majority(run: Timeline, node: str, time: float) -> bool:
     voters = run.voters(node, time)
-    return refuses(run, node, time) and 2 * sum("fail" not in run.at(node, time).sees(voter).flags for voter in voters) <= len(voters)
+    trusted = sum("fail" not in run.at(node, time).sees(voter).flags for voter in voters)
+    return bool(voters) and refuses(run, node, time) and 2 * trusted <= len(voters)
 
 
 def is_rejoining(run: Timeline, node: str, time: float) -> bool:
     if not refuses(run, node, time) or lacks_majority(run, node, time):
         return False
     since = time - min(run.scenario.timeout, 5) - CRON
-    return any(lacks_majority(run, node, then) for then in [since, *run.changes] if since <= then < time)
+    return any(lacks_majority(run, node, then) for then in run.moments(since, time))
 
 
 def is_starting(run: Timeline, node: str, time: float) -> object:
     return refuses(run, node, time) and run.find("PROCESS_STARTED", time - 2 - CRON, time, host=node)
 
 
+@remembered
 def failed_owners(run: Timeline, node: str, time: float) -> list[str]:
-    return [voter for voter in run.voters(node, time) if ",fail" in run.at(node, time).sees(voter).flags]
+    return [name for name, peer in run.at(node, time).table.items() if peer.slots and ",fail" in peer.flags]
 
 
 def uncovered_slots(run: Timeline, node: str, time: float) -> int:
@@ -52,33 +54,28 @@ def has_new_identity(run: Timeline, node: str, time: float) -> bool:
     return run.at(node, time).identity != node and any(node in run.at(other, time).table for other in run.nodes)
 
 
+@remembered
 def is_unavailable(run: Timeline, node: str, time: float) -> bool:
     return not run.reaches_majority(node, time) or has_new_identity(run, node, time)
 
 
+def is_disturbed(run: Timeline, node: str, other: str, time: float) -> bool:
+    return node != other and run.has_rule(node, other, time, "link", "bus")
+
+
+@remembered
 def is_missing_owner(run: Timeline, node: str, time: float) -> bool:
-    """Is it listed with slots by a node that has no proper contact with it?"""
-    return any(
-        run.at(other, time).sees(node).slots and (is_unavailable(run, node, time) or run.has_rule(node, other, time, "cut", "link", "bus"))
-        for other in run.nodes
-    )
-
-
-def is_undetected(run: Timeline, node: str, time: float) -> bool:
-    others = [other for other in run.nodes if other != node and run.responds(other, time)]
-    return is_missing_owner(run, node, time) and any(node not in failed_owners(run, other, time) for other in others)
+    """Is it listed with slots, although the majority has no proper contact with it?"""
+    if not any(run.at(other, time).sees(node).slots for other in run.nodes):
+        return False
+    if is_unavailable(run, node, time):
+        return True
+    voters = run.voters(node, time)
+    return 2 * sum(run.reaches(node, voter, time) and not is_disturbed(run, node, voter, time) for voter in voters) <= len(voters)
 
 
 def has_no_quorum(run: Timeline, _node: str, time: float) -> bool:
-    return not any(run.reaches_majority(node, time) for node in run.nodes)
-
-
-def has_no_replica(run: Timeline, node: str, time: float) -> bool:
-    return is_missing_owner(run, node, time) and not run.replicas(node, time)
-
-
-def has_no_successor(run: Timeline, node: str, time: float) -> bool:
-    return is_missing_owner(run, node, time) and all(is_unavailable(run, replica, time) for replica in run.replicas(node, time))
+    return not run.majority(time)
 
 
 def is_candidate(run: Timeline, node: str, time: float) -> bool:
@@ -117,5 +114,10 @@ def has_slow_disk(run: Timeline, node: str, time: float) -> bool:
 
 def open_slots(run: Timeline, node: str, time: float) -> dict[int, str]:
     """Returns the peer of each open slot."""
-    closed = {record["slot"]: record["seq"] for record in run.find("SLOT_CLOSED", 0, time, host=node)}
-    return {each["slot"]: each["peer"] for each in run.find("SLOT_OPENED", 0, time, host=node) if each["seq"] > closed.get(each["slot"], 0)}
+    return run.at(node, time).open_slots
+
+
+def is_in_old_map(run: Timeline, node: str, time: float, client: str) -> bool:
+    """Does the client assign slots to this node that another one claims?"""
+    slots = run.mapped_to(node, time, client)
+    return any(slots & run.at(other, time).own.slots for other in run.nodes if other != node)

@@ -1,7 +1,16 @@
 """The predicates of the clauses that say what has happened. In them, `c` is the clause."""
 
-from clauses import ROUNDING, Clause, event, state
+import re
+from typing import NamedTuple
+
+from clauses import COUNTED, ROUNDING, Clause, event, state
 from timeline import DATA_ON_DISK, PAUSED, Rule, bits_of
+
+
+class Move(NamedTuple):
+    slots: int  # a bit set
+    source: str
+    target: str
 
 
 def recorded(template: str, kinds: str, subject: str = "host", tag: str = "", **fields: object) -> None:
@@ -83,17 +92,39 @@ def refuses_failover(c: Clause) -> bool:
     return any(record["reply"].lower().startswith("-err " + c["text"]) for record in c.find("CALL_REPLIED", host=c["who"]))
 
 
+def plan_of(c: Clause) -> list[Move]:
+    """Returns the moves of the latest plan."""
+    ranges = re.findall(r"([\d-]+)=(\d+)>(\d+)", c.run.last("OPERATION_PLAN", c.end).get("slots", ""))
+    return [Move(bits_of(slots), c.run.hosts[int(source)], c.run.hosts[int(target)]) for slots, source, target in ranges]
+
+
+def count_planned(c: Clause) -> int:
+    return sum(move.slots.bit_count() for move in plan_of(c))
+
+
+def are_named(c: Clause, field: str, hosts: set[str]) -> bool:
+    return c.each(lambda node: node in hosts, field) and (bool(re.match(COUNTED, c[field])) or set(c.names(field)) == hosts)
+
+
 def is_planned(c: Clause) -> bool:
-    call = f"slots = {c['n']}, from = c.{c['who']}, to = c.{c['other']}" + ", atomic" * bool(c["atomic"])
-    return any(call in code and time <= c.end for time, code in c.run.scenario.operations)
+    plan, is_atomic = plan_of(c), any("atomic" in code for _, code in c.run.scenario.operations)
+    has_ends = are_named(c, "who", {move.source for move in plan}) and are_named(c, "other", {move.target for move in plan})
+    return has_ends and c.number() == count_planned(c) and (is_atomic or not c["atomic"])
 
 
 def has_received(c: Clause) -> bool:
-    moves = c.run.find("OPERATION_MOVED", to=c["who"])
-    took = [record["time"] - c.run.last("OPERATION_PLAN", c.end)["time"] for record in c.find("OPERATION_ENDED", done=True)]
+    moves = c.run.find("OPERATION_MOVED", 0, c.end)
+    # An operation can go on after its last move, to remove nodes.
+    ends = [record["time"] for record in c.find("OPERATION_ENDED", done=True) + c.find("OPERATION_MOVED")[-1:]]
+    took = [end - c.run.last("OPERATION_PLAN", c.end)["time"] for end in ends]
     keys = c.run.last("ATOMIC_MIGRATION", c.end, host=c["who"]).get("keys", sum(move["keys"] for move in moves))
-    has_counts = (len(moves), keys) == (c.number(), c.number("m"))
+    has_counts = (len(moves), keys) == (c.number(), c.number("m")) and are_named(c, "who", {move["to"] for move in moves})
     return has_counts and any(abs(span - c.seconds) <= ROUNDING for span in took)
+
+
+def is_complete(c: Clause) -> bool:
+    has_all = len(c.run.find("OPERATION_MOVED", 0, c.end)) == count_planned(c)
+    return has_all and bool(c.find("OPERATION_MOVED") or c.find("OPERATION_ENDED", done=True))
 
 
 def has_failed(c: Clause, *words: str) -> bool:
@@ -101,19 +132,28 @@ def has_failed(c: Clause, *words: str) -> bool:
     return any(all(word in error for word in words) for error in errors)
 
 
+def quotes_error(c: Clause) -> bool:
+    return has_failed(c, *(word for word in c["text"].split() if word.strip('"') not in c.run.nodes))  # names replace node IDs
+
+
 def has_stopped(c: Clause) -> bool:
-    """The target can own one more slot than the tool has finished."""
-    ranges, _, pair = c.run.last("OPERATION_PLAN", c.end).get("slots", "=0>0").partition("=")
-    planned, target = bits_of(ranges), c.run.nodes[int(pair.split(">")[1])]
-    moved = {len(c.run.records["OPERATION_MOVED"]), max((node.own.slots & planned).bit_count() for _, node in c.run.history[target])}
-    quoted = [word for word in c["text"].split() if word.strip('"') not in c.run.nodes]  # the story replaces node IDs by names
-    return has_failed(c, *quoted) and c.number() in moved and c.number("m") == planned.bit_count()
+    """The targets can own one more slot than the tool has finished."""
+    arrived = sum(max((node.own.slots & move.slots).bit_count() for _, node in c.run.history[move.target]) for move in plan_of(c))
+    return quotes_error(c) and c.number() in (len(c.run.records["OPERATION_MOVED"]), arrived) and c.number("m") == count_planned(c)
+
+
+def joins(c: Clause, node: str) -> bool:
+    return any(record["peer"] != node for record in c.find("PEER_ADDED", host=node)) and not c.run.at(node, c.begin).own.slots
+
+
+def leaves(c: Clause, node: str) -> bool:
+    return any(len(c.run.at(node, record["time"]).table) <= 1 for record in c.find("PEER_REMOVED", host=node))
 
 
 def add_processes() -> None:
     event(
-        "{n} primaries share all 16,384 slots, with {m} replicas",
-        lambda c: c.number() == len(c.run.voters("n1", 0)) == len(c.run.nodes) - c.number("m"),
+        "{n} primaries share all 16,384 slots, (with {m} replicas|without replicas)",
+        lambda c: c.number() == len(c.run.voters("n1", 0)) == len(c.run.find("HOST_ADDED", 0, 0)) - int(c["m"] or 0),
     )
     recorded("{who} crash(es)?", "PROCESS_EXITED", reason_id="killed")
     recorded("{who} loses? power", "PROCESS_EXITED", reason_id="power-lost")
@@ -210,16 +250,24 @@ def add_protocol() -> None:
 
 
 def add_migrations() -> None:
-    error = r'(: (?P<text>([^".,;]|"[^"]*")+))?'
-    event("{who} gives {n} slots to {other}(?P<atomic> by atomic migration)?", is_planned)
-    event("{who} has received {n} slots with {m} keys? in {t}", has_received)
-    event("the migration is complete", lambda c: c.find("OPERATION_ENDED", done=True))
-    event("the migration stop(s|ped) after {n} of {m} slots" + error, has_stopped)
-    event("reshard fails" + error, lambda c: has_failed(c, c["text"]))
+    error = r'(: (?P<text>([^".,;]|\.\d|"[^"]*")+))?'
+    event("{who} gives? {n} slots to {other}(?P<atomic> by atomic migration)?", is_planned, "plan")
+    event("{who} {has} received {n} slots with {m} keys? in {t}", has_received, "done")
+    event("the migration is complete", is_complete, "done")
+    event("the migration stop(s|ped) after {n} of {m} slots" + error, has_stopped, "stop")
+    event("(?P<name>reshard|scale) fails" + error, lambda c: quotes_error(c) and c.run.find("OPERATION_BEGUN", name=c["name"]), "stop")
     event("slots move one at a time, key by key, and clients follow ASK and MOVED", lambda c: c.find("SLOT_OPENED"))
     event("the target copies a snapshot and the later writes, so writes pause only for the switch", lambda c: c.find("ATOMIC_MIGRATION"))
     event("Valkey applies SETSLOT only after the replicas have confirmed it", lambda c: has_failed(c, "noreplicas"))
     event("the tool informs every primary of each moved slot, and exits if one does not reply", lambda c: has_failed(c, "did not reply"))
+
+
+def add_membership() -> None:
+    event("{who} starts? as (a new node|new nodes)", lambda c: c.each(lambda node: c.find("HOST_ADDED", host=node)))
+    event("{who} joins?( the cluster, without slots)?", lambda c: c.each(lambda node: joins(c, node)))
+    event("{who} leaves? the cluster", lambda c: c.each(lambda node: leaves(c, node)))
+    event("{other} forgets? {who}", lambda c: c.pairs(lambda node, other: c.find("PEER_REMOVED", host=other, peer=node)))
+    event("the other nodes learn of a new node by gossip, which can take many seconds", lambda c: c.find("HANDSHAKE_ADDED"))
 
 
 def add_forms() -> None:
@@ -227,3 +275,4 @@ def add_forms() -> None:
     add_network()
     add_protocol()
     add_migrations()
+    add_membership()

@@ -4,8 +4,10 @@
 """
 
 import random
+import re
 import sys
 from dataclasses import dataclass, field, replace
+from math import inf
 from typing import NamedTuple
 
 PROFILES = ["redis-7.0", "redis-8.6", "valkey-9.1"]
@@ -47,8 +49,9 @@ class Scenario:
     keys: int
     clients: list[str]
     settings: dict[str, str]  # directives of redis.conf
+    readers: list[str] = field(default_factory=list)  # the clients that only read; the others only write
     faults: list[Fault] = field(default_factory=list)  # a flapping link is three faults
-    operations: list[Action] = field(default_factory=list)  # reshards and manual failovers
+    operations: list[Action] = field(default_factory=list)  # reshards, changes of scale and manual failovers
     end: float = 0
 
     @property
@@ -78,8 +81,8 @@ class Scenario:
         options += [lua_option(directive, value) for directive, value in self.settings.items()]
         lines = [f'profile "{self.profile}"', f"local c = cluster {{ {', '.join(options)} }}"]
         for name, zone in zip(self.clients, "ab", strict=False):
-            place = f'zone = "{zone}", ' if self.has_zones else ""
-            lines.append(f'local {name} = c:client {{ name = "{name}", {place}rate = 50, keys = "{name}:{{1..100000}}", in_order = true }}')
+            own = f'zone = "{zone}", ' * self.has_zones + "mix = { get = 1 }, " * (name in self.readers)
+            lines.append(f'local {name} = c:client {{ name = "{name}", {own}rate = 50, keys = "{name}:{{1..100000}}", in_order = true }}')
         lines.append("local f0, f1, f2, f3")
         lines += [f'at("{time}s", function() {code} end)' for time, code in self.actions if until is None or time <= until]
         return "\n".join([*lines, tail or f'wait "{self.end}s"']) + "\n"
@@ -102,8 +105,12 @@ class Builder:
         self.primaries = self.nodes[: scenario.primaries]
         self.busy_until: dict[str, float] = {}
         self.migrating: list[str] = []
+        self.scales = False
+        self.removal = inf  # from this time on, nodes may have left the cluster and been powered off
 
     def action(self, code: str, delay: float = 0) -> Action:
+        if self.scales:  # `c` has only the members of the cluster
+            code = re.sub(r"c\.(n\d+)", r'find("\1")', code)
         return Action(round(self.now + delay, 2), code)
 
     def pick_node(self) -> str:
@@ -116,6 +123,20 @@ class Builder:
         source, target = self.migrating = self.rng.sample(self.primaries, 2)
         code = f"c:reshard {{ slots = {slots}, from = c.{source}, to = c.{target}{options}, background = true }}"
         self.scenario.operations.append(self.action(code))
+
+    def add_scale(self) -> None:
+        """Adds or removes a shard, and advances the time to some moment of that operation or soon after it."""
+        rng, scenario = self.rng, self.scenario
+        grows = scenario.primaries == 3 or rng.random() < 0.3
+        options = f"primaries = {scenario.primaries + (1 if grows else -1)}" + rng.choice(["", ", background = true"])
+        scenario.operations.append(self.action(f"c:scale {{ {options} }}"))
+        if grows:
+            self.primaries.append(f"n{len(self.nodes) + 1}")
+            self.nodes += [f"n{len(self.nodes) + 1 + i}" for i in range(scenario.replicas + 1)]
+        else:
+            self.removal = self.now + 7
+        self.migrating, self.scales = self.primaries, True
+        self.now += rng.uniform(0.1, 11 if grows and scenario.replicas else 5)
 
     def network_fault(self, kind: str, node: str) -> tuple[str, tuple[str, ...]]:
         """Returns the Lua call of a network fault, and the nodes that it names."""
@@ -158,8 +179,8 @@ class Builder:
     def add_random(self, index: int) -> None:
         """Adds the scenario's fault or operation number `index`, and advances the time."""
         rng, scenario = self.rng, self.scenario
-        kind = rng.choice(KINDS)
-        if (kind == "zone" and not scenario.has_zones) or (kind == "reshard" and self.migrating):
+        kind = rng.choice(KINDS if self.now < self.removal else ["isolate", "pair", "firewall"])
+        if {"zone": not scenario.has_zones, "reshard": self.migrating, "failover": not scenario.replicas}.get(kind):
             kind = "kill"
         if kind == "reshard":
             self.add_reshard(200, ", atomic = true" if scenario.profile != "redis-7.0" and rng.random() < 0.3 else ', pace = "2ms"')
@@ -175,9 +196,13 @@ class Builder:
 def generate(seed: int, mix: str = "compound") -> Scenario:
     """Returns a scenario. The mix "compound" has two to four faults or operations, and "single" has one.
 
-    The mix "migration" has a reshard, and then a fault of its source or target.
+    The mix "migration" has a reshard, and then a fault of its source or target. The mix "scale" adds or removes a shard, with up to two
+    faults. The mix "any" is one of these with a lower chance for the costly ones, and can have readers or lack replicas.
     """
     rng = random.Random(seed)
+    is_varied = mix == "any"
+    if is_varied:
+        mix = rng.choices(["compound", "single", "migration", "scale"], [65, 5, 10, 20])[0]
     primaries = rng.choice([3, 3, 3, 4, 5])
     settings = {"cluster-node-timeout": str(rng.choice([2000, 2000, 3000, 5000]))}
     settings |= {directive: value for directive, value, chance in OPTIONAL_SETTINGS if rng.random() < chance}
@@ -191,13 +216,19 @@ def generate(seed: int, mix: str = "compound") -> Scenario:
         clients=["app", "web"] if rng.random() < 0.35 else ["app"],
         settings=settings,
     )
+    if is_varied:
+        if rng.random() < 0.2 and "min-replicas-to-write" not in settings:
+            scenario.replicas = 0
+        scenario.readers = rng.choice([[], ["web"], ["web"]] if len(scenario.clients) > 1 else [[], [], [], ["app"]])
     builder = Builder(scenario, rng)
     if mix == "migration":
         builder.add_reshard(600)
         builder.now += rng.uniform(0.05, 0.3)
         builder.add_fault(rng.choice(["kill", "power_off", "freeze", "isolate", "restart"]), rng.choice(builder.migrating), "f0")
     else:
-        for index in range({"single": 1, "compound": rng.choice([2, 2, 3, 3, 4])}[mix]):
+        if mix == "scale":
+            builder.add_scale()
+        for index in range(rng.choice({"single": [1], "compound": [2, 2, 3, 3, 4], "scale": [0, 1, 1, 1, 2, 2]}[mix])):
             builder.add_random(index)
     scenario.end = round(scenario.actions[-1].time + 4 * scenario.timeout + 8, 2)
     return scenario

@@ -1,8 +1,15 @@
 """The predicates of the clauses on what clients get, and on their data. In them, `c` is the clause."""
 
+import re
+from bisect import bisect_right
+from collections.abc import Callable, Iterator
+from functools import lru_cache, reduce
+from operator import or_
+
+from causes import REFUSES_WRITES
 from clauses import ROUNDING, Clause, event, state
 from conditions import is_unreachable, refuses
-from timeline import BLOCKED, MISCONF, NOREPLICAS, PAUSED, SLOTS, Request, slot_of
+from timeline import BLOCKED, MISCONF, NOREPLICAS, PAUSED, SLOTS, Request, Timeline, bits_of, slot_of
 
 SHARE_TOLERANCE = 10  # in percentage points
 PROMPT = 0.01  # a request that takes longer, in seconds, has waited or was sent again
@@ -15,45 +22,76 @@ def sent(c: Clause, client: str) -> list[Request]:
 
 
 def is_served(c: Clause, request: Request) -> bool:
-    if not request.writer:
+    if not request.server:
         return False
-    return request.end - request.begin < PROMPT or c.run.has_rule(request.client, request.writer, request.begin, "link")
+    return request.end - request.begin < PROMPT or c.run.has_rule(request.client, request.server, request.begin, "link")
 
 
 def is_close(c: Clause, share: float, percent: float) -> bool:
     return -SHARE_TOLERANCE <= 100 * share - percent <= (100 if c["least"] else SHARE_TOLERANCE)
 
 
+@lru_cache(maxsize=1)
+def borders(run: Timeline) -> list[int]:
+    """Returns the first slots of the ranges that stay together: the initial shards, cut where a migration has taken a part."""
+    sets = [run.at(node, time).own.slots for node in run.nodes for time in (0, run.end)]
+    sets += [bits_of(ranges) for plan in run.records["OPERATION_PLAN"] for ranges in re.findall(r"([\d-]+)=", plan["slots"])]
+    edges = reduce(or_, (slots ^ slots << 1 for slots in sets))
+    return [slot for slot, digit in enumerate(reversed(bin(edges))) if digit == "1"]
+
+
 def workload_shows(c: Clause, client: str, percent: float) -> bool:
-    """Compares a share with the latest request to each of the initial shards, all through the step."""
-    shards, failing = c.run.scenario.primaries, {}
+    """Compares a share with the latest request to each range of slots, all through the step. Small ranges may get none."""
+    firsts, sizes, failing = borders(c.run), {}, {}
     for request in sent(c, client):
-        failing[slot_of(request.key) * shards // SLOTS] = not is_served(c, request)
-        if len(failing) == shards and is_close(c, sum(failing.values()) / shards, percent):
+        index = bisect_right(firsts, slot_of(request.key))
+        sizes[index] = firsts[index] - firsts[index - 1]
+        failing[index] = 0 if is_served(c, request) else sizes[index]
+        if sum(sizes.values()) > 0.95 * SLOTS and is_close(c, sum(failing.values()) / sum(sizes.values()), percent):
             return True
     return False
 
 
-def probes_show(c: Clause, client: str, percent: float) -> bool:
-    """Repeats the run up to some moments of a step that is too short for the workload, and sends requests then."""
+def probe_shares(c: Clause, client: str) -> Iterator[tuple[float, float]]:
+    """Repeats the run up to some moments of the step, and yields the shares of the reads and of the writes that fail then."""
     for fraction in (0.5, 0.7, 0.3, 0.9, 0.1, 0.6, 0.4, 0.8, 0.2):
         time = c.begin + fraction * (c.end - c.begin)
         accepted = c.run.simulator.accepted(c.run.scenario, time, PROBE_KEYS)
         # A probe goes straight to the owner, but the client first asks the node in its map.
         useless = [node for node in c.run.nodes if refuses(c.run, node, time) or is_unreachable(c.run, node, time, client)]
         misdirected = sum(c.run.mapped_to(node, time, client) for node in useless)
-        if is_close(c, sum((client, key) not in accepted or misdirected >> slot_of(key) & 1 for key in PROBE_KEYS) / PARTS, percent):
-            return True
-    return False
+        reads, writes = (
+            sum((access, client, key) not in accepted or misdirected >> slot_of(key) & 1 for key in PROBE_KEYS) / PARTS
+            for access in ("read", "write")
+        )
+        yield reads, writes
+
+
+def is_unserved(c: Clause, client: str, percent: float) -> bool:
+    """Both reads and writes must fail. The workload stands for both, unless a node refuses only writes."""
+    are_alike = not any(c.run.at(node, time).condition & REFUSES_WRITES for time in c.moments for node in c.run.nodes)
+    if are_alike and workload_shows(c, client, percent):
+        return True
+    return any(is_close(c, reads, percent) and is_close(c, writes, percent) for reads, writes in probe_shares(c, client))
+
+
+def is_unwritable(c: Clause, client: str) -> bool:
+    """Reads must work in these slots."""
+    return any(is_close(c, writes - reads, c.number()) for reads, writes in probe_shares(c, client))
+
+
+def for_clients(c: Clause, test: Callable[[str], bool]) -> bool:
+    return all(map(test, c.names("who") or c.run.scenario.clients))
 
 
 def has_share(c: Clause, percent: float) -> bool:
-    return all(workload_shows(c, client, percent) or probes_show(c, client, percent) for client in c.names("who") or c.run.scenario.clients)
+    return for_clients(c, lambda client: is_unserved(c, client, percent))
 
 
 def is_served_again(c: Clause, client: str) -> bool:
     had_outage = any(request.client == client and request.begin < c.end and c.run.is_affected(request) for request in c.run.requests)
-    return had_outage and (workload_shows(c, client, 0) or probes_show(c, client, 0))
+    own = 0 if client in c.run.scenario.readers else 1
+    return had_outage and (workload_shows(c, client, 0) or any(is_close(c, shares[own], 0) for shares in probe_shares(c, client)))
 
 
 def is_affected(c: Clause, clients: list[str]) -> bool:
@@ -106,8 +144,9 @@ def lost_writes(c: Clause) -> list[Request]:
 
 
 def add_service() -> None:
-    share = "(?P<least>at least )?{n}% of the slots (are not served|accept no writes)( for {who})?"
-    event(share, lambda c: has_share(c, c.number()), "share")
+    share = "(?P<least>at least )?{n}% of the slots "
+    event(share + "are not served( for {who})?", lambda c: has_share(c, c.number()), "share")
+    event(share + "accept no writes( for {who})?", lambda c: for_clients(c, lambda client: is_unwritable(c, client)), "share")
     event("no slot is served( for {who})?", lambda c: has_share(c, 100), "share")
     few = "{n} slots? accepts? no new keys( for {who})?"  # only a migration affects so few
     for template in (few, "requests for {n} slots? need a newer slot map( for {who})?"):
@@ -153,8 +192,8 @@ def add_forms() -> None:
         or (c.find("PROCESS_EXITED") and (c.find("WRITES_DISCARDED") or c.find("KEYS_LOST"))),
     )
     event(
-        "the last copy was a file on the disk of {who}, and that file is gone or was not loaded",
-        lambda c: c.find("KEYS_LOST", host=c["who"]) and c.find("PROCESS_STARTED", host=c["who"]),
+        "the last copy was a file on the disk of {who}, and that file was deleted, rewritten or not loaded",
+        lambda c: c.find("KEYS_LOST", host=c["who"], reason_id="file-lost"),
     )
     event("a node deletes its keys when they migrate, when it loses their slots, or when it is reset", lambda c: c.find("KEYS_LOST"))
     event(

@@ -1,10 +1,12 @@
 """The predicates of the clauses that say why requests are not served. In them, `c` is the clause."""
 
+import re
 from collections.abc import Callable
 
+import causes
 import conditions as nodes
-from clauses import ROUNDING, Clause, event, state
-from timeline import BLOCKED, LOADING, MISCONF, NOREPLICAS, PAUSED, Timeline
+from clauses import COUNTED, ROUNDING, Clause, event, state
+from timeline import BLOCKED, LOADING, MISCONF, NOREPLICAS, PAUSED
 
 COVERAGE = r"( \(cluster-require-full-coverage yes\))?"
 REFUSALS = {  # the reason in the story, and a word of that in the trace
@@ -32,14 +34,41 @@ STATE = f"(?P<state>{'|'.join(STATES)})"
 Detail = Callable[[Clause, str, float], object]
 
 
-def obstacle(template: str, condition: nodes.Condition, *details: Detail) -> None:
-    """Adds a form for which the condition and the details hold for all subjects at once, or for any node if it has no subject."""
+def explains(c: Clause, time: float, cause: nodes.Condition) -> bool:
+    """Does the cause hold for a node that the outage is about? If the clause names nodes, it must be one of them or the primary of one."""
+    if time < c.begin + 2 * ROUNDING < c.end - 4 * ROUNDING:  # because times are rounded, this may be before the step
+        return False
+    named = set(c.names("who") + c.names("other")).intersection(c.run.nodes)
+    is_counted = any(re.search(COUNTED, c[field]) for field in ("who", "other"))
+    meant = named | {c.run.at(node, time).own.primary for node in named} if c["who"] and not is_counted else set(c.run.nodes)
+    return any(cause(c.run, node, time) for node in causes.troubled(c.run, time) if node in meant)
+
+
+def obstacle(template: str, condition: nodes.Condition, *details: Detail, cause: nodes.Condition | None = None) -> None:
+    """Adds a form for which the condition and the details hold for all subjects at once, or for any node if it has no subject.
+
+    At the same time, the cause must explain an outage. By default, it is the condition.
+    """
 
     def holds(c: Clause, time: float) -> bool:
         def test(node: str) -> object:
             return condition(c.run, node, time) and all(detail(c, node, time) for detail in details)
 
-        return c.each(test) if c["who"] else any(map(test, c.run.nodes))
+        return (c.each(test) if c["who"] else any(map(test, c.run.nodes))) and explains(c, time, cause or condition)
+
+    state(template, holds, "obstacle")
+
+
+def hindrance(template: str, condition: nodes.Condition, *details: Detail) -> None:
+    """Adds a form on why the replica {who} has not replaced {other}."""
+    obstacle(template, condition, is_its_replica, *details, cause=causes.of_heir(condition))
+
+
+def interference(template: str, condition: nodes.Condition, cause: nodes.Condition) -> None:
+    """Adds a form whose subject can prolong the outage of another shard."""
+
+    def holds(c: Clause, time: float) -> bool:
+        return c.each(lambda node: condition(c.run, node, time)) and any(cause(c.run, node, time) for node in causes.troubled(c.run, time))
 
     state(template, holds, "obstacle")
 
@@ -56,6 +85,10 @@ def is_quorum(c: Clause, _node: str, time: float) -> bool:
 
 def is_its_replica(c: Clause, node: str, time: float) -> bool:
     return c.run.at(node, time).own.primary in c.names("other")
+
+
+def are_its_replicas(c: Clause, node: str, _time: float) -> bool:
+    return c.run.shard(node).issuperset(c.names("other"))
 
 
 def is_in_state(c: Clause, _node: str, time: float) -> bool:
@@ -78,18 +111,13 @@ def may_retry(c: Clause, node: str, time: float) -> bool:
 def stops_others(c: Clause, failed: str) -> bool:
     others = [(node, time) for time in c.moments for node in c.run.nodes if nodes.refuses(c.run, node, time)]
     has_stopped = any(c.run.at(node, time).own.slots and failed in nodes.failed_owners(c.run, node, time) for node, time in others)
-    return has_stopped and "cluster-require-full-coverage" not in c.run.scenario.settings
+    return has_stopped and bool(c.find("SELF_STATE", state="fail")) and "cluster-require-full-coverage" not in c.run.scenario.settings
 
 
 def has_refused(c: Clause, voter: str) -> bool:
     refusals = c.run.find("VOTE_REFUSED", c.seconds - ROUNDING, c.seconds + ROUNDING, host=voter, candidate=c["who"])
-    return any(REFUSALS[c["text"]] in record["reason_id"] for record in refusals)
-
-
-def is_in_old_map(run: Timeline, node: str, time: float, client: str) -> bool:
-    """Does the client assign slots to this node that another one claims?"""
-    slots = run.mapped_to(node, time, client)
-    return any(slots & run.at(other, time).own.slots for other in run.nodes if other != node)
+    is_needed = any(explains(c, time, causes.of_heir(nodes.lacks_votes)) for time in c.moments)
+    return is_needed and any(REFUSALS[c["text"]] in record["reason_id"] for record in refusals)
 
 
 def cannot_reach(c: Clause, time: float) -> bool:
@@ -144,25 +172,26 @@ def add_refusals() -> None:
     onset("{who} (pauses?|{has} paused) {its} clients", nodes.has_flag(PAUSED))
     onset("{who} {is} blocked(, and stops? answering)?", nodes.has_flag(BLOCKED))
     obstacle("{who} {is} loading {its} data", nodes.has_flag(LOADING))
-    obstacle("{who} waits? for {its} disks?, and serves? no request meanwhile", nodes.has_flag(BLOCKED))
+    obstacle("{who} waits? for {its} disks?, and serves? no request meanwhile", nodes.has_flag(BLOCKED), cause=causes.waits_for_disk)
     obstacle(
         "MIGRATE blocks {who} until the target {other} replies",
         nodes.has_flag(BLOCKED),
         lambda c, node, time: c["other"] in nodes.open_slots(c.run, node, time).values(),
+        cause=causes.waits_in_migrate,
     )
 
 
 def add_failovers() -> None:
     state("FAIL needs the suspicion of {k} of the {m} primaries", lambda c, time: is_quorum(c, "", time))
-    obstacle("a failover must wait for the node timeout, {t}", nodes.is_undetected, lambda c, *_: c.seconds == c.run.scenario.timeout)
-    obstacle("too few primaries suspect {who} for it to be marked FAIL", nodes.is_undetected)
-    obstacle("a failover needs {k} of the {m} primaries, and no node reaches that many", nodes.has_no_quorum, is_quorum)
-    obstacle("a failover needs {k} of the {m} primaries, but {other} {is} " + STATE, nodes.has_no_quorum, is_quorum, is_in_state)
-    obstacle("{who} {has} no replica that could take over {its} slots", nodes.has_no_replica)
-    obstacle("no replica can take over from {who}: {other} {is} " + STATE, nodes.has_no_successor, is_in_state)
+    obstacle("a failover must wait for the node timeout, {t}", causes.awaits_timeout, lambda c, *_: c.seconds == c.run.scenario.timeout)
+    obstacle("too few primaries suspect {who} for it to be marked FAIL", causes.is_unnoticed)
+    obstacle("a failover needs {k} of the {m} primaries, and no node reaches that many", causes.lacks_quorum, is_quorum)
+    obstacle("a failover needs {k} of the {m} primaries, but {other} {is} " + STATE, causes.lacks_quorum, is_quorum, is_in_state)
+    obstacle("{who} {has} no replica that could take over {its} slots", causes.lacks_replica)
+    obstacle("no replica can take over from {who}: {other} {is} " + STATE, causes.lacks_heir, is_in_state, are_its_replicas)
     obstacle(
         r"{other} has replaced {who}, but did not know all its slots: {n} {is} still listed under (?P=who)",
-        nodes.is_missing_owner,
+        causes.has_left_slots,
         lambda c, node, time: node in c.run.replaced_by(c["other"], 0, time),
         lambda c, node, time: any(c.run.at(other, time).sees(node).slots.bit_count() == c.number() for other in c.run.nodes),
     )
@@ -172,38 +201,36 @@ def add_failovers() -> None:
         "obstacle",
     )
     votes = "{n} of the {k} votes needed to replace {other}"
-    obstacle("{who} has " + votes, nodes.lacks_votes, has_votes, is_quorum, is_its_replica)
-    obstacle("{who} got only " + votes + ", and may not try again before {t}", nodes.lacks_votes, has_votes, is_its_replica, may_retry)
-    obstacle(
-        "{who} scheduled an election recently, so it may not begin one to replace {other} before {t}",
-        nodes.is_candidate,
-        is_its_replica,
-        may_retry,
-    )
+    hindrance("{who} has " + votes, nodes.lacks_votes, has_votes, is_quorum)
+    hindrance("{who} got only " + votes + ", and may not try again before {t}", nodes.lacks_votes, has_votes, may_retry)
+    hindrance("{who} scheduled an election recently, so it may not begin one to replace {other} before {t}", causes.awaits_retry, may_retry)
     abstains = "{who} do(es)? not ask to replace {other}: "
-    obstacle(abstains + r"{its} data is too old \(cluster-replica-validity-factor\)", nodes.has_old_data, is_its_replica)
-    obstacle(abstains + "{it} {has} not synchronized since {its} start or demotion", nodes.has_never_synced, is_its_replica)
-    obstacle("{who} has not learned that {other} is marked FAIL, so it asks for no votes", nodes.is_unaware, is_its_replica)
-    obstacle("the firewall keeps other nodes from connecting to the bus port of {who}", nodes.has_closed_bus)
-    obstacle("{who} is a replica of {other}, but the firewall blocks its bus port", nodes.has_closed_bus, is_its_replica)
-    obstacle("{who} has a new node ID, but other nodes still list its old one", nodes.has_new_identity)
+    hindrance(abstains + r"{its} data is too old \(cluster-replica-validity-factor\)", nodes.has_old_data)
+    hindrance(abstains + "{it} {has} not synchronized since {its} start or demotion", nodes.has_never_synced)
+    hindrance("{who} has not learned that {other} is marked FAIL, so it asks for no votes", nodes.is_unaware)
+    hindrance("{who} is a replica of {other}, but the firewall blocks its bus port", nodes.has_closed_bus)
+    for template, condition, cause in (
+        ("the firewall keeps other nodes from connecting to the bus port of {who}", nodes.has_closed_bus, causes.has_closed_bus),
+        ("{who} has a new node ID, but other nodes still list its old one", nodes.has_new_identity, causes.has_lost_id),
+    ):
+        interference(template, condition, cause)
 
 
 def add_forms() -> None:
     add_refusals()
     add_failovers()
-    state("{who} cannot reach {other}", cannot_reach, "obstacle")
-    obstacle("{who} do(es)? not reply", nodes.is_silent)
+    state("{who} cannot reach {other}", lambda c, time: cannot_reach(c, time) and explains(c, time, causes.is_out_of_reach), "obstacle")
+    obstacle("{who} do(es)? not reply", nodes.is_silent, cause=causes.is_merely_silent)
     obstacle("the replies of {who} are slowed down", nodes.is_slow)
     state(
         "{who} still has an old slot map, and sends requests to {other}, which (is )?(unreachable|" + STATE + ")",
         lambda c, time: (is_in_state(c, "", time) if c["state"] else cannot_reach(c, time))
-        and is_in_old_map(c.run, c["other"], time, c["who"]),
+        and nodes.is_in_old_map(c.run, c["other"], time, c["who"]),
         "obstacle",
     )
-    for template in (
-        "slot {n} is still open: for keys that it lacks, {who} replies ASK {other}",
-        "{who} still imports slot {n} from {other}, so it ignores other claims of that slot",
+    for template, condition in (
+        ("slot {n} is still open: for keys that it lacks, {who} replies ASK {other}", causes.redirects_in_vain),
+        ("{who} still imports slot {n} from {other}, so it ignores other claims of that slot", causes.ignores_claim),
     ):
-        state(template, lambda c, time: nodes.open_slots(c.run, c["who"], time).get(c.number()) == c["other"], "obstacle")
+        obstacle(template, condition, lambda c, node, time: nodes.open_slots(c.run, node, time).get(c.number()) == c["other"])
     event("the (cause|obstacle) is unknown", lambda c: c.run.outages, "unknown")

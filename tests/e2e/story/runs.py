@@ -6,6 +6,7 @@ import subprocess
 import tempfile
 import zlib
 from dataclasses import dataclass
+from itertools import filterfalse
 from pathlib import Path
 from typing import NamedTuple
 
@@ -13,7 +14,7 @@ from generate import Scenario
 
 PROBES = Path(__file__).with_name("probes.lua").read_text()
 # The checker does not read the reasons from which the story selects its obstacles. The other types only take time.
-UNREAD = re.compile(r'"type":"(?:REASON_CHANGED|MSG_|CONN_|REQUESTS_|PEER_UP|REPORT_|SLOTS_|ADDR_|SELF_EPOCHS)')
+UNREAD = re.compile(r'"type":"(?:REASON_CHANGED|MSG_|CONN_|CALL_SENT|REQUESTS_|PEER_UP|REPORT_|SLOTS_|SLOT_KEYS|ADDR_|SELF_EPOCHS)')
 
 
 class Harm(NamedTuple):
@@ -44,7 +45,7 @@ class Simulator:
                 raise RuntimeError(done.stderr)
             if not wants_trace:
                 return done.stdout
-            return "\n".join(line for line in Path(trace.name).read_text().splitlines()[1:] if not UNREAD.search(line))
+            return "\n".join(filterfalse(UNREAD.search, Path(trace.name).read_text().splitlines()[1:]))
 
     def cached(self, script: str, *options: str) -> str:
         if not self.cache:
@@ -62,7 +63,8 @@ class Simulator:
         tail = f'{PROBES}wait "{scenario.end}s" probe_tables() probe_keys {{ {", ".join(scenario.clients)} }}'
         return self.cached(scenario.script(tail=tail), "--quiet", "--level", "1", "--json")
 
-    def accepted(self, scenario: Scenario, time: float, keys: list[str]) -> set[tuple[str, str]]:
-        """Returns the pairs of a client and a key for which a SET succeeds at this time."""
-        tail = f'{PROBES}wait "{time:.3f}s" probe_writes({{ {", ".join(scenario.clients)} }}, {{ {", ".join(map(repr, keys))} }})'
-        return set(re.findall(r"@served (\w+) (\S+)", self.cached(scenario.script(time, tail), "--log", "--level", "0").replace("*", "")))
+    def accepted(self, scenario: Scenario, time: float, keys: list[str]) -> set[tuple[str, str, str]]:
+        """Returns the requests that succeed at this time, each as "read" or "write", a client and a key."""
+        tail = f'{PROBES}wait "{time:.3f}s" probe_requests({{ {", ".join(scenario.clients)} }}, {{ {", ".join(map(repr, keys))} }})'
+        log = self.cached(scenario.script(time, tail), "--log", "--level", "0")
+        return set(re.findall(r"@(read|write) (\w+) (\S+)", log.replace("*", "")))

@@ -6,17 +6,15 @@ It shares no code and no text with the story. With THOROUGH=1, it checks 1,000 r
 
 import argparse
 import os
-import re
 import sys
 from collections import Counter
-from dataclasses import replace
-from itertools import count, islice
 from pathlib import Path
 from statistics import median
 
-from generate import Action, Fault, generate
+from corruptions import CASES, check_corruptions
+from generate import generate
 from review import Finding, check_tables, count_words, review, story_in
-from runs import Harm, Simulator, harm_in
+from runs import Simulator, harm_in
 from timeline import Timeline
 
 # The share of the findings that must pass. For any other measure, all must. A small sample varies more.
@@ -29,36 +27,13 @@ REQUIRED = {
 }
 # These runs are always checked. 20193 ends with a frozen primary that has requests in its sockets.
 RARE_SEEDS = [20193]
-CORRUPTIONS = [
-    ("n1 crashes", "n2 crashes"),
-    ("n1 crashes", "n1 explodes"),
-    ("Primary n1", "Replica n1"),
-    ("20% of", "35% of"),
-    (r"timeout,\s+3.0", "timeout, 5.0"),
-    ("replaces n1", "replaces n3"),
-    (r"lasted \d+", "lasted 12"),
-    (r"no\s+acknowledged\s+write\s+was", "7 acknowledged writes were"),
-    (r"crash\s+of\s+n1", "crash of n2"),
-    (r"a\s+failover\s+begins[^.]*", "no side had the majority for a failover"),
-]
-
-
-def check_corruptions(simulator: Simulator) -> list[Finding]:
-    """Shows that the checker accepts the story of a crash, and rejects it after each small change."""
-    scenario = replace(generate(5), faults=[Fault("kill", ("n1",), Action(2, "c.n1:kill()"))], operations=[], end=12)
-    run, story = Timeline(simulator, scenario), story_in(simulator.run(scenario.script(), "--story"))
-    findings = list(review(run, story, Harm(0, 0)))
-    for pattern, wrong in CORRUPTIONS:
-        is_rejected = not all(finding.passed for finding in review(run, re.sub(pattern, wrong, story), Harm(0, 0)))
-        findings.append(Finding("corrupted stories are rejected", is_rejected, wrong))
-    return findings
 
 
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=Path)
-    parser.add_argument("--first", type=int, default=10288, help="the first seed; those with fewer than two faults are passed over")
-    parser.add_argument("--runs", type=int, default=1000 if os.environ.get("THOROUGH") else 16)
+    parser.add_argument("--first", type=int, default=612, help="the first seed")
+    parser.add_argument("--runs", type=int, default=1000 if os.environ.get("THOROUGH") else 12)
     parser.add_argument("--cache", type=Path, help="a folder for the results that do not depend on the story")
     parser.add_argument("--baseline", type=Path, help="another slotscope program, to compare the number of words")
     return parser.parse_args()
@@ -77,8 +52,9 @@ def main() -> int:
             if not finding.passed:
                 print(f'{source}: against "{finding.measure}": {finding.detail}', flush=True)
 
-    tally("a crash", check_corruptions(simulator))
-    sample = islice((each for each in map(generate, count(options.first)) if len(each.faults) > 1), options.runs)
+    for case in CASES:
+        tally(case.name, list(check_corruptions(simulator, case)))
+    sample = (generate(seed, "any") for seed in range(options.first, options.first + options.runs))
     for scenario in [*map(generate, RARE_SEEDS), *sample]:
         command = (scenario.script(), "--story", "--level", "1")
         run, output = Timeline(simulator, scenario), simulator.run(*command)

@@ -1,11 +1,16 @@
 """The predicates of the clauses of a verdict, whose step is the whole run. In them, `c` is the clause."""
 
-import conditions as nodes
+from collections import defaultdict
+from functools import lru_cache
+from itertools import pairwise
+from math import inf
+
+from causes import REASONS, REFUSES_WRITES, parties, troubled
 from clauses import ROUNDING, Clause, event
+from conditions import is_unreachable
 from generate import Fault
 from harm_claims import at_risk
-from obstacle_claims import is_in_old_map
-from timeline import BLOCKED, LOADING, MISCONF, NOREPLICAS, PAUSED, Timeline
+from timeline import Request, Timeline, remembered, slot_of
 
 CUTS = ("isolate", "split", "pair", "one_way", "zone", "flap")
 FAULT_KINDS = {
@@ -21,43 +26,9 @@ FAULT_KINDS = {
     "degraded link of": ("link",),
 }
 SHUTDOWN_TIMEOUT = 10.2  # a primary waits this long for its replicas before it exits
-REASONS: dict[str, nodes.Condition] = {
-    "MIGRATE blocked a primary": lambda run, node, time: run.at(node, time).condition & BLOCKED and nodes.open_slots(run, node, time),
-    "a primary waited for its disk": nodes.has_slow_disk,
-    "a reachable primary was still marked FAIL": lambda run, node, time: any(
-        run.reaches(node, owner, time) for owner in nodes.failed_owners(run, node, time)
-    ),
-    "a primary with slots was marked FAIL": nodes.failed_owners,
-    "a primary knew no owner of some slots": nodes.uncovered_slots,
-    "a primary waits after it regains a majority": nodes.is_rejoining,
-    "a primary waits after its start": nodes.is_starting,
-    "a primary without a majority stops serving": nodes.lacks_majority,
-    "too few primaries were left for a failover|no side had the majority for a failover": nodes.has_no_quorum,
-    "the new primary did not know all its slots": lambda run, node, time: any(
-        run.at(other, time).sees(old or "").slots for old in run.replaced_by(node, 0, time - 1) for other in run.voters(node, time)
-    ),
-    "there was no replica to take over": nodes.has_no_replica,
-    "no replica was available to take over": nodes.has_no_successor,
-    "a replica got too few votes": nodes.lacks_votes,
-    "a replica must wait between two elections|a replica waits before its election": nodes.is_candidate,
-    "a replica with old data cannot take over": nodes.has_old_data,
-    "a replica that has not synchronized cannot take over": nodes.has_never_synced,
-    "a migration left a slot open": nodes.open_slots,
-    "a client kept its old slot map": lambda run, node, time: any(is_in_old_map(run, node, time, each) for each in run.scenario.clients),
-    "a node had lost its ID": nodes.has_new_identity,
-    "a failover begins only after the node timeout|too few primaries noticed the failure": nodes.is_undetected,
-    "the replica did not learn of the failure": nodes.is_unaware,
-    "the closed bus port held up the recovery|a closed bus port kept the replica from taking over": nodes.has_closed_bus,
-    "a client could not reach working primaries": lambda run, node, time: run.at(node, time).own.slots
-    and run.responds(node, time)
-    and any(run.has_rule(client, node, time, "cut", "client") for client in run.scenario.clients),
-    "a server did not reply": nodes.is_silent,
-    "a primary had paused its clients": nodes.has_flag(PAUSED),
-    "a primary that cannot save refuses writes": nodes.has_flag(MISCONF),
-    "a primary had too few replicas for min-replicas-to-write": nodes.has_flag(NOREPLICAS),
-    "a primary was loading its data": nodes.has_flag(LOADING),
-    "requests took too long": nodes.is_slow,
-}
+# The reason in a verdict must hold for over this share of the time for which any other one holds without it.
+MAIN_SHARE = 0.5
+NEGLIGIBLE = 0.002  # in seconds; most changes follow each other more closely, while a message spreads
 
 
 def faults_named(c: Clause) -> list[Fault]:
@@ -79,12 +50,40 @@ def faults_named(c: Clause) -> list[Fault]:
     return list(filter(fits, c.run.scenario.faults))
 
 
+def could_succeed(run: Timeline, request: Request, time: float) -> bool:
+    """Follows the request from the node in its client's map along the redirects."""
+    slot = slot_of(request.key)
+    mapped = [node for node in run.nodes if run.mapped_to(node, time, request.client) >> slot & 1]
+    node, is_asking = (mapped or sorted(run.majority(time)) or run.nodes)[0], False
+    for _ in range(5):
+        state = run.at(node, time)
+        if is_unreachable(run, node, time, request.client) or state.state == "fail":
+            return False
+        owner = next((name for name, peer in state.table.items() if peer.slots >> slot & 1), "")
+        if owner == node and slot in state.open_slots and not is_asking:
+            node, is_asking = state.open_slots[slot], True
+        elif owner == node or (is_asking and slot in state.open_slots and not state.own.primary):
+            return request.access == "read" or not state.condition & REFUSES_WRITES
+        else:
+            node, is_asking = owner, False
+    return False
+
+
+@lru_cache(maxsize=1)
 def with_unserved_slots(run: Timeline) -> list[tuple[float, float]]:
-    """Returns the outages. If few slots fail, the workload seldom hits one, so their keys are probed at the end."""
-    failed = [each for each in run.requests if not each.writer and each.end < run.end]
-    accepted = run.simulator.accepted(run.scenario, run.end, [each.key for each in failed])
-    since = min((each.begin for each in failed if (each.client, each.key) not in accepted), default=None)
-    return run.outages if since is None else [*((begin, min(end, since)) for begin, end in run.outages if begin < since), (since, run.end)]
+    """Returns the outages. After a migration, so few slots can fail that the workload seldom hits one.
+
+    Then an outage goes on for as long as one of its last failed requests would fail again.
+    """
+    outages: list[tuple[float, float]] = []
+    for begin, end in run.outages:
+        failed = [each for each in run.requests if not each.server and end - 2 < each.end <= end] if run.records["SLOT_OPENED"] else []
+        if outages and begin <= outages[-1][1]:
+            begin, end = outages[-1][0], max(end, outages.pop()[1])
+        for request in failed:
+            end = next((time for time in run.moments(end, run.end) if could_succeed(run, request, time)), run.end)
+        outages.append((begin, end))
+    return outages
 
 
 def has_lasted(c: Clause, outages: list[tuple[float, float]]) -> bool:
@@ -113,38 +112,109 @@ def has_lost_writes(c: Clause) -> bool:
 
 def has_lost_keys(c: Clause) -> bool:
     """A failed request can have written its key too."""
-    failed = sum(not request.writer for request in c.run.requests)
+    failed = sum(request.access == "write" and not request.writer for request in c.run.requests)
     is_recorded = c.number() == sum(int(record["count"]) for record in c.find("KEYS_LOST"))
     return is_recorded and -failed <= sum(count_gone(c.run)) - c.number() <= total_at_risk(c, "KEYS_AT_RISK")
 
 
-def add_reason(template: str, condition: nodes.Condition) -> None:
-    def holds(c: Clause) -> bool:
-        moments = (time for begin, end in c.run.outages for time in [begin, *c.run.changes] if begin <= time <= end)
-        return any(condition(c.run, node, time) for time in moments for node in c.run.nodes)
+@lru_cache(maxsize=16)
+def count_reasons(run: Timeline, fault: Fault | None) -> dict[frozenset[str], float]:
+    """Returns for how long each set of reasons has held, in the outages and for the nodes in which the fault can have a part."""
+    hosts = hosts_of(run, fault) if fault else set(run.hosts)
+    spans: dict[frozenset[str], float] = defaultdict(float)
+    for begin, end in with_unserved_slots(run):
+        if fault and begin > end_of_effects(run, fault):
+            break
+        for since, until in pairwise(run.moments(begin, end)):
+            time = (since + until) / 2
+            if until - since < NEGLIGIBLE or (fault and time < fault.start.time):
+                continue
+            reasons = (reason for reason, involved in reasons_at(run, time) if hosts & involved)
+            spans[frozenset(reasons)] += until - since
+    return spans
 
-    event(f"(the main cause was that )?({template})", holds, "obstacle")
+
+@remembered
+def reasons_at(run: Timeline, time: float) -> list[tuple[str, set[str]]]:
+    """Returns each reason that holds for a node of an outage, with the hosts whose faults can have led to it."""
+    return [
+        (reason, parties(run, node, time, needs_votes).union(run.scenario.clients))
+        for node in troubled(run, time)
+        for reason, (cause, needs_votes) in REASONS.items()
+        if cause(run, node, time)
+    ]
+
+
+def end_of_effects(run: Timeline, fault: Fault) -> float:
+    """Returns after which time no outage can begin because of a fault. An operation that it stops can leave a slot open for good."""
+    is_instant = fault.kind in ("restart", "empty") and "wipe" not in fault.start.code
+    end = (fault.undo.time if fault.undo else fault.start.time if is_instant else inf) + 2 * run.scenario.timeout
+    return inf if run.find("OPERATION_ENDED", fault.start.time, end, done=False) else end
+
+
+def hosts_of(run: Timeline, fault: Fault) -> set[str]:
+    """Returns the hosts that a fault strikes. A partition strikes its smaller side."""
+    sides = [min(rule.senders, rule.receivers, key=len) for rule in run.rules if rule.begin == fault.start.time]
+    return set(fault.nodes).union(*sides)
+
+
+def is_main_reason(c: Clause) -> bool:
+    """The reason must explain much of the outage that a fault before it in the verdict has caused."""
+    reason = next(reason for reason in REASONS if reason.lower() == c["reason"])
+    faults = [fault for other in c.before if other.form.tag == "fault" for fault in faults_named(other)]
+    counts = [count_reasons(c.run, fault) for fault in faults] or [count_reasons(c.run, None)]
+    for spans in counts:
+        own = sum(span for reasons, span in spans.items() if reason in reasons)
+        rivals = (sum(span for reasons, span in spans.items() if rival in reasons and reason not in reasons) for rival in REASONS)
+        if own > MAIN_SHARE * max(rivals):
+            return True
+    return False
+
+
+def has_led_to_loss(c: Clause) -> bool:
+    return any(c.run.find(kind, fault.start.time) for fault in faults_named(c) for kind in ("WRITES_DISCARDED", "KEYS_LOST"))
+
+
+def has_led_to_outage(c: Clause) -> bool:
+    return any(fault.start.time < end for fault in faults_named(c) for _, end in c.run.outages)
+
+
+def has_copied_empty(c: Clause) -> bool:
+    """The primary must be one that the fault before this reason has struck."""
+    struck = {node for other in c.before if other.form.tag == "fault" for fault in faults_named(other) for node in fault.nodes}
+    losses = [lost for lost in c.run.records["KEYS_LOST"] if lost.get("peer") in struck]
+    return any(c.run.last("RESTARTED_EMPTY", lost["time"], host=lost["peer"]) for lost in losses)
+
+
+def has_not_finished(c: Clause) -> bool:
+    begun = c.run.last("OPERATION_BEGUN", c.end, name=c["name"])
+    return bool(begun) and not c.find("OPERATION_ENDED", operation=begun["seq"], done=True)
+
+
+def open_at_end(run: Timeline) -> set[int]:
+    return {slot for node in run.nodes if run.at(node, run.end).status != "down" for slot in run.at(node, run.end).open_slots}
 
 
 def add_forms() -> None:
     event(
-        "the outage (lasted|(?P<open>has not ended after)) {t}( in total)?",
+        r"the outage (lasted |(?P<open>has not ended \()){t}( in total| so far\))",
         lambda c: has_lasted(c, c.run.outages) or has_lasted(c, with_unserved_slots(c.run)),
+        "outage",
     )
-    event("no request failed", lambda c: not c.run.outages)
-    event("(no|{n}) acknowledged writes? {was} lost", has_lost_writes)
-    event("{n} keys? {was} lost", has_lost_keys)
+    event("no request failed", lambda c: not c.run.outages, "outage")
+    event("(no|{n}) acknowledged writes? {was} lost", has_lost_writes, "data")
+    event("{n} keys? {was} lost", has_lost_keys, "data")
     event("{n} acknowledged writes? {is} at risk", lambda c: c.number() == total_at_risk(c, "WRITES_AT_RISK"))
     event("clients do not see {n} keys? that {who} still {has}", lambda c: c.number() == total_at_risk(c, "KEYS_AT_RISK"))
     event(
         "writes were lost because a new primary lacked them",
         lambda c: c.run.last("WRITES_DISCARDED", c.end) and c.run.last("ROLE_CHANGED", c.end, reason_id="promoted"),
     )
-    event(
-        "data was lost because a replica copied a primary that had restarted empty",
-        lambda c: any(c.run.last("RESTARTED_EMPTY", c.end, host=lost.get("peer")) for lost in c.run.find("KEYS_LOST", 0, c.end)),
-    )
+    event("a primary restarted empty before a failover, and a replica copied it", has_copied_empty, "reason")
+    event("(?P<name>reshard|scale) did not finish", has_not_finished, "stop")
+    event("slot {n} is still open", lambda c: open_at_end(c.run) == {c.number()}, "open")
+    event("{n} slots are still open", lambda c: len(open_at_end(c.run)) == c.number(), "open")
     fault = "the (?P<kind>" + "|".join(FAULT_KINDS) + ") {who}( from {other})? at {t}"
-    event("(the main causes? {was} |the loss goes back to )?" + fault, faults_named, "fault")
-    for template, condition in REASONS.items():
-        add_reason(template, condition)
+    event("(the main causes? {was} )?" + fault, has_led_to_outage, "fault")
+    event("the loss goes back to " + fault, has_led_to_loss, "fault")
+    event("(the main cause was that )?(?P<reason>" + "|".join(REASONS) + ")", is_main_reason, "reason")
