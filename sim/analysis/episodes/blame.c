@@ -167,6 +167,9 @@ Blame blame_outage(const Assessment *self, const RecordedCause *obstacle)
     if (form == RECORDED_NEW_IDENTITY)
         add(episodes, last_fault(episodes, culprits, now, is_wipe), &blame);
     else if (!has_culprit) add(episodes, last_failure(episodes, culprits, now), &blame);
+    /* A fault of the target can leave a slot open as well as one of the source. */
+    if (form == RECORDED_IMPORT_BLOCKED && blame.count == 0)
+        add(episodes, last_failure(episodes, &obstacle->data.who, now), &blame);
     /* A delay after the end of a fault still belongs to that fault, unlike a limit that a server has reached. */
     bool is_own = form == RECORDED_OOM || form == RECORDED_PAUSED || form == RECORDED_SCRIPT ||
                   form == RECORDED_LONG_COMMAND;

@@ -83,13 +83,19 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
     return list;
 }
 
+/* The end of a migration is too slight for a label, but a story that has told its beginning must not omit it. */
+static uint32_t importance_of(Verb verb)
+{
+    return verb == VERB_MIGRATED ? ESSENTIAL : template_verb(verb)->weight;
+}
+
 /* Removes the least important kind of event from the list. Returns false instead if no weight is below `limit`. */
 static bool drop_lightest(VerbList *list, uint32_t limit)
 {
     uint32_t at = 0;
     for (uint32_t i = 1; i < list->count; i++)
-        if (template_verb(list->items[i])->weight <= template_verb(list->items[at])->weight) at = i;
-    if (template_verb(list->items[at])->weight >= limit) return false;
+        if (importance_of(list->items[i]) <= importance_of(list->items[at])) at = i;
+    if (importance_of(list->items[at]) >= limit) return false;
     memmove(list->items + at, list->items + at + 1, (--list->count - at) * sizeof(Verb));
     return true;
 }

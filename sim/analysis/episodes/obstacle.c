@@ -155,6 +155,12 @@ static RecordedCause find_recorded_obstacle(Assessment *self)
         HostBits connected = find_connected(self, &self->roots);
         ask(self, WHY_BLOCKED, &connected, &found);
         ask(self, WHY_NO_FAILOVER, &absent, &found);
+        /* The election of a rival explains nothing once another replica has won. */
+        for (uint32_t i = 0; i < self->query.state->hosts.count; i++)
+            if (hosts_has(&absent, i) &&
+                failovers_successor(&self->episodes->facts->failovers, (HostId)i,
+                                    self->episodes->now.seq) != HOST_NONE)
+                bitset_remove(absent.words, i);
         ask(self, WHY_ELECTING, &absent, &found);
         ask(self, WHY_NOT_REPLACED, &absent, &found);
         find_left_behind(self, failures.informed, &found);

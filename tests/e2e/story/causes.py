@@ -27,7 +27,7 @@ def troubled(run: Timeline, time: float) -> list[str]:
 
     def gets_requests(node: str) -> bool:
         is_owner = any(run.at(other, time).sees(node).slots for other in (node, *run.majority(time))) and not successors(run, node, time)
-        return is_owner or any(run.mapped_to(node, time, client) for client in run.scenario.clients)
+        return is_owner or has_left_slots(run, node, time) or any(run.mapped_to(node, time, client) for client in run.scenario.clients)
 
     failing = [node for node in run.nodes if gets_requests(node) and (fails_all(run, node, time) or nodes.open_slots(run, node, time))]
     behind = {owner for node in failing if nodes.refuses(run, node, time) for owner in nodes.failed_owners(run, node, time)}
@@ -208,7 +208,8 @@ def has_harmful_slot(run: Timeline, node: str, time: float) -> object:
 
 
 def is_in_old_map(run: Timeline, node: str, time: float) -> bool:
-    return any(nodes.is_in_old_map(run, node, time, client) for client in run.scenario.clients)
+    """An old entry does no harm if its node redirects the client."""
+    return fails_all(run, node, time) and any(nodes.is_in_old_map(run, node, time, client) for client in run.scenario.clients)
 
 
 def is_out_of_reach(run: Timeline, node: str, time: float) -> object:
