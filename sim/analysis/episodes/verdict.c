@@ -76,16 +76,19 @@ static void select_faults(const Episodes *self, const ClientImpact *impact, Verd
 static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
 {
     Verdict verdict = {.longest = NULL};
-    SimSpan spans[RECORDED_COUNT] = {0}, most = 0;
+    SimSpan spans[RECORDED_COUNT] = {0}, most = 0, assessed = 0;
     select_faults(self, impact, &verdict);
     for (const Harm *harm = self->harms.items; harm < self->harms.items + self->harms.count;
          harm++) {
         SimSpan *span = &spans[harm->obstacle.form];
+        assessed += weight_of(self, harm, impact);
         if (blames(self, harm, verdict.faults[0])) *span += weight_of(self, harm, impact);
         if (*span <= most) continue;
         most = *span;
         verdict.longest = harm;
     }
+    /* Slow requests count as harm only once they have ended. An obstacle of the rest is not that of the outage. */
+    if (impact->has_requests && 3 * assessed < impact->outage) verdict.longest = NULL;
     const RunEvent *loss = event_text_loss(self, (IndexRange){0, self->events.count});
     verdict.loss = loss ? blame_loss(self, loss) : NULL;
     verdict.has_lost_keys = impact->lost_keys > impact->discarded;
