@@ -202,17 +202,21 @@ static bool say_stopped_migration(const Captioning *self)
     return is_short;
 }
 
-/* Names the last operation if it has failed, as a reshard does that the tool refuses to begin. */
+/* Names the last operation if it has failed, as a reshard can before its first move or after its last one. */
 static void say_failed_operation(const Captioning *self)
 {
     const Episodes *episodes = self->episodes;
     const RunEvent *events = episodes->events.items;
     for (const RunEvent *event = events + episodes->events.count - 1;
          event > events && event->at.seq > episodes->last_operation; event--) {
-        if (event->verb != VERB_ERROR || event->number != episodes->last_operation) continue;
+        if (event->verb != VERB_ERROR && event->verb != VERB_INTERRUPT) continue;
+        const SlotMigration *migrations = episodes->facts->migrations.list.items;
+        uint64_t operation =
+            event->verb == VERB_ERROR ? event->number : migrations[event->number].operation;
+        if (operation == 0 || operation != episodes->last_operation) continue;
         TraceRecord begun;
         Text name = {0};
-        trace_get(episodes->trace, event->number, &begun);
+        trace_get(episodes->trace, operation, &begun);
         text_append_bytes(&name, begun.u.OPERATION_BEGUN.name.chars,
                           begun.u.OPERATION_BEGUN.name.size);
         captioning_say(self, SENTENCE_NOT_FINISHED, (Clause){.state = text_chars(&name)},

@@ -146,9 +146,13 @@ def reasons_at(run: Timeline, time: float) -> list[tuple[str, set[str]]]:
 
 
 def end_of_effects(run: Timeline, fault: Fault) -> float:
-    """Returns after which time no outage can begin because of a fault. An operation that it stops can leave a slot open for good."""
+    """Returns after which time no outage can begin because of a fault.
+
+    That is soon after its end, or when the next fault begins. But an operation that it stops can leave a slot open for good.
+    """
     is_instant = fault.kind in ("restart", "empty") and "wipe" not in fault.start.code
-    end = (fault.undo.time if fault.undo else fault.start.time if is_instant else inf) + 2 * run.scenario.timeout
+    over = fault.undo.time if fault.undo else fault.start.time if is_instant else inf
+    end = min([over + 2 * run.scenario.timeout, *(later.start.time for later in run.scenario.faults if later.start.time > over)])
     return inf if run.find("OPERATION_ENDED", fault.start.time, end, done=False) else end
 
 
@@ -177,6 +181,12 @@ def has_led_to_loss(c: Clause) -> bool:
 
 def has_led_to_outage(c: Clause) -> bool:
     return any(fault.start.time < end for fault in faults_named(c) for _, end in c.run.outages)
+
+
+def has_removed(c: Clause) -> bool:
+    """An operation powers off the nodes that it has removed, which is no fault of the script."""
+    has_stopped = c.each(lambda node: c.run.find("PROCESS_EXITED", c.seconds - ROUNDING, c.seconds + ROUNDING, host=node))
+    return has_stopped and bool(c.run.find("OPERATION_BEGUN", 0, c.seconds)) and any(c.seconds < end for _, end in c.run.outages)
 
 
 def has_copied_empty(c: Clause) -> bool:
@@ -216,5 +226,6 @@ def add_forms() -> None:
     event("{n} slots are still open", lambda c: len(open_at_end(c.run)) == c.number(), "open")
     fault = "the (?P<kind>" + "|".join(FAULT_KINDS) + ") {who}( from {other})? at {t}"
     event("(the main causes? {was} )?" + fault, has_led_to_outage, "fault")
+    event("(the main causes? {was} )?the stop of {who} at {t}", has_removed)
     event("the loss goes back to " + fault, has_led_to_loss, "fault")
     event("(the main cause was that )?(?P<reason>" + "|".join(REASONS) + ")", is_main_reason, "reason")
