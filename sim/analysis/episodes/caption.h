@@ -35,7 +35,7 @@ void event_text(Captioning *self, Moment until);
 const RunEvent *event_text_loss(const Episodes *self, IndexRange events);
 
 void effect_text(const Captioning *self);
-/* Replaces the caption by the present obstacle if its events are old news. Returns whether it has. */
+/* Replaces the caption by the present obstacle if its events are long past. Returns whether it has. */
 bool effect_text_displace(Captioning *self);
 /* Writes the first sentence of an episode that begins because the harm has changed. */
 void effect_text_change(const Captioning *self, const Harm *harm);

@@ -4,8 +4,8 @@
 
 #include "sim/base/bitset_compare.h"
 
-#define NEWS_TIME                                                                                  \
-    (3 * SIM_SEC) /* after this time, an event gives way to an obstacle that it has not caused */
+/* After this time, an event gives way to an obstacle that it has not caused. */
+#define RECENT_TIME (3 * SIM_SEC)
 
 /* Rounds a share that is not 0. Only the whole is 100%. */
 static uint64_t percent_of(uint64_t slots)
@@ -58,6 +58,19 @@ static bool is_passing(const Captioning *self, const Harm *harm)
     if (harm->obstacle.form != RECORDED_STALE_MAP) return false;
     while (harm[-1].obstacle.form == RECORDED_STALE_MAP) harm--;
     return self->at.time < harm->since + CONFIRM_TIME;
+}
+
+/* Returns whether an old slot map has lasted long enough in this episode to get a sentence of its own. */
+static bool has_named_old_map(const Captioning *self)
+{
+    const Episodes *episodes = self->episodes;
+    SimTime begin = episodes->events.items[self->events.first].at.time, end = self->at.time;
+    for (const Harm *harm = harm_at(episodes, self->at);
+         harm > episodes->harms.items && harm->at.time >= begin; harm--) {
+        if (harm->obstacle.form != RECORDED_STALE_MAP) end = harm->at.time;
+        else if (harm->since + CONFIRM_TIME <= end) return true;
+    }
+    return false;
 }
 
 /* Returns the harm without an obstacle that has ended since it was assessed, as far as the caption's state shows. */
@@ -137,7 +150,7 @@ static bool is_unrelated(const Captioning *self, const Harm *harm)
     return kind == EPISODE_FAULT && harm->blame.count > 0;
 }
 
-/* An election is too short to be assessed, so it is read from the state. Once one is won, that is the news. */
+/* An election is too short to be assessed, so it is read from the state. Once one is won, the caption is about that. */
 static bool say_election(const Captioning *self)
 {
     EpisodeKind kind = groups_kind(self->episodes, self->groups.first);
@@ -211,13 +224,13 @@ void effect_text(const Captioning *self)
                       harm->is_felt ||
                       (harm->risk.form != RECORDED_NONE && harm->risk.form != RECORDED_EXPOSED);
     bool is_assessed = has_assessment(self, harm) || opener->verb == VERB_SAY;
-    Harm told = confirmed(self, is_assessed ? harm : episodes->harms.items);
-    bool has_ended = told.obstacle.form != harm->obstacle.form; /* its share is outdated too */
-    harm = &told;
-    /* The obstacle of another fault is left out, unless it is news that no other episode would tell. */
+    Harm shown = confirmed(self, is_assessed ? harm : episodes->harms.items);
+    bool has_ended = shown.obstacle.form != harm->obstacle.form; /* its share is outdated too */
+    harm = &shown;
+    /* The obstacle of another fault is left out, unless it is new, and no other episode would name it. */
     if (is_unrelated(self, harm) &&
-        (harm_is_routine(told.obstacle.form) || told.obstacle.form == before->obstacle.form))
-        told.obstacle.form = RECORDED_NONE;
+        (harm_is_routine(shown.obstacle.form) || shown.obstacle.form == before->obstacle.form))
+        shown.obstacle.form = RECORDED_NONE;
     say_second(self, harm);
     if (!out->has_picture && out->cause.form == RECORDED_IMPORT_BLOCKED && harm->stops_importer)
         captioning_say(self, SENTENCE_IMPORTER_STOPS, harm->obstacle.data, &out->effect);
@@ -225,9 +238,9 @@ void effect_text(const Captioning *self)
     if (out->has_picture && out->effect.size == 0 && self->verbs & VERB_BIT(VERB_COVERAGE) &&
         !self->is_present)
         captioning_say(self, SENTENCE_RULE_COVERAGE, (Clause){0}, &out->effect);
-    /* This rule stands for the old slot maps of clients, which pass too quickly to be told. */
+    /* This rule stands for the old slot maps of clients, which pass too quickly to be read. */
     if (self->is_present && out->effect.size == 0 && harm->obstacle.form == RECORDED_NONE &&
-        self->verbs == VERB_BIT(VERB_PROMOTE))
+        self->verbs == VERB_BIT(VERB_PROMOTE) && !has_named_old_map(self))
         captioning_say(self, SENTENCE_RULE_NEW_MAP, (Clause){0}, &out->effect);
     /* A picture is seen without the captions before it, so it repeats an obstacle rather than giving none. */
     if (out->has_picture && out->effect.size == 0 && harm->share != SENTENCE_NONE &&
@@ -251,7 +264,7 @@ bool effect_text_displace(Captioning *self)
     Caption *out = self->out;
     bool is_progress = kind == EPISODE_FAILOVER || kind == EPISODE_HANDOVER ||
                        kind == EPISODE_RECOVERY || kind == EPISODE_JOIN || kind == EPISODE_HEALING;
-    if (self->at.time < episodes->events.items[self->events.end - 1].at.time + NEWS_TIME ||
+    if (self->at.time < episodes->events.items[self->events.end - 1].at.time + RECENT_TIME ||
         assessed->slots == 0 || !has_assessment(self, assessed) ||
         !(is_progress || is_unrelated(self, assessed)))
         return false;

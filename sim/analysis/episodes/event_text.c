@@ -83,7 +83,7 @@ static VerbList verbs_of(const Episodes *self, IndexRange events)
     return list;
 }
 
-/* The end of a migration is too slight for a label, but a story that has told its beginning must not omit it. */
+/* The end of a migration is too slight for a label, but a story that has its beginning must not omit it. */
 static uint32_t importance_of(Verb verb)
 {
     return verb == VERB_MIGRATED ? ESSENTIAL : template_verb(verb)->weight;

@@ -73,29 +73,29 @@ def names_fault(c: Clause, fault: Fault) -> bool:
 def check_omissions(run: Timeline, steps: list[Clause], verdict: list[Clause], harm: Harm) -> Iterator[Finding]:
     """Requires each fault, the beginning and the end of each operation, and the harm."""
 
-    def tells(tag: str, time: float) -> bool:
+    def mentions(tag: str, time: float) -> bool:
         return any(c.form.tag == tag and c.begin <= time <= c.end for c in steps)
 
     concluded = {c.form.tag for c in verdict}
     for fault in run.scenario.faults:
-        yield Finding("stories tell each fault", any(names_fault(c, fault) for c in steps), f"{fault.kind} at {fault.start.time} s")
+        yield Finding("stories name each fault", any(names_fault(c, fault) for c in steps), f"{fault.kind} at {fault.start.time} s")
     for stop in run.find("PROCESS_EXITED", reason_id="fatal-error"):
-        is_told = any(" exit" in c.match[0] and c.begin <= stop["time"] <= c.end for c in steps)
-        yield Finding("stories tell each fault", is_told, f"the exit of {stop['host']} at {stop['time']:.1f} s")
+        is_named = any(" exit" in c.match[0] and c.begin <= stop["time"] <= c.end for c in steps)
+        yield Finding("stories name each fault", is_named, f"the exit of {stop['host']} at {stop['time']:.1f} s")
     for plan in run.records["OPERATION_PLAN"]:
-        is_told = any(tells(tag, plan["time"]) for tag in ("plan", "done", "stop"))
-        yield Finding("stories tell the beginning and the end of an operation", is_told, f"the plan at {plan['time']:.1f} s")
+        is_named = any(mentions(tag, plan["time"]) for tag in ("plan", "done", "stop"))
+        yield Finding("stories name the beginning and the end of an operation", is_named, f"the plan at {plan['time']:.1f} s")
     for end in run.records["OPERATION_ENDED"]:
         detail = f"the end at {end['time']:.1f} s {end['why']}"
         if end["done"]:
             # An operation can go on after its last move, to remove nodes.
-            is_told = any(tells("done", last["time"]) for last in (end, *run.records["OPERATION_MOVED"][-1:]))
-            yield Finding("stories tell the beginning and the end of an operation", is_told, detail)
+            is_named = any(mentions("done", last["time"]) for last in (end, *run.records["OPERATION_MOVED"][-1:]))
+            yield Finding("stories name the beginning and the end of an operation", is_named, detail)
         else:
-            yield Finding("stories tell a stopped operation", tells("stop", end["time"]), detail)
-            yield Finding("verdicts tell a stopped operation", "stop" in concluded, detail)
-            yield Finding("verdicts tell what it left open", "open" in concluded or not open_at_end(run), detail)
-    yield Finding("verdicts tell the outage and the loss", "outage" in concluded and ("data" in concluded or not harm.lost), str(harm))
+            yield Finding("stories name a stopped operation", mentions("stop", end["time"]), detail)
+            yield Finding("verdicts name a stopped operation", "stop" in concluded, detail)
+            yield Finding("verdicts name what it left open", "open" in concluded or not open_at_end(run), detail)
+    yield Finding("verdicts name the outage and the loss", "outage" in concluded and ("data" in concluded or not harm.lost), str(harm))
 
 
 def check_blame(run: Timeline, clauses: list[Clause], harm: Harm) -> Iterator[Finding]:

@@ -33,7 +33,7 @@ def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=Path)
     parser.add_argument("--first", type=int, default=612, help="the first seed")
-    parser.add_argument("--runs", type=int, default=1000 if os.environ.get("THOROUGH") else 12)
+    parser.add_argument("--runs", type=int, default=1000 if os.environ.get("THOROUGH") else 16)
     parser.add_argument("--cache", type=Path, help="a folder for the results that do not depend on the story")
     parser.add_argument("--baseline", type=Path, help="another slotscope program, to compare the number of words")
     return parser.parse_args()

@@ -205,7 +205,7 @@ void bands_draw_plan_key(Bands *self)
     const BandShard *target = &self->shards.items[range.shard];
     Color color = strip_color(diagram, target);
     Rect bar = self->bands->bar, strip = strip_of(self, self->bands, range);
-    /* Targets that share a colour cannot be told apart in the strip. */
+    /* Targets that share a colour cannot be distinguished in the strip. */
     bool is_shared = false;
     for (uint32_t i = 0; i < self->planned.count; i++) {
         const BandShard *other = &self->shards.items[self->planned.items[i].shard];
