@@ -38,6 +38,7 @@ uint16_t server_condition_flags(const Server *server, SimTime now)
     if (diskerror_awaits_save(server)) flags |= CONDITION_SAVE_FAILS;
     if (diskerror_misconf(server)) flags |= CONDITION_MISCONF;
     if (server->parts.node->cfg.allow_reads_when_down) flags |= CONDITION_READS_WHEN_DOWN;
+    if (server->evicted > 0) flags |= CONDITION_HAS_EVICTED;
     return flags;
 }
 

@@ -48,7 +48,7 @@ void observed_append_condition(uint16_t condition, Text *out)
         "writes paused",          "all requests paused", "loading",  "busy with a script",
         "blocked by a command",   "NOREPLICAS",          "OOM",      "MISCONF",
         "allows reads when down", "snapshots fail",      "no power", "data on disk",
-        "replication stalled"};
+        "replication stalled",    "has evicted keys"};
     const char *separator = "";
     for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
         if (!(condition >> i & 1)) continue;

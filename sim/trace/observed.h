@@ -29,7 +29,8 @@ enum {
     CONDITION_NO_POWER = 1024,
     CONDITION_DATA_ON_DISK = 2048, /* a start would load an RDB or append-only file */
     /* A network fault has ended, but the replica's link still waits for a TCP retransmission. */
-    CONDITION_LINK_STALLED = 4096
+    CONDITION_LINK_STALLED = 4096,
+    CONDITION_HAS_EVICTED = 8192 /* `evicted_keys` of INFO is not 0 */
 };
 
 #define BLOCKED_MIN (100 * SIM_MS)

@@ -45,7 +45,9 @@ static HostMask lack_replicas(const Claim *claim)  { return with_condition(claim
 static HostMask paused(const Claim *claim)         { return with_condition(claim, CONDITION_WRITES_PAUSED |
                                                                           CONDITION_ALL_PAUSED); }
 static HostMask blocked(const Claim *claim)        { return cluster_blocked(&claim->now); }
+static HostMask evicting(const Claim *claim)       { return with_condition(claim, CONDITION_HAS_EVICTED); }
 
+SENTENCE_HOLDS(EVICTED)      { claim->begin = (Moment){0, 0}; return has_been(claim, evicting); }
 VERB_HOLDS(OOM)              { return has_been(claim, out_of_memory); }
 VERB_HOLDS(MISCONF)          { return has_been(claim, cannot_save); }
 VERB_HOLDS(NOREPLICAS)       { return has_been(claim, lack_replicas); }

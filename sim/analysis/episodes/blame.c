@@ -179,6 +179,23 @@ Blame blame_outage(const Assessment *self, const RecordedCause *obstacle)
     return blame;
 }
 
+static bool has_struck(const Episodes *self, const Fault *fault, const RecordedCause *obstacle)
+{
+    return concerns(self, fault, &obstacle->data.who) ||
+           concerns(self, fault, &obstacle->data.other);
+}
+
+/* MIGRATE can block a source without any fault. Other obstacles follow from some fault, even one of another host. */
+bool blame_has_caused(const Episodes *self, const Harm *harm, const Fault *fault)
+{
+    if (has_struck(self, fault, &harm->obstacle)) return true;
+    for (uint32_t i = 0; i < harm->blame.count; i++)
+        if (has_struck(self, &self->facts->faults.all.items[harm->blame.faults[i]],
+                       &harm->obstacle))
+            return false;
+    return harm->obstacle.form != RECORDED_MIGRATE;
+}
+
 /* A node that copies its primary loses what that lacks: because it has restarted, or else because it was promoted
  * without that data. */
 const Fault *blame_loss(const Episodes *self, const RunEvent *loss)

@@ -280,6 +280,14 @@ static void take_state_record(Episodes *self, const TraceRecord *record)
     }
 }
 
+static bool is_isolated(const Episodes *self, HostId host)
+{
+    const TraceState *outline = &self->facts->outline;
+    for (uint32_t i = 0; i < outline->hosts.count; i++)
+        if (i != host && state_reachable(outline, host, (HostId)i)) return false;
+    return outline->hosts.count > 1;
+}
+
 /* Adds events when a server begins or ceases to refuse or delay writes (OOM, MISCONF, NOREPLICAS, busy, paused). A
  * planned pause, for CLUSTER FAILOVER, a shutdown or an atomic migration, gets none. */
 static void read_condition(Episodes *self, HostId host)
@@ -303,6 +311,9 @@ static void read_condition(Episodes *self, HostId host)
     for (size_t i = 0; i < ARRAY_LENGTH(rows) && serves; i++) {
         if (!(process->observed.condition & rows[i].flags) ||
             (rows[i].verb == VERB_PAUSE && is_planned))
+            continue;
+        /* For the other nodes, one that is cut off has stopped answering already. */
+        if (rows[i].verb == VERB_BLOCK && !(before & rows[i].flags) && is_isolated(self, host))
             continue;
         /* Ignore NOREPLICAS at the start, when no replica has acknowledged anything yet. */
         if (rows[i].verb == VERB_NOREPLICAS && self->groups.count == 1 &&
@@ -437,6 +448,8 @@ void node_events_take(Episodes *self, const TraceRecord *record)
     case TRACE_REASON_CHANGED: take_state_record(self, record); break;
     case TRACE_SELF_REPL: track->syncs = record->u.SELF_REPL.link >= REPL_SYNC; break;
     case TRACE_SERVER_CONDITION:
+        if (record->u.SERVER_CONDITION.flags & CONDITION_HAS_EVICTED)
+            bitset_add(self->evictors.words, record->host);
         track->has_saved = record->u.SERVER_CONDITION.flags & CONDITION_DATA_ON_DISK;
         set_timer(self, TIMER_CONDITIONS, record->time + CONDITION_DELAY);
         break;

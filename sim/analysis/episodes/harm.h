@@ -64,5 +64,7 @@ const HostBits *obstacle_culprits(const RecordedCause *obstacle);
 Blame blame_outage(const Assessment *self, const RecordedCause *obstacle);
 /* Returns the fault behind an event that reports a loss, or NULL. */
 const Fault *blame_loss(const Episodes *self, const RunEvent *loss);
+/* Returns whether a fault that a harm is blamed on is behind its obstacle, and not only behind further slots. */
+bool blame_has_caused(const Episodes *self, const Harm *harm, const Fault *fault);
 
 #endif

@@ -189,6 +189,7 @@ struct Episodes {
     bool needs_coverage;
     uint32_t coverage_groups;
     uint32_t failed_checks, open_operations;
+    HostBits evictors;       /* the hosts that have ever evicted keys */
     uint64_t last_operation; /* its first record, or 0 */
     TraceState
         state; /* the whole state at the last assessment; it only advances for the next one */

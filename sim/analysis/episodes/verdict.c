@@ -73,6 +73,14 @@ static void select_faults(const Episodes *self, const ClientImpact *impact, Verd
     if (second && share_phrase(self, first, second)) verdict->faults[1] = NULL;
 }
 
+/* The reason in a verdict must belong to a fault that the verdict names. */
+static bool is_reason_of(const Episodes *self, const Harm *harm, const Verdict *verdict)
+{
+    const Fault *first = verdict->faults[0], *second = verdict->faults[1];
+    return !first || blame_has_caused(self, harm, first) ||
+           (second && blames(self, harm, second) && blame_has_caused(self, harm, second));
+}
+
 static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
 {
     Verdict verdict = {.longest = NULL};
@@ -82,7 +90,8 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
          harm++) {
         SimSpan *span = &spans[harm->obstacle.form];
         assessed += weight_of(self, harm, impact);
-        if (blames(self, harm, verdict.faults[0])) *span += weight_of(self, harm, impact);
+        if (blames(self, harm, verdict.faults[0]) && is_reason_of(self, harm, &verdict))
+            *span += weight_of(self, harm, impact);
         if (*span <= most) continue;
         most = *span;
         verdict.longest = harm;
@@ -157,13 +166,16 @@ static void say_data(const Captioning *self, const ClientImpact *impact)
 {
     Text *out = &self->out->event;
     Clause unseen = recorded_unseen_keys(self->state);
+    Clause evicted = {.who = self->episodes->evictors};
+    bool has_evicted = hosts_count(&evicted.who) > 0;
     if (!impact->knows_writes) captioning_join(self, SENTENCE_COST_UNKNOWN, unseen, out);
     else if (impact->lost_keys > impact->discarded)
         captioning_join(self, SENTENCE_KEYS_LOST, (Clause){.n = impact->lost_keys}, out);
     else if (impact->discarded > 0)
         captioning_join(self, SENTENCE_COST_WRITES, (Clause){.n = impact->discarded}, out);
-    else if (impact->has_requests && impact->at_risk == 0 && unseen.n == 0)
+    else if (impact->has_requests && impact->at_risk == 0 && unseen.n == 0 && !has_evicted)
         captioning_join(self, SENTENCE_COST_NO_LOSS, unseen, out);
+    if (has_evicted) captioning_join(self, SENTENCE_EVICTED, evicted, out);
     if (unseen.n > 0 && unseen.n >= impact->at_risk)
         captioning_join(self, SENTENCE_KEYS_UNSEEN, unseen, out);
     else if (impact->at_risk > 0)

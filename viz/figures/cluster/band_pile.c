@@ -34,7 +34,7 @@ void bands_draw_pile(const Bands *self, const Member *member, Rect pile, uint64_
     float pitch = pitch_of(member), fall = 0;
     if (member->lost > 0)
         fall = fminf((float)clock_since(self->model->time, member->lost_at) / EPISODES_DELAY, 1);
-    DiagramObject *object = diagram_object(diagram, OBJECT_SHAPE, member->look.host, "pile");
+    DiagramObject *object = diagram_object(diagram, OBJECT_FLAG, member->look.host, "pile");
     object->state = member->lost > 0 ? KEY_LOST : KEY_AT_RISK;
     object->bounds = pile;
     for (uint32_t i = 0; i < count && i < PILE_ROWS * (uint32_t)(pile.w / pitch); i++) {

@@ -122,7 +122,7 @@ void protocol_deinit(ProtocolLayer *layer);
 /* The objects of the figure, besides its texts and hosts, that a text of the layer must not cover. */
 #define PROTOCOL_AVOIDED                                                                           \
     (1U << OBJECT_RANGE | 1U << OBJECT_LINK | 1U << OBJECT_ARROW | 1U << OBJECT_PILL |             \
-     1U << OBJECT_KEY | 1U << OBJECT_PARTITION | 1U << OBJECT_NODE)
+     1U << OBJECT_KEY | 1U << OBJECT_FLAG | 1U << OBJECT_PARTITION | 1U << OBJECT_NODE)
 
 /* The curve between two nodes. It is the same in both directions. */
 typedef struct Route {
