@@ -596,8 +596,12 @@ VERB_HOLDS(MIGRATED)
     Progress planned = sum_plans(claim, PLAN_FINISHES),
              other = sum_unplanned(claim, find_running(claim, "fix"));
     if (planned.plans > 0 && has_received(claim, planned, planned.moved)) return true;
-    bool has_plan = sum_plans(claim, PLAN_RUNS).plans > 0;
-    if (!claim->text.n.is_given && planned.plans == 0 && has_plan) return false;
+    Progress running = sum_plans(claim, PLAN_RUNS);
+    bool has_plan = running.plans > 0;
+    /* Without a count, the slots must have gone to a node that is no target of a running plan. */
+    if (!claim->text.n.is_given && planned.plans == 0 && has_plan &&
+        (other.targets & ~running.targets) == 0)
+        return false;
     return (planned.plans == 0 || claim->text.n.value == 1 || is_atomic_call(claim)) &&
            has_received(claim, other, has_plan ? 1 : other.moved);
 }

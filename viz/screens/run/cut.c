@@ -186,9 +186,11 @@ static const char *whole_zone(const Cut *cut, const Model *model)
 void cut_describe(const Cut *cut, const Model *model, Text *who, Text *voters)
 {
     if (!cut_is_ready(cut, model)) {
-        text_append(who, cut->is_choosing
-                             ? "Choose one side: click its nodes or its zone, or draw a line."
-                             : "Draw a line between the nodes, or a loop around some.");
+        bool has_zones = model->hosts.count > 0 && model->state.hosts.items[0].zone[0];
+        if (cut->is_choosing)
+            text_append(who, "Choose one side: click its nodes%s, or draw a line.",
+                        has_zones ? " or its zone" : "");
+        else text_append(who, "Draw a line between the nodes, or a loop around some.");
         text_append(voters, cut->is_choosing
                                 ? "Tab and Enter also choose nodes. Esc cancels the cut."
                                 : "Esc cancels the cut.");
