@@ -60,19 +60,6 @@ static bool is_passing(const Captioning *self, const Harm *harm)
     return self->at.time < harm->since + CONFIRM_TIME;
 }
 
-/* Returns whether an old slot map has lasted long enough in this episode to get a sentence of its own. */
-static bool has_named_old_map(const Captioning *self)
-{
-    const Episodes *episodes = self->episodes;
-    SimTime begin = episodes->events.items[self->events.first].at.time, end = self->at.time;
-    for (const Harm *harm = harm_at(episodes, self->at);
-         harm > episodes->harms.items && harm->at.time >= begin; harm--) {
-        if (harm->obstacle.form != RECORDED_STALE_MAP) end = harm->at.time;
-        else if (harm->since + CONFIRM_TIME <= end) return true;
-    }
-    return false;
-}
-
 /* Returns the harm without an obstacle that has ended since it was assessed, as far as the caption's state shows. */
 static Harm confirmed(const Captioning *self, const Harm *assessed)
 {
@@ -240,7 +227,7 @@ void effect_text(const Captioning *self)
         captioning_say(self, SENTENCE_RULE_COVERAGE, (Clause){0}, &out->effect);
     /* This rule stands for the old slot maps of clients, which pass too quickly to be read. */
     if (self->is_present && out->effect.size == 0 && harm->obstacle.form == RECORDED_NONE &&
-        self->verbs == VERB_BIT(VERB_PROMOTE) && !has_named_old_map(self))
+        self->verbs == VERB_BIT(VERB_PROMOTE))
         captioning_say(self, SENTENCE_RULE_NEW_MAP, (Clause){0}, &out->effect);
     /* A picture is seen without the captions before it, so it repeats an obstacle rather than giving none. */
     if (out->has_picture && out->effect.size == 0 && harm->share != SENTENCE_NONE &&

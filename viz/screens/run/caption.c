@@ -214,7 +214,13 @@ void run_caption_follow_step(RunScreen *screen)
         episodes_caption_follow(screen->episodes, &model->state, model->time, &next);
     bool has_same_cause = next.cause.form == kept->words.cause.form;
     if (!is_same || !has_same_cause) begin_search(screen, &next);
-    if (kept->omits_cause) text_clear(&next.effect);
+    kept->has_had_cause =
+        is_same && (kept->has_had_cause ||
+                    (kept->words.cause.form != RECORDED_NONE && kept->words.effect.size > 0));
+    /* The rule that a failover has begun with does not return when its last obstacle has ended. */
+    bool is_repeated = kept->has_had_cause && next.cause.form == RECORDED_NONE &&
+                       run_screen_episode(screen)->kind == EPISODE_FAILOVER;
+    if (kept->omits_cause || is_repeated) text_clear(&next.effect);
     bool is_restated = has_same_cause && (kept->words.lost == 0 || next.lost == kept->words.lost) &&
                        (next.effect.size > 0 || kept->words.effect.size == 0);
     bool has_same_event = strcmp(text_chars(&next.event), text_chars(&kept->words.event)) == 0;

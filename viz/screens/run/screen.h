@@ -27,10 +27,11 @@ typedef struct CauseSearch {
 /* The caption of the step that is shown. Playback slows down so that it can be read before its facts end. */
 typedef struct StepCaption {
     Caption words;
-    Moment begin;      /* of its episode */
-    uint32_t shown_ms; /* the wall time for which these words have been shown */
-    bool is_playing;   /* the moment was reached by playback, and not by a jump or an action */
-    bool omits_cause;  /* the cause is too brief to be read, so its sentence is left out */
+    Moment begin;       /* of its episode */
+    uint32_t shown_ms;  /* the wall time for which these words have been shown */
+    bool is_playing;    /* the moment was reached by playback, and not by a jump or an action */
+    bool omits_cause;   /* the cause is too brief to be read, so its sentence is left out */
+    bool has_had_cause; /* a sentence of this step has given a cause */
     CauseSearch search;
 } StepCaption;
 
