@@ -10,8 +10,8 @@
 #define SPACED_MAX 48U   /* a bar of more ranges has no gaps between them */
 #define DIMMED     0.55F /* how far the slots of a dead owner fade */
 
-/* That is so when the shards are grouped or zoomed, or the ranges are fragmented. But once slots have moved on the
- * stage, they stay where the user has seen them. */
+/* The bar is sorted by owner when the shards are grouped or zoomed, or the ranges are fragmented. But once slots have
+ * moved on the stage, they stay where the user has seen them. */
 bool bands_is_gathered(const Bands *self)
 {
     uint32_t most =

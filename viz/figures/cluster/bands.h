@@ -229,10 +229,13 @@ bool bands_put(Bands *self, const char *name, Rect *room, TextStyle style, const
 /* --- band_members.c --- */
 
 void bands_find_members(Bands *self); /* and their shards, and the migration */
-/* Finds each node's flag, badge and data at risk. The partition sides and link faults must be known. */
-void bands_find_conditions(Bands *self);
 /* Returns the heading for the nodes without slots: "new nodes", "removed", "standalone" or "no slots". */
 const char *bands_spare_word(const Bands *self);
+
+/* --- band_conditions.c --- */
+
+/* Finds each node's flag, badge and data at risk. The partition sides and link faults must be known. */
+void bands_find_conditions(Bands *self);
 
 /* --- band_order.c --- */
 
