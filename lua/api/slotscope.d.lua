@@ -738,6 +738,7 @@ function isolate(nodes) end
 function link(from, to, quality) end
 
 ---Sets the normal `latency`, `jitter`, `loss` and `bandwidth` between the zones `a` and `b`, or within one zone if you name it twice.
+---During the run, a worse link is a fault.
 ---@param a string
 ---@param b string
 ---@param quality NetworkOptions

@@ -3,6 +3,7 @@
 
 #include "lua/codegen/codegen.h"
 #include "lua/eval/redis_script.h"
+#include "sim/trace/narration/told.h"
 #include "sim/trace/record.h"
 
 #define STEP (20 * SIM_MS) /* a replay checks its event budget after this much virtual time */
@@ -27,7 +28,7 @@ static SimTime time_of(const Trace *trace, uint64_t seq)
 SimTime replay_divergence(const Trace *recorded, const Sim *sim, int level)
 {
     TraceDifference found;
-    if (!trace_difference(recorded, sim_trace(sim), level, &found)) return SIM_TIME_NEVER;
+    if (!trace_replay_difference(recorded, sim_trace(sim), level, &found)) return SIM_TIME_NEVER;
     SimTime stored = time_of(recorded, found.first);
     SimTime simulated = time_of(sim_trace(sim), found.second);
     if (stored == SIM_TIME_NEVER && simulated >= trace_end(recorded)) return SIM_TIME_NEVER;

@@ -111,7 +111,8 @@ static bool skip_same_reports(const Trace *a, const Trace *b, const TraceRecord 
     return same;
 }
 
-bool trace_difference(const Trace *a, const Trace *b, int level, TraceDifference *found)
+static bool find_difference(const Trace *a, const Trace *b, int level, bool is_replay,
+                            TraceDifference *found)
 {
     TraceRecord first, second;
     uint8_t *bytes = NULL, *others = NULL;
@@ -122,6 +123,12 @@ bool trace_difference(const Trace *a, const Trace *b, int level, TraceDifference
         bool has_first = next(a, level, &found->first, &first);
         bool has_second = next(b, level, &found->second, &second);
         if (!has_first && !has_second) break;
+        /* Slotscope 1.3 did not record the change of a zone's link, which the replay of its trace does. */
+        if (is_replay && has_second && second.type == TRACE_ZONE_LINK_SET &&
+            !(has_first && first.type == TRACE_ZONE_LINK_SET)) {
+            found->second++;
+            continue;
+        }
         same = has_first && has_second;
         if (!same) break;
         size_t size = encode(first, &bytes, &room);
@@ -133,4 +140,15 @@ bool trace_difference(const Trace *a, const Trace *b, int level, TraceDifference
     mem_free(NULL, bytes, room);
     mem_free(NULL, others, other_room);
     return !same;
+}
+
+bool trace_difference(const Trace *a, const Trace *b, int level, TraceDifference *found)
+{
+    return find_difference(a, b, level, false, found);
+}
+
+bool trace_replay_difference(const Trace *recorded, const Trace *replay, int level,
+                             TraceDifference *found)
+{
+    return find_difference(recorded, replay, level, true, found);
 }

@@ -19,10 +19,16 @@ static FaultKind kind_of(const TraceRecord *record)
     case TRACE_CLOCK_SET: return FAULT_CLOCK;
     case TRACE_NET_RULE_ADDED:
     case TRACE_FIREWALL_ADDED:
+    case TRACE_ZONE_LINK_SET:
     case TRACE_NET_RULE_REMOVED: return FAULT_NETWORK;
     case TRACE_MSG_FAULT: return FAULT_MESSAGE;
     default: return FAULT_NONE;
     }
+}
+
+static bool is_degraded(const TraceZONE_LINK_SET *link)
+{
+    return link->loss_ppm > 0 || link->latency > 0 || link->jitter > 0 || link->bytes_per_s > 0;
 }
 
 FaultKind fault_started_by(const TraceRecord *record)
@@ -36,6 +42,8 @@ FaultKind fault_started_by(const TraceRecord *record)
     case TRACE_DISK_FULL: return record->u.DISK_FULL.full ? FAULT_DISK_FULL : FAULT_NONE;
     case TRACE_DISK_SLOWED: return record->u.DISK_SLOWED.factor > 1 ? FAULT_DISK_SLOW : FAULT_NONE;
     case TRACE_CLOCK_SET: return record->u.CLOCK_SET.by > 0 ? FAULT_CLOCK : FAULT_NONE;
+    case TRACE_ZONE_LINK_SET:
+        return is_degraded(&record->u.ZONE_LINK_SET) ? FAULT_NETWORK : FAULT_NONE;
     default: return kind_of(record);
     }
 }
@@ -49,6 +57,9 @@ bool fault_changes(const TraceRecord *record)
  * previous one. The exit of a process also ends its freeze. */
 static bool ends(const TraceRecord *record, const Fault *fault)
 {
+    if (fault->rule && fault->rule->is_zone_link)
+        return record->type == TRACE_ZONE_LINK_SET &&
+               record->u.ZONE_LINK_SET.link == fault->rule->rule;
     if (fault->rule)
         return record->type == TRACE_NET_RULE_REMOVED &&
                record->u.NET_RULE_REMOVED.rule == fault->rule->rule;
@@ -151,6 +162,15 @@ void faults_read(FaultList *faults, const TraceRecord *record)
         array_push(NULL, &faults->active, faults->all.count);
     }
     array_push(NULL, &faults->all, fault);
+}
+
+void faults_read_trace(FaultList *faults, const Trace *trace, uint64_t last)
+{
+    for (uint64_t seq = 1; seq <= last; seq++) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        faults_read(faults, &record);
+    }
 }
 
 const Fault *faults_full_disk(const FaultList *faults, const Fault *exit)

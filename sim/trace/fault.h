@@ -2,7 +2,9 @@
  * The analyses and the view share it, so that they agree.
  *
  * A fault is a process that has exited, is frozen or is slowed, a full or slow disk, a wrong clock, a dropped or
- * delayed message, or a network rule: a cut, a degraded link or a firewall. */
+ * delayed message, or a network rule: a cut, a firewall, or a degraded link between hosts or zones.
+ *
+ * This layer cannot decode commands, so sim/world/injection.h pairs each fault with the command that injected it. */
 #ifndef TRACE_FAULT_H
 #define TRACE_FAULT_H
 
@@ -64,6 +66,8 @@ typedef struct FaultList {
 
 /* Reads the next record of a trace; it may be of any type. */
 void faults_read(FaultList *faults, const TraceRecord *record);
+/* Reads the records of a trace up to `last` into an empty list. */
+void faults_read_trace(FaultList *faults, const Trace *trace, uint64_t last);
 void faults_deinit(FaultList *faults); /* leaves the list empty */
 
 /* Returns whether the host is down or has neither slots nor a primary, and all other nodes have forgotten it. `state`

@@ -31,15 +31,18 @@ static void append_decimal(uint32_t value, uint32_t unit, Text *out)
 void fault_link_quality(const NetRuleState *rule, NameStyle style, Text *out)
 {
     Text parts[4] = {{0}};
+    const char *plus = rule->is_zone_link ? "" : "+";
     if (rule->loss_ppm > 0) {
         text_append(&parts[0], "loss ");
         append_decimal(rule->loss_ppm, 10000, &parts[0]);
         text_append(&parts[0], "%%");
     }
     if (rule->latency > 0)
-        text_append(&parts[1], "latency +%s", duration_text(rule->latency, DURATION_EXACT).chars);
+        text_append(&parts[1], "latency %s%s", plus,
+                    duration_text(rule->latency, DURATION_EXACT).chars);
     if (rule->jitter > 0)
-        text_append(&parts[2], "jitter +%s", duration_text(rule->jitter, DURATION_EXACT).chars);
+        text_append(&parts[2], "jitter %s%s", plus,
+                    duration_text(rule->jitter, DURATION_EXACT).chars);
     if (rule->bytes_per_s > 0) text_append(&parts[3], "at most %" PRIu64 " B/s", rule->bytes_per_s);
     uint32_t start = out->size;
     for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) {
@@ -111,8 +114,11 @@ bool fault_network_sentence(const TraceRecord *record, const TraceState *state, 
         append_message_sentence(record, state, out);
         return true;
     }
-    if (rule_begins(record) && rule_read(record, &added, NULL)) {
-        append_rule(patterns_of(&added).added, &added, state, NAMES_SENTENCE, out);
+    if ((rule_begins(record) || record->type == TRACE_ZONE_LINK_SET) &&
+        rule_read(record, &added, NULL)) {
+        RulePatterns patterns = patterns_of(&added);
+        bool starts = fault_started_by(record) != FAULT_NONE;
+        append_rule(starts ? patterns.added : patterns.removed, &added, state, NAMES_SENTENCE, out);
         if (added.only_new) text_append(out, "; established connections stay open");
         return true;
     }

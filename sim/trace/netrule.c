@@ -27,6 +27,16 @@ bool rule_begins(const TraceRecord *record)
 
 bool rule_read(const TraceRecord *record, NetRuleState *rule, Error *err)
 {
+    if (record->type == TRACE_ZONE_LINK_SET) {
+        const TraceZONE_LINK_SET *link = &record->u.ZONE_LINK_SET;
+        *rule = (NetRuleState){.rule = link->link,
+                               .is_zone_link = true,
+                               .loss_ppm = link->loss_ppm,
+                               .latency = link->latency,
+                               .jitter = link->jitter,
+                               .bytes_per_s = link->bytes_per_s};
+        return read_hosts(link->from, rule->from, err) && read_hosts(link->to, rule->to, err);
+    }
     SIM_ASSERT(rule_begins(record));
     if (record->type == TRACE_FIREWALL_ADDED) {
         const TraceFIREWALL_ADDED *wall = &record->u.FIREWALL_ADDED;

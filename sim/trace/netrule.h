@@ -12,6 +12,9 @@ typedef struct NetRuleState {
     /* the port that a firewall closes on the hosts in `to`; PORT_ANY: no firewall */
     ServerPort port;
     bool only_new; /* the firewall blocks only new connections */
+    /* The rule stands for a degraded link between two zones. Its properties replace the normal ones instead of adding
+     * to them, `rule` numbers the pair of zones, and no TraceState lists it. */
+    bool is_zone_link;
     uint32_t loss_ppm;
     SimSpan latency, jitter;
     uint64_t bytes_per_s;
@@ -22,7 +25,8 @@ typedef struct NetRuleState {
 /* Returns whether the record adds a network rule. */
 bool rule_begins(const TraceRecord *record);
 
-/* Reads the rule that a record adds. Returns false and sets *err if its sets of hosts are not valid ranges. */
+/* Reads the rule that a record adds, or the link of a ZONE_LINK_SET. Returns false and sets *err if its sets of hosts
+ * are not valid ranges. */
 bool rule_read(const TraceRecord *record, NetRuleState *rule, Error *err);
 
 #define RULE_LOSS_OF_ALL_PPM 1000000

@@ -28,6 +28,7 @@ static const char *const phrases[TRACE_TYPE_COUNT] = {
     [TRACE_PROCESS_STARTED] = "starts as {node} {fresh?with an empty disk:from its disk}",
     [TRACE_NET_RULE_ADDED] = "network rule {rule} starts",
     [TRACE_FIREWALL_ADDED] = "network rule {rule} starts",
+    [TRACE_ZONE_LINK_SET] = "the link between two zones changes",
     [TRACE_NET_RULE_REMOVED] = "network rule {rule} ends",
     [TRACE_TITLE] = "title \"{text}\"",
     [TRACE_STEP] = "step \"{text}\"",

@@ -4,6 +4,7 @@
 #include "sim/config/conffile.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
+#include "sim/world/faults/zone_links.h"
 #include "sim/world/routes.h"
 
 #include <string.h>
@@ -410,6 +411,7 @@ uint32_t command_set_zone_profile(Sim *sim, const Command *command)
 {
     uint8_t a = zone_number(sim, command->u.zone.a);
     uint8_t b = zone_number(sim, command->u.zone.b);
+    zone_links_record(sim, command);
     net_set_zone_profile(sim->net, a, b, &command->u.zone.profile);
     return 0;
 }

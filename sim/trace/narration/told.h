@@ -10,5 +10,8 @@
 bool trace_is_told(const TraceRecord *record);
 /* Returns whether records of this TraceType are written only when a figure asks for them. They never affect a run. */
 bool trace_type_is_watched(uint32_t type);
+/* Compares as trace_difference does, but allows the replay to have records that an older version did not write. */
+bool trace_replay_difference(const Trace *recorded, const Trace *replay, int level,
+                             TraceDifference *found);
 
 #endif

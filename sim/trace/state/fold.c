@@ -259,12 +259,17 @@ static uint32_t find_rule(const TraceState *state, uint32_t rule)
     return i;
 }
 
+static bool read_rule(const TraceRecord *record, NetRuleState *rule, Error *err)
+{
+    Error reason = {{0}};
+    return rule_read(record, rule, &reason) ||
+           fold_refuse(err, record, "its hosts are not ranges: %s", reason.text);
+}
+
 static bool fold_rule_added(TraceState *state, const TraceRecord *record, Error *err)
 {
     NetRuleState row;
-    Error reason = {{0}};
-    if (!rule_read(record, &row, &reason))
-        return fold_refuse(err, record, "its hosts are not ranges: %s", reason.text);
+    if (!read_rule(record, &row, err)) return false;
     if (find_rule(state, row.rule) < state->rules.count) {
         return fold_refuse(err, record, "rule %" PRIu32 " is already active", row.rule);
     }
@@ -316,6 +321,7 @@ static bool fold_row(TraceState *state, const TraceRecord *record, Error *err)
         return fold_of_process(state, record, err);
     case TRACE_NET_RULE_ADDED: case TRACE_FIREWALL_ADDED: return fold_rule_added(state, record, err);
     case TRACE_NET_RULE_REMOVED: return fold_rule_removed(state, record, err);
+    case TRACE_ZONE_LINK_SET: return read_rule(record, &(NetRuleState){0}, err); /* only validates it */
     case TRACE_TITLE: return fold_script(&state->title_seq, record);
     case TRACE_STEP: return fold_script(&state->step_seq, record);
     case TRACE_SAY: return fold_script(&state->say_seq, record);
