@@ -98,6 +98,13 @@ static Verb verb_of_restart(const Episodes *self, HostId host)
     return track->has_saved && !was_empty ? VERB_RELOAD : VERB_RESTART;
 }
 
+static bool has_network_fault(const FaultList *faults)
+{
+    for (uint32_t i = 0; i < faults->active.count; i++)
+        if (faults->all.items[faults->active.items[i]].rule) return true;
+    return false;
+}
+
 static void end_fault(Episodes *self, const TraceRecord *record)
 {
     const FaultList *faults = &self->facts->faults;
@@ -106,7 +113,7 @@ static void end_fault(Episodes *self, const TraceRecord *record)
     if (index == 0 || faults->all.items[index - 1].planned == PLANNED_RESTART) return;
     const Fault *fault = &faults->all.items[index - 1];
     Verb verb = fault->kind == FAULT_FREEZE ? VERB_THAW : VERB_RESTORE;
-    if (fault->rule) verb = self->facts->outline.rules.count > 0 ? VERB_RELINK : VERB_HEAL;
+    if (fault->rule) verb = has_network_fault(faults) ? VERB_RELINK : VERB_HEAL;
     if (fault->kind == FAULT_EXIT)
         verb = fault->is_final ? VERB_WIPE : verb_of_restart(self, fault->host);
     groups_add(self, verb, fault->host, HOST_NONE, index - 1);

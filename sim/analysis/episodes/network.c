@@ -69,8 +69,9 @@ static void describe_two_sides(const Network *net, EventClause *clause)
 
 static bool has_same_effect(const NetRuleState *a, const NetRuleState *b)
 {
-    return a->port == b->port && a->only_new == b->only_new && a->loss_ppm == b->loss_ppm &&
-           a->latency == b->latency && a->jitter == b->jitter && a->bytes_per_s == b->bytes_per_s;
+    return a->port == b->port && a->is_zone_link == b->is_zone_link && a->only_new == b->only_new &&
+           a->loss_ppm == b->loss_ppm && a->latency == b->latency && a->jitter == b->jitter &&
+           a->bytes_per_s == b->bytes_per_s;
 }
 
 /* Merges into *first the network rules that act like it and share its senders or receivers. Counts all other rules. */
