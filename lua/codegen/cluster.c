@@ -147,25 +147,25 @@ static void take_node_options(const ScriptWriter *writer, uint32_t index, Group 
 /* Takes one more command into the group; false when it ends before. */
 static bool take(const ScriptWriter *writer, uint32_t index, Group *group, const Command *command)
 {
-    switch ((int)command->kind) {
-    case CMD_HOST_ADD:
-        if (!take_profile(writer, index, group)) return false;
-        group->is_started = false;
-        if (!take_host(group, (HostId)writer->recording.outcomes.items[index].given, command))
-            return false;
-        if (group->is_like) take_node_options(writer, index, group, command);
-        return true;
-    case CMD_MACHINE: return take_machine(group, command);
-    case CMD_RULES: return !group->is_started && command->host == group->first + group->count - 1;
-    case CMD_START:
-        group->is_started = command->host == group->first + group->count - 1;
-        return group->is_started;
-    case CMD_FORM:
+    CommandKind kind = command->kind;
+    bool is_for_last = command->host == group->first + group->count - 1;
+    if (kind == CMD_MACHINE) return take_machine(group, command);
+    if (kind == CMD_RULES) return !group->is_started && is_for_last;
+    if (kind == CMD_START) {
+        group->is_started = is_for_last;
+        return is_for_last;
+    }
+    if (kind == CMD_FORM) {
         text_append_bytes(&group->plan, command->text.chars, command->text.size);
         group->is_formed = true;
         return true;
-    default: return false;
     }
+    if (kind != CMD_HOST_ADD || !take_profile(writer, index, group)) return false;
+    group->is_started = false;
+    if (!take_host(group, (HostId)writer->recording.outcomes.items[index].given, command))
+        return false;
+    if (group->is_like) take_node_options(writer, index, group, command);
+    return true;
 }
 
 static void collect(ScriptWriter *writer, uint32_t index, Group *group)

@@ -15,13 +15,14 @@
 typedef RunSetting ScriptSetting; /* a --set name=value, which the script reads with setting() */
 
 #define SCRIPT_ANY_FAULT CMD_KIND_COUNT
+#define SCRIPT_ANY_TIME  SIM_TIME_NEVER
 
 /* A fault that a branch of a run omits, with what undoes it: when the script or the user causes it, nothing happens. */
 typedef struct ScriptSkippedFault {
     bool is_on;
     CommandKind kind; /* the fault's command, or SCRIPT_ANY_FAULT for all faults at `time` */
     HostId host;      /* the command's host; unused with SCRIPT_ANY_FAULT */
-    SimTime time;
+    SimTime time;     /* the time of the command, or SCRIPT_ANY_TIME */
     /* The hosts whose processes exit because of the fault. Their next restart is omitted, unless it comes after
      * `expires` (0 for never). The script adds the hosts that an omitted command names. */
     uint64_t stopped[BITSET_WORDS_HOSTS];
@@ -40,6 +41,9 @@ bool script_variation_add(ScriptVariation *variation, ScriptSkippedFault fault,
                           const char *directive);
 bool script_variation_is_empty(const ScriptVariation *variation);
 bool script_is_shutdown(const Command *command); /* SIGTERM, or the request SHUTDOWN */
+/* Returns the omission of a fault that an earlier run of the same script had (sim/world/injection.h). */
+struct FaultInjection;
+ScriptSkippedFault script_omission_of(const struct FaultInjection *injection);
 
 /* The moment at which a lesson is to be paused: at virtual time `time`, once the trace has `seq` records. */
 typedef struct ScriptPause {

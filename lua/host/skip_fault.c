@@ -5,6 +5,7 @@
 #include "lua/host/host.h"
 
 #include "sim/base/text/scan.h"
+#include "sim/world/injection.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -56,31 +57,20 @@ bool script_is_shutdown(const Command *command)
     return slice_is((Slice){line.chars, scan_until(line, 0, " \"")}, "shutdown");
 }
 
-typedef struct FaultEffect {
-    FaultKind kind;
-    bool starts; /* otherwise the command ends such a fault, or needs it */
-} FaultEffect;
-
-static FaultEffect effect_of(const Command *command)
+ScriptSkippedFault script_omission_of(const FaultInjection *injection)
 {
-    switch ((int)command->kind) {
-    case CMD_KILL: return (FaultEffect){FAULT_EXIT, true};
-    case CMD_START:
-    case CMD_WIPE:
-    case CMD_MOVE:
-    case CMD_WRITE_NODES:
-    case CMD_WRITE_CONF:
-    case CMD_DELETE_DATA: return (FaultEffect){FAULT_EXIT, false};
-    case CMD_FREEZE:
-    case CMD_THAW: return (FaultEffect){FAULT_FREEZE, command->kind == CMD_FREEZE};
-    case CMD_SLOW: return (FaultEffect){FAULT_SLOW, command->u.permille != 1000};
-    case CMD_DISK_FULL: return (FaultEffect){FAULT_DISK_FULL, command->u.number != 0};
-    case CMD_DISK_SLOW: return (FaultEffect){FAULT_DISK_SLOW, command->u.number > 1};
-    case CMD_CLOCK: return (FaultEffect){FAULT_CLOCK, command->u.clock.by > 0};
-    case CMD_RULE_ADD: return (FaultEffect){FAULT_NETWORK, true};
-    case CMD_MESSAGE_FAULT: return (FaultEffect){FAULT_MESSAGE, true};
-    default: return (FaultEffect){script_is_shutdown(command) ? FAULT_EXIT : FAULT_NONE, true};
-    }
+    ScriptSkippedFault omission = {true, injection->kind, injection->host, .time = injection->time};
+    if (injection->fault->kind == FAULT_EXIT) bitset_add(omission.stopped, injection->fault->host);
+    return omission;
+}
+
+/* Returns whether the omission applies to commands of this moment. An exit in an operation, such as a rolling restart,
+ * is planned, and so is not among the faults of any time. */
+static bool is_due(const Script *script, const ScriptSkippedFault *fault, FaultKind kind)
+{
+    if (fault->time != SCRIPT_ANY_TIME) return fault->time == sim_now(script->sim);
+    return kind != FAULT_EXIT || script->current >= script->tasks.count ||
+           script->tasks.items[script->current].operations == 0;
 }
 
 /* Returns whether the variation omits the fault that the command starts. If so, remembers that for its end. */
@@ -90,7 +80,7 @@ static bool omits_start(Script *script, const Command *command, FaultKind kind)
     for (uint32_t i = script->exemptions; i < variation->fault_count; i++) {
         ScriptSkippedFault *fault = &variation->faults[i];
         bool is_any = fault->kind == SCRIPT_ANY_FAULT;
-        if (!fault->is_on || fault->time != sim_now(script->sim) ||
+        if (!fault->is_on || !is_due(script, fault, kind) ||
             (!is_any && (fault->kind != command->kind || fault->host != command->host)))
             continue;
         fault->is_on = is_any;
@@ -110,7 +100,8 @@ static bool has_omitted_exit(Script *script, HostId host, bool ends)
     bool is_omitted = false;
     for (uint32_t i = script->exemptions; i < script->options.variation.fault_count; i++) {
         ScriptSkippedFault *fault = &script->options.variation.faults[i];
-        if (now < fault->time || (fault->expires > 0 && now > fault->expires)) continue;
+        bool has_begun = fault->time == SCRIPT_ANY_TIME || now >= fault->time;
+        if (!has_begun || (fault->expires > 0 && now > fault->expires)) continue;
         is_omitted |= bitset_has(fault->stopped, host);
         if (ends) bitset_remove(fault->stopped, host);
     }
@@ -120,7 +111,7 @@ static bool has_omitted_exit(Script *script, HostId host, bool ends)
 bool host_skips_fault(Script *script, const Command *command)
 {
     if (script->options.variation.fault_count == 0) return false;
-    FaultEffect effect = effect_of(command);
+    FaultEffect effect = injection_effect(script->sim, command);
     HostId host = command->host;
     if (effect.kind == FAULT_NONE) return false;
     if (effect.starts && omits_start(script, command, effect.kind)) return true;
@@ -150,7 +141,8 @@ bool host_skips_restart(Script *script, HostId host)
 
 bool host_submit_instead(Script *script, const Command *skipped, uint32_t *number, Error *err)
 {
-    if (skipped->kind != CMD_CALL && skipped->kind != CMD_CONN_CALL) return true;
+    CommandKind kind = skipped->kind;
+    if (kind != CMD_CALL && kind != CMD_CONN_CALL && kind != CMD_CLIENT_CALL) return true;
     Command ping = *skipped;
     ping.text = slice_of("PING");
     return sim_submit(script->sim, &ping, number, err);

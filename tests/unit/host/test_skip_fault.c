@@ -91,9 +91,36 @@ static void other_faults_happen(void)
     script_destroy(script);
 }
 
+/* The normal quality of a link is set up, not injected, and a rolling restart stops its nodes by plan. */
+static void only_faults_are_omitted_at_any_time(void)
+{
+    static const char source[] =
+        "local c = cluster { primaries = 3, replicas = 1, formed = true, zones = { 'a', 'b' },\n"
+        "                    zone_link = { latency = '20ms' } }\n"
+        "wait '1s' c:restart_all() wait '1s' c.n1:freeze()\n"
+        "zone_link('a', 'b', { latency = '3s' })\n"
+        "wait '1s' c.n1:thaw() zone_link('b', 'a', { latency = '20ms' })\n"
+        "c:rolling_restart()";
+    static const ScriptSkippedFault none = {0},
+                                    all = {true, SCRIPT_ANY_FAULT, .time = SCRIPT_ANY_TIME};
+    Error err = {{0}};
+    Script *faulty = start(source, none), *calm = start(source, all);
+
+    CU_ASSERT_EQUAL(script_run(faulty, 600 * SIM_SEC, &err), SCRIPT_FINISHED);
+    CU_ASSERT_EQUAL(script_run(calm, 600 * SIM_SEC, &err), SCRIPT_FINISHED);
+
+    CU_ASSERT_EQUAL(count_records(faulty, TRACE_ZONE_LINK_SET), 2);
+    CU_ASSERT_EQUAL(count_records(calm, TRACE_ZONE_LINK_SET), 0);
+    CU_ASSERT_EQUAL(count_records(calm, TRACE_PROCESS_FROZEN), 0);
+    CU_ASSERT_EQUAL(count_records(calm, TRACE_PROCESS_EXITED), 6);
+    script_destroy(faulty);
+    script_destroy(calm);
+}
+
 void test_skip_fault_suite(void)
 {
     CU_pSuite suite = CU_add_suite("a fault that is left out", NULL, NULL);
     CU_add_test(suite, "the script goes on", the_script_goes_on_without_its_fault);
     CU_add_test(suite, "other faults", other_faults_happen);
+    CU_add_test(suite, "all faults", only_faults_are_omitted_at_any_time);
 }
