@@ -95,42 +95,7 @@ void shrink_tidy(const Text *text, Text *out)
     text_deinit(&plain);
 }
 
-/* --- faults --- */
-
-static const char *const fault_words[] = {
-    "kill",    "power_off", "freeze", "restart",   "slow",      "fill_disk", "set_clock", "cut",
-    "isolate", "one_way",   "link",   "firewall",  "failover",  "reshard",   "nemesis",   "heal",
-    "thaw",    "free_disk", "wipe",   "rebalance", "move_slot", "slow_disk"};
-
-static bool is_fault(const Statements *found, uint32_t index)
-{
-    const Statement *statement = &found->items.items[index];
-    if (statement->inner_to > statement->inner_from)
-        return false; /* what is inside will be asked */
-    for (size_t i = 0; i < ARRAY_LENGTH(fault_words); i++)
-        if (statement_has(found, statement, fault_words[i]))
-            return !statement_has(found, statement, "cluster");
-    return false;
-}
-
-/* From the end to the beginning: so the places of the others stay. */
-static uint32_t drop_faults(Text *text, uint32_t skipped, uint32_t most)
-{
-    Statements found = read(text);
-    Text out = {0};
-    uint32_t dropped = 0;
-    text_append_bytes(&out, text_chars(text), text->size);
-    for (uint32_t i = found.items.count; i-- > 0 && dropped < most;) {
-        if (!is_fault(&found, i) || skipped-- > 0) continue;
-        skipped = 0;
-        cut(&out, found.items.items[i].from, found.items.items[i].to);
-        dropped++;
-    }
-    statements_deinit(&found);
-    text_deinit(text);
-    *text = out;
-    return dropped;
-}
+/* --- controls --- */
 
 /* Without the statements that begin with this word; false: there are none. */
 static bool drop_word(const Text *text, const char *word, Text *out)
@@ -156,18 +121,6 @@ bool shrink_by_rules(const Text *text, Text *out)
 void shrink_unasked(const Text *text, Text *out)
 {
     drop_word(text, "expect", out);
-}
-
-void shrink_calm(const Text *text, Text *out)
-{
-    shrink_by_rules(text, out);
-    drop_faults(out, 0, UINT32_MAX);
-}
-
-bool shrink_without_fault(const Text *text, uint32_t number, Text *out)
-{
-    text_append_bytes(out, text_chars(text), text->size);
-    return drop_faults(out, number, 1) > 0;
 }
 
 /* --- what a nemesis has drawn --- */
@@ -279,6 +232,25 @@ bool shrink_drawn(const Text *text, const ScriptFault *faults, uint32_t count, S
 static bool is_needed(const Statements *found, const Statement *statement)
 {
     return statement_has(found, statement, "cluster") || statement_has(found, statement, "create");
+}
+
+/* Returns whether the statement can do something to the cluster. Without a wait or a check, any scenario would pass. */
+static bool is_action(const Statements *found, const Statement *statement)
+{
+    static const char *const others[] = {"wait", "expect", "invariant"};
+    return statement->inner_to <= statement->inner_from && !is_needed(found, statement) &&
+           !token_is_any(&found->tokens, statement->token, others, ARRAY_LENGTH(others));
+}
+
+void shrink_without_action(const Text *text, ShrinkEdits *changes)
+{
+    Statements found = read(text);
+    for (uint32_t i = found.items.count; i-- > 0;) {
+        const Statement *statement = &found.items.items[i];
+        ShrinkEdit change = {.from = statement->from, .to = statement->to};
+        if (is_action(&found, statement)) array_push(NULL, changes, change);
+    }
+    statements_deinit(&found);
 }
 
 void shrink_without(const Text *text, uint32_t count, ShrinkEdits *changes)

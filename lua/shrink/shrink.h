@@ -24,14 +24,10 @@ void shrink_tidy(const Text *text, Text *out);
  * until `end`. Returns false if such a call is not found in the source. */
 bool shrink_drawn(const Text *text, const ScriptFault *faults, uint32_t count, SimTime end,
                   Text *out);
-/* Writes the source without its faults and its server profile, as a control that must not show the failure. */
-void shrink_calm(const Text *text, Text *out);
 /* Writes the source without its `profile { }` call, which sets the servers' version rules. False if there is none. */
 bool shrink_by_rules(const Text *text, Text *out);
 /* Writes the source without its `expect` assertions, which have fixed results in a scenario made from a trace. */
 void shrink_unasked(const Text *text, Text *out);
-/* Writes the source without one fault; `number` counts from 0 for the last. Returns false if there is no such fault. */
-bool shrink_without_fault(const Text *text, uint32_t number, Text *out);
 
 /* Each function below appends to `changes` its candidate edits for shrinking a scenario, the most promising first. */
 
@@ -39,6 +35,8 @@ bool shrink_without_fault(const Text *text, uint32_t number, Text *out);
 void shrink_formed(const Text *text, ShrinkEdits *changes);
 /* Proposes edits that each remove `count` adjacent statements. */
 void shrink_without(const Text *text, uint32_t count, ShrinkEdits *changes);
+/* Proposes edits that each remove one simple statement other than a wait or a check, beginning with the last. */
+void shrink_without_action(const Text *text, ShrinkEdits *changes);
 /* Proposes edits that make the cluster smaller, with statements about removed nodes rewritten to name kept ones. */
 void shrink_nodes(const Text *text, ShrinkEdits *changes);
 /* Proposes edits that make the scenario's concurrent tasks sequential. */
@@ -51,7 +49,7 @@ void shrink_lists(const Text *text, ShrinkEdits *changes);
 void shrink_merged(const Text *text, ShrinkEdits *changes);
 /* Proposes edits that each remove a fault and also change the length of one wait. */
 void shrink_shifted(const Text *text, ShrinkEdits *changes);
-/* Proposes edits that shorten the durations and reduce the numbers in waits, faults and clients. */
+/* Proposes edits that shorten the durations and reduce the numbers in the arguments of calls. */
 void shrink_values(const Text *text, ShrinkEdits *changes);
 
 #endif

@@ -515,11 +515,23 @@ static void smaller_numbers(const Source *source, uint32_t token, ShrinkEdits *c
     }
 }
 
-/* Waits, and the figures of faults and clients. */
+/* Returns whether the token is in the arguments of a call. If the statement keeps the result, only a named option
+ * counts, because `local limit = duration("8s")` may be what an expectation compares with. */
+static bool is_argument(const Source *source, const Statement *statement, uint32_t token)
+{
+    const Tokens *tokens = &source->found.tokens;
+    bool assigns = is(source, statement->token, "local") || is(source, statement->token + 1, "=");
+    if (statement->inner_to > statement->inner_from || (assigns && !is(source, token - 1, "=")))
+        return false;
+    for (uint32_t i = statement->token + 1; i < token; i++)
+        if ((is(source, i, "(") || is(source, i, "{")) && tokens->items[i - 1].kind == KIND_NAME &&
+            tokens_pass_brackets(tokens, i) > token)
+            return true;
+    return false;
+}
+
 void shrink_values(const Text *text, ShrinkEdits *changes)
 {
-    static const char *const words[] = {"link",      "set_clock", "slow",
-                                        "slow_disk", "client",    "reshard"};
     Source source = open_source(text);
     Shape shape;
     read_shape(&source, &shape);
@@ -528,10 +540,8 @@ void shrink_values(const Text *text, ShrinkEdits *changes)
         if (token->kind != KIND_VALUE || node_at(&source, i) > 0) continue;
         if (shape.opens != NO_TOKEN && i > shape.opens && i < shape.closes) continue;
         const Statement *statement = statement_of(&source, i);
-        bool is_wait = statement && is(&source, statement->token, "wait");
-        if (is_judging(&source, i) ||
-            (!is_wait && !has_any(&source, statement, words, ARRAY_LENGTH(words))))
-            continue;
+        if (!statement || is_judging(&source, i)) continue;
+        if (!is(&source, statement->token, "wait") && !is_argument(&source, statement, i)) continue;
         if (token->chars[0] == '"' || token->chars[0] == '\'') shorter_times(&source, i, changes);
         else smaller_numbers(&source, i, changes);
     }

@@ -87,7 +87,7 @@ static Script *begin(const Origin *origin, RunUse use, uint8_t level,
                              .settings = origin->settings,
                              .setting_count = origin->setting_count,
                              .reproduce = text_chars(&origin->reproduce)};
-    if (variation) options.variation = *variation;
+    options.variation = variation ? *variation : origin->variation;
     return cli_open_run(text_chars(&origin->path), &origin->source, use, options, err);
 }
 

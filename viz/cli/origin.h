@@ -16,7 +16,8 @@ typedef struct Origin {
     RunGoal goal; /* how far to run: to --until, or else to the end within a time limit */
     /* The scenario was generated from a trace, so its expectations are not evaluated, but pass or fail as recorded. */
     bool is_retold;
-    bool is_strict; /* as in ScriptOptions */
+    bool is_strict;            /* as in ScriptOptions */
+    ScriptVariation variation; /* applies to every run, unless origin_begin_varied replaces it */
 } Origin;
 
 /* Reads the file that the command line names. On failure it prints the error and returns false. */

@@ -60,6 +60,21 @@ wants 0 shrink lost.lua --jobs 2 --runs $runs --when 'failovers > 0'
 holds "a condition is called a failure" grep -q '^-- It satisfies the condition with: ' out
 holds "no fault is left" grep -Eq '(kill|freeze)\(\)' out
 
+# A cause that is no fault stays too, and only a run shows that faults do not matter.
+cat >paused.lua <<'END'
+local c = cluster { primaries = 3, formed = true }
+local shop = c:client { rate = 50 }
+c.n2:slow(2)
+c.n1:call("CLIENT", "PAUSE", setting("pause", "5000"))
+wait "2s"
+expect(shop.acked >= tonumber(setting("least", "90")), "the shop keeps writing")
+END
+wants 0 shrink paused.lua --jobs 2 --runs 64
+holds "the pause is gone" grep -q '"PAUSE"' out
+holds "the control is not named" grep -q '^-- Without one of its statements it passes' out
+wants 0 shrink paused.lua --jobs 2 --runs 64 --set least=500
+holds "the faults are not called irrelevant" grep -q '^-- The result is the same without any fault' out
+
 # A recorded run knows the rules of the protocol by their names, and no other condition.
 wants 1 run told.lua --seed 2 --trace told.trace --quiet
 wants 0 shrink told.trace --jobs 2 --runs 300

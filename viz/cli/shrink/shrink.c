@@ -38,6 +38,7 @@ typedef struct Shrink {
     uint32_t jobs, runs, runs_max;
     double timeout;
     Progress progress;
+    bool needs_no_fault; /* a run of the original without its faults has failed in the same way */
     /* of the changes that are played now */
     const ShrinkEdits *changes;
     uint32_t first, best; /* numbers of runs */
@@ -253,12 +254,9 @@ static Weight weigh(const Trace *trace)
         TraceRecord record;
         trace_get(trace, seq, &record);
         faults_read(&faults, &record);
-        switch ((int)record.type) {
-        case TRACE_HOST_ADDED: weight.nodes++; break;
-        case TRACE_CLIENT_ADDED: weight.clients++; break;
-        case TRACE_CALL_SENT: weight.faults += is_failover(&record); break;
-        default: break;
-        }
+        weight.nodes += record.type == TRACE_HOST_ADDED;
+        weight.clients += record.type == TRACE_CLIENT_ADDED;
+        weight.faults += record.type == TRACE_CALL_SENT && is_failover(&record);
     }
     for (uint32_t i = 0; i < faults.all.count; i++)
         weight.faults += faults.all.items[i].planned == PLANNED_NONE;
@@ -351,6 +349,7 @@ static void begin(Shrink *shrink, const Text *source)
     ShrinkEdits changes = {0};
     Trial *trial = &shrink->trial;
     shrink_tidy(source, &shrink->text);
+    shrink->needs_no_fault = trial_fails_without_faults(trial, &shrink->text, shrink->seed);
     trial->proof = trial_find_proof(trial, &shrink->text, shrink->seed);
     if (trial->proof != PROOF_CALM && draw_faults(shrink, &changes)) { /* one of them may show it */
         accept(shrink, &changes.items[0], shrink->seed);
@@ -418,29 +417,25 @@ static void tell_difference(const Trace *bad, const Trace *good, const char *wha
     text_deinit(&record);
 }
 
-/* The same scenario as it should be: with the rules of Redis, or without the fault that makes the difference. */
-static void tell_good_run(const Shrink *shrink, const Trace *bad, Text *out)
+/* Names the smallest change with which the scenario passes. Returns false if no control run passes. */
+static bool append_control(const Shrink *shrink, const Trace *bad, Text *out)
 {
-    bool is_told = false, is_there = true;
-    for (uint32_t i = 0; is_there && !is_told; i++) {
-        Text text = {0};
-        Error err;
-        Failure failure = {0};
-        bool by_rules = i == 0;
-        is_there = by_rules || shrink_without_fault(&shrink->text, i - 1, &text);
-        bool is_other = is_there && (!by_rules || shrink_by_rules(&shrink->text, &text));
-        Script *good = is_other ? trial_play(&shrink->trial, &text, shrink->seed,
-                                             &shrink->trial.wanted, &failure, &err)
-                                : NULL;
-        is_told = good && !failure.is_there;
-        if (is_told)
-            tell_difference(bad, sim_trace(script_sim(good)),
-                            by_rules ? "With the standard rules" : "Without one of its faults",
-                            out);
+    static const struct {
+        Proof proof;
+        const char *change;
+    } controls[] = {{PROOF_RULES, "With the standard rules"},
+                    {PROOF_ONE, "Without one of its faults"},
+                    {PROOF_CALM, "Without its faults"},
+                    {PROOF_ACTION, "Without one of its statements"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(controls); i++) {
+        Script *good =
+            trial_find_control(&shrink->trial, controls[i].proof, &shrink->text, shrink->seed);
+        if (!good) continue;
+        tell_difference(bad, sim_trace(script_sim(good)), controls[i].change, out);
         script_destroy(good);
-        trial_forget(&failure);
-        text_deinit(&text);
+        return true;
     }
+    return false;
 }
 
 /* With the settings that the reduced scenario still reads: `run` refuses the others. */
@@ -478,9 +473,9 @@ static bool write_result(const Shrink *shrink, const Weight *before, const char 
     text_append(out, "; the original had ");
     append_counts(before, out);
     text_append(out, ". The search took %u runs.\n", shrink->runs);
-    if (shrink->trial.proof == PROOF_NONE)
+    if (!append_control(shrink, sim_trace(script_sim(script)), out) && shrink->needs_no_fault &&
+        after.faults == 0)
         text_append(out, "-- The result is the same without any fault.\n");
-    else tell_good_run(shrink, sim_trace(script_sim(script)), out);
     text_append(out, "\n%s", text_chars(&shrink->text));
     text_deinit(&command);
     script_destroy(script);

@@ -5,7 +5,7 @@
 #include "sim/analysis/branch/condition.h"
 #include "sim/analysis/branch/ending.h"
 #include "sim/trace/record.h"
-#include "sim/trace/state/state.h"
+#include "sim/world/injection.h"
 
 #include <string.h>
 
@@ -36,22 +36,13 @@ static void read_kind(Failure *failure)
     }
 }
 
-/* Nodes that are down or impaired, and faults of the network. */
+/* Counts the faults that are active after record `seq`. */
 static uint32_t count_standing(const Trace *trace, uint64_t seq)
 {
-    TraceState state;
-    state_init(&state, NULL);
-    trace_state_at(trace, seq, &state);
-    uint32_t count = state.rules.count;
-    for (uint32_t i = 0; i < state.hosts.count; i++) {
-        const HostState *host = &state.hosts.items[i];
-        count += host->status == PROCESS_DEAD || host->status == PROCESS_IS_FROZEN;
-        count += host->disk_full;
-        count += host->disk_factor > 0;
-        count += host->clock_ms != 0;
-        count += host->slow_permille != 1000;
-    }
-    state_deinit(&state);
+    FaultList faults = {0};
+    faults_read_trace(&faults, trace, seq);
+    uint32_t count = faults.active.count;
+    faults_deinit(&faults);
     return count;
 }
 
@@ -102,11 +93,22 @@ static bool has_not_failed(void *state)
     return !find_expect(sim_trace(watch->sim), &watch->seq, watch->wanted, watch->failure);
 }
 
-Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Failure *wanted,
-                   Failure *failure, Error *err)
+/* A scenario and its seed, and the faults that its run omits. */
+typedef struct Variant {
+    const Text *text;
+    uint64_t seed;
+    ScriptSkippedFault omitted;
+} Variant;
+
+static const ScriptSkippedFault all_faults = {true, SCRIPT_ANY_FAULT, .time = SCRIPT_ANY_TIME};
+
+static Script *play(const Trial *trial, const Variant *variant, const Failure *wanted,
+                    Failure *failure, Error *err)
 {
+    const Text *text = variant->text;
     Origin origin = *trial->origin;
-    origin.seed = seed;
+    origin.seed = variant->seed;
+    script_variation_add(&origin.variation, variant->omitted, "");
     origin.is_strict = true; /* as in `run`, which must fail on the result in the same way */
     origin.source = (ByteWriter){0};
     bytes_put_raw(&origin.source, text_chars(text), text->size + 1);
@@ -124,11 +126,17 @@ Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Fa
     return script;
 }
 
-static bool fails_so(const Trial *trial, const Text *text, uint64_t seed)
+Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Failure *wanted,
+                   Failure *failure, Error *err)
+{
+    return play(trial, &(Variant){text, seed, {0}}, wanted, failure, err);
+}
+
+static bool fails_so(const Trial *trial, const Variant *variant)
 {
     Error err;
     Failure failure = {0};
-    Script *script = trial_play(trial, text, seed, &trial->wanted, &failure, &err);
+    Script *script = play(trial, variant, &trial->wanted, &failure, &err);
     /* An expect may be wrong because something was not healed, which the run that is known had healed. */
     bool fails = script && failure.is_there &&
                  (trial->wanted.is_rule || failure.standing <= trial->wanted.standing);
@@ -156,42 +164,100 @@ static bool has_held(const Trace *trace, const Failure *wanted)
     return found;
 }
 
-/* A script that ends with a mistake shows nothing, unless its expect has held before. */
-static bool holds(const Trial *trial, const Text *text, uint64_t seed)
+/* Returns the run if it passes, or NULL. A script that ends with an error shows nothing, unless its expect has held
+ * before. */
+static Script *play_control(const Trial *trial, const Variant *variant)
 {
     Error err;
     Failure failure = {0};
-    Script *script = trial_play(trial, text, seed, &trial->wanted, &failure, &err);
+    Script *script = play(trial, variant, &trial->wanted, &failure, &err);
     bool needs_expect = !trial->condition && !trial->wanted.is_rule;
     bool is_good = script && !failure.is_there;
     if (is_good && needs_expect) is_good = has_held(sim_trace(script_sim(script)), &trial->wanted);
     else if (is_good) is_good = failure.end != RUN_FAILED;
-    script_destroy(script);
     trial_forget(&failure);
-    return is_good;
+    if (is_good) return script;
+    script_destroy(script);
+    return NULL;
+}
+
+/* Omits each fault that is injected before the failure, beginning with the last. */
+static Script *omit_one_fault(const Trial *trial, const Text *text, uint64_t seed)
+{
+    Error err;
+    Failure failure = {0};
+    FaultList faults = {0};
+    Script *good = NULL, *bad = trial_play(trial, text, seed, &trial->wanted, &failure, &err);
+    trial_forget(&failure);
+    if (!bad) return NULL;
+    const Trace *trace = sim_trace(script_sim(bad));
+    faults_read_trace(&faults, trace, trace_count(trace));
+    FaultInjections injections = injections_find(&faults, trace);
+    script_destroy(bad);
+    for (uint32_t i = injections.count; i-- > 0 && !good;)
+        good =
+            play_control(trial, &(Variant){text, seed, script_omission_of(&injections.items[i])});
+    array_deinit(NULL, &injections);
+    faults_deinit(&faults);
+    return good;
+}
+
+static Script *omit_one_action(const Trial *trial, const Text *text, uint64_t seed)
+{
+    ShrinkEdits changes = {0};
+    Script *good = NULL;
+    shrink_without_action(text, &changes);
+    for (uint32_t i = 0; i < changes.count && !good; i++) {
+        Text shorter = {0};
+        shrink_apply(text, &changes.items[i], &shorter);
+        good = play_control(trial, &(Variant){&shorter, seed, {0}});
+        text_deinit(&shorter);
+    }
+    shrink_deinit(&changes);
+    return good;
+}
+
+Script *trial_find_control(const Trial *trial, Proof proof, const Text *text, uint64_t seed)
+{
+    Text standard = {0};
+    Script *good = NULL;
+    bool has_profile = shrink_by_rules(text, &standard);
+    switch (proof) {
+    case PROOF_NONE: break;
+    case PROOF_RULES:
+        if (has_profile) good = play_control(trial, &(Variant){&standard, seed, {0}});
+        break;
+    case PROOF_CALM: good = play_control(trial, &(Variant){&standard, seed, all_faults}); break;
+    case PROOF_ONE: good = omit_one_fault(trial, text, seed); break;
+    case PROOF_ACTION: good = omit_one_action(trial, text, seed); break;
+    }
+    text_deinit(&standard);
+    return good;
 }
 
 static bool is_proved(const Trial *trial, Proof proof, const Text *text, uint64_t seed)
 {
-    bool found = proof == PROOF_NONE, is_there = true;
-    for (uint32_t i = 0; !found && is_there; i++) {
-        Text good = {0};
-        if (proof == PROOF_CALM) shrink_calm(text, &good);
-        else is_there = shrink_without_fault(text, i, &good);
-        found = is_there && good.size < text->size && holds(trial, &good, seed);
-        is_there = is_there && proof == PROOF_ONE;
-        text_deinit(&good);
-    }
-    return found;
+    if (proof == PROOF_NONE) return true;
+    Script *good = trial_find_control(trial, proof, text, seed);
+    bool is_found = good != NULL;
+    script_destroy(good);
+    return is_found;
 }
 
 Proof trial_find_proof(const Trial *trial, const Text *text, uint64_t seed)
 {
     if (is_proved(trial, PROOF_CALM, text, seed)) return PROOF_CALM;
-    return is_proved(trial, PROOF_ONE, text, seed) ? PROOF_ONE : PROOF_NONE;
+    if (is_proved(trial, PROOF_ONE, text, seed)) return PROOF_ONE;
+    return is_proved(trial, PROOF_ACTION, text, seed) ? PROOF_ACTION : PROOF_NONE;
+}
+
+bool trial_fails_without_faults(const Trial *trial, const Text *text, uint64_t seed)
+{
+    return fails_so(trial, &(Variant){text, seed, all_faults});
 }
 
 bool trial_fails(const Trial *trial, const Text *text, uint64_t seed)
 {
-    return fails_so(trial, text, seed) && is_proved(trial, trial->proof, text, seed);
+    return fails_so(trial, &(Variant){text, seed, {0}}) &&
+           is_proved(trial, trial->proof, text, seed);
 }

@@ -16,13 +16,14 @@ typedef struct Failure {
     uint32_t standing; /* the number of injected faults that were still active at the failure */
 } Failure;
 
-/* The evidence that a failure is caused by the injected faults. An expect can also fail for other reasons, for example
- * because shrinking has removed the cluster. */
+/* The evidence that a failure has a cause in the scenario: a control run that passes. An expect can also fail for other
+ * reasons, for example because shrinking has removed the cluster. */
 typedef enum Proof {
     PROOF_NONE,
-    PROOF_CALM, /* the expectation passes without any of the faults and the server profile */
-    /* The expectation passes without one of the faults. This suits one that needs a fault, as for a failover. */
-    PROOF_ONE
+    PROOF_RULES, /* it passes without the server profile */
+    PROOF_CALM,  /* it passes without any of the faults and the server profile */
+    PROOF_ONE, /* it passes without one of the faults; this suits an expectation that needs a failover */
+    PROOF_ACTION, /* it passes without one statement, such as a manual failover or a CONFIG SET */
 } Proof;
 
 typedef struct Trial {
@@ -37,9 +38,13 @@ typedef struct Trial {
  * destroys the script. Returns NULL and sets *err if the scenario does not compile. */
 Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Failure *wanted,
                    Failure *failure, Error *err);
-/* Returns the strongest evidence that this scenario fails because of its injected faults, by rerunning it without. */
+/* Returns a control run of this kind that passes, or NULL if there is none. The caller destroys it. */
+Script *trial_find_control(const Trial *trial, Proof proof, const Text *text, uint64_t seed);
+/* Plays the scenario without any fault, and returns whether it fails in the same way. */
+bool trial_fails_without_faults(const Trial *trial, const Text *text, uint64_t seed);
+/* Returns the strongest evidence that this scenario fails because of what it does, by rerunning it without. */
 Proof trial_find_proof(const Trial *trial, const Text *text, uint64_t seed);
-/* Returns whether the edited scenario `text` still fails as the original did, and still because of its faults. */
+/* Returns whether the edited scenario `text` still fails as the original did, and still has its proof. */
 bool trial_fails(const Trial *trial, const Text *text, uint64_t seed);
 void trial_forget(Failure *failure);
 
