@@ -3,13 +3,16 @@
 
 #include "sim/trace/record.h"
 #include "sim/trace/narration/told.h"
+#include "sim/world/injection.h"
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
-#define SURE      1.96 /* standard deviations: 95 of 100 */
-#define VERY_SURE 3.0  /* many pairs are compared, so a jump must be clearer */
-#define LEAST     0.05 /* a smaller jump decides nothing */
+#define SURE              1.96 /* standard deviations: 95 of 100 */
+#define VERY_SURE         3.0  /* many pairs are compared, so a jump must be clearer */
+#define LEAST             0.05 /* a smaller jump decides nothing */
+#define RANK_OF_INJECTION 5    /* above that of any record */
 
 /* --- the moments --- */
 
@@ -23,13 +26,37 @@ static int rank(const TraceRecord *record)
     return record->type == TRACE_MSG_SENT ? 2 : record->type == TRACE_MSG_RECEIVED;
 }
 
+/* A fault decides at the time of its command, even if its record comes later. */
+static void add_injection(Odds *odds, const FaultInjection *injection)
+{
+    OddsMoment moment = {
+        .time = injection->time, .seq = injection->fault->seq, .rank = RANK_OF_INJECTION};
+    if (moment.time == 0) return;
+    uint32_t at = 1;
+    for (uint32_t end = odds->moments.count; at < end;) {
+        uint32_t middle = at + (end - at) / 2;
+        if (odds->moments.items[middle].time < moment.time) at = middle + 1;
+        else end = middle;
+    }
+    if (at == odds->moments.count || odds->moments.items[at].time > moment.time) {
+        array_push(NULL, &odds->moments, moment);
+        memmove(&odds->moments.items[at + 1], &odds->moments.items[at],
+                (odds->moments.count - 1 - at) * sizeof(moment));
+    } else if (odds->moments.items[at].rank == RANK_OF_INJECTION) {
+        return; /* the first fault of a moment stands for all */
+    }
+    odds->moments.items[at] = moment;
+}
+
 void odds_begin(Odds *odds, const Trace *trace, uint32_t runs)
 {
+    FaultList faults = {0};
     *odds = (Odds){.runs = runs};
     array_push(NULL, &odds->moments, (OddsMoment){0});
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
+        faults_read(&faults, &record);
         const OddsMoment *last = &odds->moments.items[odds->moments.count - 1];
         if (rank(&record) == 0) continue;
         if (record.time == last->time && rank(&record) <= last->rank) continue;
@@ -37,6 +64,10 @@ void odds_begin(Odds *odds, const Trace *trace, uint32_t runs)
         array_push(NULL, &odds->moments,
                    (OddsMoment){.time = record.time, .seq = seq, .rank = rank(&record)});
     }
+    FaultInjections injections = injections_find(&faults, trace);
+    for (uint32_t i = 0; i < injections.count; i++) add_injection(odds, &injections.items[i]);
+    array_deinit(NULL, &injections);
+    faults_deinit(&faults);
 }
 
 void odds_deinit(Odds *odds)

@@ -16,7 +16,7 @@
 
 typedef struct OddsMoment {
     SimTime time;  /* branches start after all events up to and including this time */
-    uint64_t seq;  /* the record at `time` that best describes what happened */
+    uint64_t seq;  /* the record that best describes what happened; a fault's can be later */
     int rank;      /* how important the record `seq` is; the highest at a time is chosen */
     bool is_known; /* the branches from this moment have been run, so `hits` is set */
     uint32_t hits; /* how many branches from this moment had the outcome in question */

@@ -7,6 +7,7 @@
 #include "sim/analysis/branch/odds.h"
 #include "sim/analysis/export/json.h"
 #include "sim/base/version.h"
+#include "sim/trace/record.h"
 #include "viz/cli/origin.h"
 #include "viz/os/child.h"
 #include "viz/os/pool.h"
@@ -177,6 +178,17 @@ static void tell_curve(const Search *search, Printer *printer)
     }
 }
 
+static void append_moment(const Trace *trace, const OddsMoment *moment, Text *out)
+{
+    TraceRecord record;
+    trace_get(trace, moment->seq, &record);
+    record_print(trace, moment->seq, out);
+    if (record.time == moment->time) return;
+    text_append(out, " (injected at ");
+    text_append_time(out, moment->time);
+    text_append(out, " s)");
+}
+
 static void tell_steps(const Search *search, Printer *printer)
 {
     const Odds *odds = &search->odds;
@@ -194,7 +206,7 @@ static void tell_steps(const Search *search, Printer *printer)
             text_append_time(&text, odds->moments.items[step->before].time);
             text_append(&text, ", up to ");
         }
-        record_print(sim_trace(script_sim(search->run)), odds->moments.items[step->at].seq, &text);
+        append_moment(sim_trace(script_sim(search->run)), &odds->moments.items[step->at], &text);
         printer_wrap(printer, text_chars(&head), i == 0 ? STYLE_HEADING : STYLE_PLAIN,
                      text_chars(&text), STYLE_PLAIN);
         text_deinit(&head);
