@@ -25,6 +25,11 @@ wants 0 fork shop.lua --at 6s --do 'say "hello"'
 holds "a word has changed the run" grep -q '^The two branches are identical.$' out
 holds "numbers differ all the same" test "$(grep -c 'branch 1 .*branch 2' out)" = 0
 
+# In an idle cluster, another seed changes only the pings.
+echo 'cluster { primaries = 3, replicas = 1, formed = true } wait "5s"' >idle.lua
+wants 0 fork idle.lua --at 1s --reseed 3
+holds "different pings are called identical" grep -q '^First difference' out
+
 wants 0 fork shop.lua --at 3s --seed 4
 holds "the seed alone is no change" grep -q 'then reseed(4)$' out
 holds "the first future has another seed" grep -q '^branch 1  slotscope run shop.lua --seed 1$' out

@@ -83,15 +83,26 @@ static void level_out(Fork *fork)
 
 /* --- what it came to --- */
 
-/* The earlier one of the two records in which they part. */
-static void tell_difference(const Fork *fork, Printer *printer)
+static bool has_equal_numbers(const BranchDiff *parting)
+{
+    for (uint32_t i = 0; i < parting->rows.count; i++)
+        if (parting->rows.items[i].differs) return false;
+    return true;
+}
+
+/* The earlier one of the two records in which they part. A ping counts only if nothing else differs. */
+static void tell_difference(const Fork *fork, const BranchDiff *parting, Printer *printer)
 {
     TraceDifference found;
     TraceRecord records[2];
     const Trace *traces[2] = {sim_trace(script_sim(fork->futures[0])),
                               sim_trace(script_sim(fork->futures[1]))};
-    if (!trace_difference(traces[0], traces[1], 1, &found)) {
-        printer_wrap(printer, "", STYLE_PLAIN, "The two branches are identical.", STYLE_HEADING);
+    if (!trace_difference(traces[0], traces[1], 1, &found) &&
+        !trace_difference(traces[0], traces[1], 2, &found)) {
+        printer_wrap(printer, "", STYLE_PLAIN,
+                     has_equal_numbers(parting) ? "The two branches are identical."
+                                                : "The two branches differ only in these numbers.",
+                     STYLE_HEADING);
         return;
     }
     uint64_t seqs[2] = {found.first, found.second};
@@ -185,7 +196,7 @@ static bool tell(const Fork *fork, const CommandLine *line, Error *err)
     text_append(&text, " s, then %s", text_chars(&fork->change));
     printer_wrap(&printer, "branch 2  ", STYLE_HEADING, text_chars(&text), STYLE_PLAIN);
     text_append(&printer.out, "\n");
-    tell_difference(fork, &printer);
+    tell_difference(fork, &parting, &printer);
     tell_stops(fork, &printer);
     tell_numbers(&parting, &printer);
     if (line->values[OPTION_BY_RULE].given) fine = tell_rules(fork, &parting, &printer, err);
