@@ -184,6 +184,63 @@ static void a_fault_comes_later(void)
     bench_close(&bench);
 }
 
+static void a_shutdown_comes_later(void)
+{
+    static const char *const ways[] = {"c.n1:terminate()", "c.n1:call('SHUTDOWN')",
+                                       "terminal 'redis-cli -h n1 shutdown'"};
+    for (size_t i = 0; i < ARRAY_LENGTH(ways); i++) {
+        Bench bench;
+        char script[200];
+        snprintf(script, sizeof(script),
+                 "local c = cluster { primaries = 3, formed = true } wait '4s' %s wait '6s'",
+                 ways[i]);
+        bench_open_at(&bench, script, 5 * SIM_SEC);
+        bench.app.ui.selected = 1;
+
+        type(&bench, "f3");
+        CU_ASSERT_PTR_NOT_NULL_FATAL(bench.app.branches);
+        finish(&bench);
+
+        BranchScreen *picture = &bench.app.branches->picture;
+        CU_ASSERT_EQUAL(picture->fork, 4 * SIM_SEC);
+        branch_screen_seek(picture, 4500 * SIM_MS);
+        CU_ASSERT_EQUAL(picture->sides[0].model.state.hosts.items[0].status, PROCESS_DEAD);
+        CU_ASSERT_EQUAL(picture->sides[1].model.state.hosts.items[0].status, PROCESS_RUNNING);
+        branch_screen_seek(picture, 5500 * SIM_MS);
+        CU_ASSERT_EQUAL(picture->sides[1].model.state.hosts.items[0].status, PROCESS_DEAD);
+        bench_close(&bench);
+    }
+}
+
+static void a_restart_is_offered_after_any_exit(void)
+{
+    Bench bench;
+    FutureChange change = {.at = 5 * SIM_SEC, .lua = "c.n3:call('SHUTDOWN')"};
+    fork_by_keys(&bench, "2");
+
+    branch_try(&bench.app, &change);
+    finish(&bench);
+
+    CU_ASSERT_STRING_EQUAL(bench.app.branches->picture.others[1], "n3 restarts after 10 s");
+    bench_close(&bench);
+}
+
+static void other_pings_are_not_called_identical(void)
+{
+    Bench bench;
+    FutureChange change = {.at = SIM_SEC, .lua = "reseed(3)"};
+    Error err = {{0}};
+    bench_open_at(&bench, "cluster { primaries = 3, replicas = 1, formed = true } wait '5s'",
+                  SIM_SEC);
+
+    CU_ASSERT_TRUE_FATAL(branch_open(&bench.app, &change, 5 * SIM_SEC, &err));
+    finish(&bench);
+
+    CU_ASSERT_STRING_EQUAL(bench.app.branches->picture.reason,
+                           "Both branches end with the same slot owners.");
+    bench_close(&bench);
+}
+
 static void keys_lead_through_both(void)
 {
     Bench bench;
@@ -444,6 +501,9 @@ void test_branch_screen_suite(void)
     CU_add_test(suite, "the titles say which branch has the later actions",
                 the_titles_say_which_branch_has_the_later_actions);
     CU_add_test(suite, "a fault comes later", a_fault_comes_later);
+    CU_ADD_TEST(suite, a_shutdown_comes_later);
+    CU_ADD_TEST(suite, a_restart_is_offered_after_any_exit);
+    CU_ADD_TEST(suite, other_pings_are_not_called_identical);
     CU_add_test(suite, "keys", keys_lead_through_both);
     CU_add_test(suite, "keeping one", one_future_is_kept);
     CU_add_test(suite, "from the command line", two_futures_can_come_first);

@@ -317,12 +317,35 @@ static void every_kind_of_fault_can_be_left_out(void)
     }
 }
 
+/* The process exits at its next tick, so the record is later than the command that the branch omits. */
+static void a_shutdown_can_be_left_out(void)
+{
+    static const char script[] =
+        "local c = cluster { primaries = 3, replicas = 1, node_timeout = '2s', formed = true } "
+        "wait '4s' c.n1:terminate() wait '500ms' c.n6:slow(2) wait '12s'";
+    Folder folder;
+    Overview overview;
+    make_folder_of(&folder, script, TRACE_PROCESS_SLOWED, NULL);
+    open_curve(&overview, &folder, THEME_DARK);
+
+    CU_ASSERT_PTR_NOT_NULL_FATAL(press_at(&overview, '2'));
+    while (branch_works(overview.run)) branch_work(overview.run);
+
+    const Branch *sides = overview.run->branches->picture.sides;
+    CU_ASSERT_EQUAL(sides[0].last.state.hosts.items[0].status, PROCESS_DEAD);
+    CU_ASSERT_EQUAL(sides[1].last.state.hosts.items[0].status, PROCESS_RUNNING);
+    shell_return_to(&shell, &overview);
+    close_curve(&overview);
+    remove_folder(&folder);
+}
+
 void test_curve_suite(void)
 {
     CU_pSuite suite = CU_add_suite("curve", NULL, NULL);
     CU_add_test(suite, "steps", steps_have_words_and_keys);
     CU_add_test(suite, "without the fault", the_run_goes_on_without_its_fault);
     CU_ADD_TEST(suite, every_kind_of_fault_can_be_left_out);
+    CU_ADD_TEST(suite, a_shutdown_can_be_left_out);
     CU_add_test(suite, "readable", the_curve_can_be_read);
     CU_add_test(suite, "other files", other_files_are_refused);
     CU_add_test(suite, "no steps", a_curve_without_steps_says_so);

@@ -36,9 +36,10 @@ void change_words(const char *lua, char *out, size_t size)
 {
     static const struct {
         const char *call, *words;
-    } rows[] = {{":kill()", "crashes"},     {":power_off()", "loses power"},
-                {":restart()", "restarts"}, {":freeze()", "freezes"},
-                {":thaw()", "resumes"},     {":fill_disk()", "has a full disk"}};
+    } rows[] = {{":kill()", "crashes"},        {":power_off()", "loses power"},
+                {":restart()", "restarts"},    {":freeze()", "freezes"},
+                {":thaw()", "resumes"},        {":fill_disk()", "has a full disk"},
+                {":terminate()", "shuts down"}};
     char name[40], rule[40];
     unsigned number;
     int end = 0;

@@ -5,6 +5,7 @@
 #include "sim/base/text/quote.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/record.h"
+#include "sim/world/injection.h"
 #include "viz/scene/panel.h"
 
 #include <inttypes.h>
@@ -40,7 +41,7 @@ static void write_cause(const Curve *curve, const TraceRecord *record, char *out
     if (seq == 0 && record->type == TRACE_SUSPECTED)
         seq = model_fault_behind(&curve->model, record);
     if (seq == 0 || seq >= record->seq) {
-        snprintf(out, size, "%s", fault_started_by(record) != FAULT_NONE ? "injected fault" : "");
+        out[0] = '\0';
         return;
     }
     trace_get(curve->trace, seq, &cause);
@@ -50,6 +51,9 @@ static void write_cause(const Curve *curve, const TraceRecord *record, char *out
 static void add_steps(Curve *curve)
 {
     const Odds *odds = &curve->file.odds;
+    FaultList faults = {0};
+    faults_read_trace(&faults, curve->trace, trace_count(curve->trace));
+    FaultInjections injections = injections_find(&faults, curve->trace);
     for (uint32_t i = 0; i < odds->steps.count; i++) {
         const OddsStep *found = &odds->steps.items[i];
         CurveStep step = {.time = odds->moments.items[found->at].time,
@@ -61,10 +65,13 @@ static void add_steps(Curve *curve)
         model_seek_record(&curve->model, step.record);
         trace_get(curve->trace, step.record, &record);
         write_record(curve, &record, step.what, sizeof(step.what));
-        write_cause(curve, &record, step.after, sizeof(step.after));
-        step.is_fault = fault_started_by(&record) != FAULT_NONE;
+        step.is_fault = injections_of_record(&injections, step.record) != NULL;
+        if (step.is_fault) snprintf(step.after, sizeof(step.after), "injected fault");
+        else write_cause(curve, &record, step.after, sizeof(step.after));
         array_push(NULL, &curve->steps, step);
     }
+    array_deinit(NULL, &injections);
+    faults_deinit(&faults);
 }
 
 /* --- the run below the curve --- */

@@ -76,6 +76,16 @@ static void tell_value(const char *value, Text *out)
     text_append(out, "*");
 }
 
+/* The listed differences omit pings, and the table also has the script's reports. */
+static bool are_identical(const BranchScreen *futures)
+{
+    TraceDifference found;
+    for (uint32_t i = 0; i < futures->rows.count; i++)
+        if (futures->rows.items[i].differs) return false;
+    return futures->differences.count == 0 &&
+           !trace_difference(futures->sides[0].trace, futures->sides[1].trace, 2, &found);
+}
+
 static void tell_what(const BranchScreen *futures, Text *out)
 {
 
@@ -90,7 +100,7 @@ static void tell_what(const BranchScreen *futures, Text *out)
         text_append(out, " in branch 2.");
         return;
     }
-    if (futures->differences.count == 0) text_append(out, "The two branches are identical.");
+    if (are_identical(futures)) text_append(out, "The two branches are identical.");
     else if (!is_told) text_append(out, "Both branches end with the same slot owners.");
 }
 

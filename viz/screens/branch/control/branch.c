@@ -291,6 +291,7 @@ static bool read_part(App *app)
     } else {
         diff_compare(parting);
         branch_screen_compare(&branches->picture, parting);
+        what_if_offer_restart(app);
         report_divergence(app);
         report_limit(branches);
     }

@@ -72,7 +72,9 @@ void what_if_ask(App *app, SimTime at); /* opens the "What if?" dialog (key F) *
 void what_if_answer(App *app, uint32_t row);
 /* Reopens the "What if?" dialog with a line of Lua that was rejected, and shows the reason. */
 void what_if_refuse(App *app, const FutureChange *change, const char *why);
-/* Fills `variants` with the change and similar ones: 1 s later, with a restart after 10 s, or with another seed. */
+/* Fills `variants` with the change and similar ones: 1 s later, or with another seed. */
 void what_if_variants(const FutureChange *change, FutureChange variants[BRANCH_VARIANTS]);
+/* If the finished second branch shows that its change has stopped one node, adds a variant that restarts the node. */
+void what_if_offer_restart(App *app);
 
 #endif

@@ -3,8 +3,8 @@
 #include "viz/app/app.h"
 
 #include "sim/base/text/quote.h"
-#include "sim/trace/fault.h"
 #include "sim/trace/record.h"
+#include "sim/world/injection.h"
 #include "viz/app/overview.h"
 #include "viz/os/files.h"
 
@@ -106,34 +106,23 @@ static void write_spared(const Trace *trace, const TraceRecord *record, char *ou
     state_deinit(&state);
 }
 
-/* The command that made the fault: of its kind, at its moment. */
-static bool find_fault(const Trace *trace, const CurveStep *step, FutureChange *change)
+/* Sets *change to the omission of the step's fault. Returns false if no command has injected it. */
+static bool omit_fault(const Trace *trace, const CurveStep *step, FutureChange *change)
 {
-    static const CommandKind commands[] = {
-        [FAULT_EXIT] = CMD_KILL,           [FAULT_FREEZE] = CMD_FREEZE,
-        [FAULT_SLOW] = CMD_SLOW,           [FAULT_DISK_FULL] = CMD_DISK_FULL,
-        [FAULT_DISK_SLOW] = CMD_DISK_SLOW, [FAULT_CLOCK] = CMD_CLOCK,
-        [FAULT_NETWORK] = CMD_RULE_ADD,    [FAULT_MESSAGE] = CMD_MESSAGE_FAULT,
-    };
-    TraceRecord record;
-    trace_get(trace, step->record, &record);
-    CommandKind kind = commands[fault_started_by(&record)];
-    HostId host = kind == CMD_RULE_ADD ? HOST_NONE : record.host;
-    *change = (FutureChange){.at = step->time, .spared = {true, kind, host, step->time}};
-    write_spared(trace, &record, change->words, sizeof(change->words));
-    for (uint32_t i = 0; i < trace_command_count(trace); i++) {
-        uint32_t size;
-        Text texts = {0};
-        Error err;
-        Command command;
-        const uint8_t *bytes = trace_command(trace, i, &size);
-        bool is_it = command_decode(bytes, size, &command, &texts, &err) &&
-                     command.time == step->time && command.kind == kind &&
-                     (kind == CMD_RULE_ADD || command.host == host);
-        text_deinit(&texts);
-        if (is_it) return true;
+    FaultList faults = {0};
+    faults_read_trace(&faults, trace, step->record);
+    FaultInjections injections = injections_find(&faults, trace);
+    const FaultInjection *injection = injections_of_record(&injections, step->record);
+    bool is_found = injection != NULL;
+    if (is_found) {
+        TraceRecord record;
+        trace_get(trace, step->record, &record);
+        *change = (FutureChange){.at = injection->time, .spared = script_omission_of(injection)};
+        write_spared(trace, &record, change->words, sizeof(change->words));
     }
-    return false;
+    array_deinit(NULL, &injections);
+    faults_deinit(&faults);
+    return is_found;
 }
 
 App *curve_open_run(const Overview *overview, bool without, Error *err)
@@ -148,7 +137,7 @@ App *curve_open_run(const Overview *overview, bool without, Error *err)
     if (!app) return NULL;
     play_jump(app, step->time > BEFORE ? step->time - BEFORE : 0);
     run_open(app);
-    if (!without || (find_fault(app->source.trace, step, &change) &&
+    if (!without || (omit_fault(app->source.trace, step, &change) &&
                      branch_open(app, &change, trace_end(app->source.trace), err)))
         return app;
     if (err->text[0] == '\0')

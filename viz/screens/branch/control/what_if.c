@@ -1,7 +1,8 @@
 /* what_if.c -- F: what shall be different from here on? A fault, a fault that comes later, another rule, other luck,
  * or a line of Lua. The answer makes another future (branch.c). */
-#include "sim/base/text/quote.h"
+#include "lua/codegen/line.h"
 #include "sim/config/rules.h"
+#include "sim/world/injection.h"
 #include "viz/app/app.h"
 
 #include "viz/app/shell/bindings.h"
@@ -13,7 +14,6 @@
 
 #define GRID  ((Rect){0, 0, 853, 480})
 #define LATER SIM_SEC /* a fault is tried so much later */
-#define MEND  "10s"
 
 /* Cut where it has no room. */
 static void write(char *out, size_t size, const char *format, ...)
@@ -76,15 +76,10 @@ static void write_command(const App *app, const Command *command, char *lua, siz
 {
     Text line = {0};
     const Model *model = app->branches ? &app->branches->picture.sides[0].model : &app->model;
-    const char *verb = command->kind == CMD_KILL    ? "kill"
-                       : command->kind == CMD_START ? "restart"
-                                                    : "freeze";
+    uint64_t members[BITSET_WORDS_HOSTS] = {0};
+    LineNames names = {.recorded = &model->state, .cluster = "", .members = members};
     if (script_of(app)) script_command_lua(script_of(app), command, &line);
-    else {
-        text_append(&line, "find(");
-        quote_lua(&line, slice_of(model->state.hosts.items[command->host].name));
-        text_append(&line, "):%s()", verb);
-    }
+    else line_of_command(&names, command, &line);
     write(lua, size, "%s", text_chars(&line));
     text_deinit(&line);
 }
@@ -104,43 +99,56 @@ static void add_node_faults(App *app, HostId host)
     add_line(&app->what_if, lua, "drop all packets to and from it");
 }
 
-/* The last fault of the run before that moment; false: there is none that can be left out. */
-static bool find_fault(const App *app, SimTime until, Command *fault)
+/* Returns the last exit or freeze that was injected until that time, or NULL. */
+static const FaultInjection *find_last_stop(const FaultInjections *injections, SimTime until)
 {
-    const Trace *trace = app->branches ? app->branches->runs[0].source.trace : app->source.trace;
-    bool found = false;
-    for (uint32_t i = 0; i < trace_command_count(trace); i++) {
-        uint32_t size;
-        Text texts = {0};
-        Error err;
-        Command command;
-        const uint8_t *bytes = trace_command(trace, i, &size);
-        if (command_decode(bytes, size, &command, &texts, &err) && command.time <= until &&
-            (command.kind == CMD_KILL || command.kind == CMD_FREEZE)) {
-            *fault = command;
-            found = true;
-        }
-        text_deinit(&texts);
+    for (uint32_t i = injections->count; i-- > 0;) {
+        const FaultInjection *each = &injections->items[i];
+        FaultKind kind = each->fault->kind;
+        if (each->time <= until && (kind == FAULT_EXIT || kind == FAULT_FREEZE)) return each;
     }
-    return found;
+    return NULL;
 }
 
-/* The last crash or freeze comes a second later than it did. */
+/* Writes the line that injects the fault again. A request gets a new connection, because its own may be closed. */
+static void write_injection(const App *app, const Trace *trace, const FaultInjection *injection,
+                            char *lua, size_t size)
+{
+    uint32_t byte_count;
+    Text texts = {0};
+    Error err;
+    Command command;
+    const uint8_t *bytes = trace_command(trace, injection->command, &byte_count);
+    bool is_decoded = command_decode(bytes, byte_count, &command, &texts, &err);
+    SIM_ASSERT(is_decoded); /* injections_find has decoded it too */
+    if (command.host == HOST_NONE) command.kind = CMD_CALL;
+    command.host = injection->fault->host;
+    write_command(app, &command, lua, size);
+    text_deinit(&texts);
+}
+
+/* The last exit or freeze comes a second later than it did. */
 static void add_later(App *app)
 {
-    Command fault;
-    char lua[200], words[120];
-    if (!find_fault(app, app->what_if.at, &fault)) return;
-    fault.text = (Slice){0};
-    write_command(app, &fault, lua, sizeof(lua));
-    change_words(lua, words, sizeof(words));
-    ask_add(&app->what_if.ask, "%s 1 s later", words);
-    FutureChange *change =
-        add_answer(&app->what_if, WHAT_IF_CHANGE, "delay the last crash or freeze");
-    change->at = fault.time;
-    change->spared = (ScriptSkippedFault){true, fault.kind, fault.host, .time = fault.time};
-    write(change->lua, sizeof(change->lua), "wait \"1s\" %s", lua);
-    write(change->words, sizeof(change->words), "%s 1 s later", words);
+    const Branch *first = app->branches ? &app->branches->picture.sides[0] : NULL;
+    const Trace *trace = first ? first->trace : app->source.trace;
+    const RunIndex *index = first ? &first->index : &app->index;
+    if (!index->facts) return; /* nothing has been simulated yet */
+    FaultInjections injections = injections_find(&index->facts->faults, trace);
+    const FaultInjection *last = find_last_stop(&injections, app->what_if.at);
+    if (last) {
+        char lua[200], words[120];
+        write_injection(app, trace, last, lua, sizeof(lua));
+        change_words(lua, words, sizeof(words));
+        ask_add(&app->what_if.ask, "%s 1 s later", words);
+        FutureChange *change =
+            add_answer(&app->what_if, WHAT_IF_CHANGE, "delay the last crash or freeze");
+        change->at = last->time;
+        change->spared = script_omission_of(last);
+        write(change->lua, sizeof(change->lua), "wait \"1s\" %s", lua);
+        write(change->words, sizeof(change->words), "%s 1 s later", words);
+    }
+    array_deinit(NULL, &injections);
 }
 
 static void list_answers(App *app)
@@ -336,15 +344,6 @@ static void set_variant(FutureChange *variant, const FutureChange *change, const
     write(variant->label, sizeof(variant->label), "%s", label);
 }
 
-/* "c.n3" when all that is changed is that n3 dies; 0: it is something else. */
-static int dying_node(const FutureChange *change)
-{
-    const char *kill = strstr(change->lua, ":kill()");
-    bool is_all = kill && kill[strlen(":kill()")] == '\0' &&
-                  !memchr(change->lua, ' ', (size_t)(kill - change->lua));
-    return is_all ? (int)(kill - change->lua) : 0;
-}
-
 /* Of other random numbers there are more; without a fault they tell whether it was the fault. */
 static void vary_luck(const FutureChange *change, FutureChange variants[BRANCH_VARIANTS])
 {
@@ -360,8 +359,7 @@ static void vary_luck(const FutureChange *change, FutureChange variants[BRANCH_V
 
 void what_if_variants(const FutureChange *change, FutureChange variants[BRANCH_VARIANTS])
 {
-    char lua[EDIT_SIZE], words[120], label[40];
-    int node = dying_node(change);
+    char lua[EDIT_SIZE], words[120];
     variants[0] = *change;
     if (variants[0].label[0] == '\0')
         write(variants[0].label, sizeof(variants[0].label), "%s",
@@ -373,19 +371,53 @@ void what_if_variants(const FutureChange *change, FutureChange variants[BRANCH_V
     write(lua, sizeof(lua), "wait \"1s\" %s", change->lua);
     write(words, sizeof(words), "%s %s", change->words,
           change->spared.is_on ? "and 1 s more" : "1 s later");
-    set_variant(&variants[1], change, lua, words, node ? words : "1 s later");
-    if (node > 0) {
-        write(lua, sizeof(lua), "%s wait \"" MEND "\" %.*s:restart()", change->lua, node,
-              change->lua);
-        write(words, sizeof(words), "%s and restarts after 10 s", change->words);
-        write(label, sizeof(label), "%.*s restarts after 10 s", (int)strcspn(change->words, " "),
-              change->words);
-    } else {
-        write(lua, sizeof(lua), "reseed(2) %s", change->lua);
-        write(words, sizeof(words), "%s, with a new seed", change->words);
-        write(label, sizeof(label), "with a new seed");
-    }
-    set_variant(&variants[2], change, lua, words, label);
+    set_variant(&variants[1], change, lua, words, "1 s later");
+    write(lua, sizeof(lua), "reseed(2) %s", change->lua);
+    write(words, sizeof(words), "%s, with a new seed", change->words);
+    set_variant(&variants[2], change, lua, words, "with a new seed");
     set_variant(&variants[3], change, "reseed(2)", "the seed changes", "the seed changes");
     variants[3].spared = (ScriptSkippedFault){0};
+}
+
+/* Counts the faults that a branch injects at `time`. Sets *stopped to the host that the last one stops for good. */
+static uint32_t count_injected(const Branch *side, SimTime time, HostId *stopped)
+{
+    FaultInjections injections = injections_find(&side->index.facts->faults, side->trace);
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < injections.count; i++) {
+        const Fault *fault = injections.items[i].fault;
+        if (injections.items[i].time != time) continue;
+        count++;
+        /* The change follows the script's own commands of that moment, so only the last fault can be its own. */
+        *stopped =
+            fault->kind == FAULT_EXIT && fault->to == SIM_TIME_NEVER ? fault->host : HOST_NONE;
+    }
+    array_deinit(NULL, &injections);
+    return count;
+}
+
+void what_if_offer_restart(App *app)
+{
+    const Branch *sides = app->branches->picture.sides;
+    const FutureChange *change = &app->branches->change;
+    if (app->branches->variant != 0 || change->lua[0] == '\0') return;
+    HostId host = HOST_NONE;
+    uint32_t unchanged = count_injected(&sides[0], change->at, &host);
+    if (count_injected(&sides[1], change->at, &host) != unchanged + 1 || host == HOST_NONE) return;
+
+    FutureChange variants[BRANCH_VARIANTS];
+    char lua[EDIT_SIZE], words[120], label[40];
+    Text restart = {0};
+    memcpy(variants, app->branches->variants, sizeof(variants));
+    script_command_lua(app->branches->runs[1].source.script,
+                       &(Command){.kind = CMD_START, .host = host}, &restart);
+    write(lua, sizeof(lua), "%s wait \"10s\" %s", change->lua, text_chars(&restart));
+    text_deinit(&restart);
+    write(words, sizeof(words), "%s and restarts after 10 s", change->words);
+    write(label, sizeof(label), "%s restarts after 10 s",
+          sides[1].last.state.hosts.items[host].name);
+    set_variant(&variants[2], change, lua, words, label);
+    if (strlen(variants[1].words) < sizeof(label))
+        write(variants[1].label, sizeof(label), "%s", app->branches->variants[1].words);
+    branch_offer(app, variants, 0);
 }
