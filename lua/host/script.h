@@ -40,7 +40,6 @@ typedef struct ScriptVariation {
 bool script_variation_add(ScriptVariation *variation, ScriptSkippedFault fault,
                           const char *directive);
 bool script_variation_is_empty(const ScriptVariation *variation);
-bool script_is_shutdown(const Command *command); /* SIGTERM, or the request SHUTDOWN */
 /* Returns the omission of a fault that an earlier run of the same script had (sim/world/injection.h). */
 struct FaultInjection;
 ScriptSkippedFault script_omission_of(const struct FaultInjection *injection);

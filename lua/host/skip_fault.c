@@ -4,7 +4,6 @@
  * no such care, because the removal of an unknown rule has no effect. */
 #include "lua/host/host.h"
 
-#include "sim/base/text/scan.h"
 #include "sim/world/injection.h"
 
 #include <stdio.h>
@@ -48,14 +47,6 @@ Slice host_varied_conf(lua_State *L, int arg)
 }
 
 /* --- faults --- */
-
-bool script_is_shutdown(const Command *command)
-{
-    if (command->kind != CMD_CALL && command->kind != CMD_CONN_CALL)
-        return command->kind == CMD_TERMINATE;
-    Slice line = scan_from(command->text, scan_over(command->text, 0, " \""));
-    return slice_is((Slice){line.chars, scan_until(line, 0, " \"")}, "shutdown");
-}
 
 ScriptSkippedFault script_omission_of(const FaultInjection *injection)
 {

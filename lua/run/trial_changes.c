@@ -5,7 +5,7 @@
 #include "sim/analysis/episodes/fault_name.h"
 #include "sim/analysis/facts/run_facts.h"
 #include "sim/base/text/emphasis.h"
-#include "sim/trace/record.h"
+#include "sim/world/injection.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -223,56 +223,14 @@ static void describe_omission(const Trials *self, const Injections *all, Alterna
     text_deinit(&text);
 }
 
-static bool matches_message(const Trace *trace, const Fault *fault, const MessageFault *message)
-{
-    TraceRecord record;
-    if (fault->kind != FAULT_MESSAGE || fault->from < message->after) return false;
-    trace_get(trace, fault->seq, &record);
-    return record.u.MSG_FAULT.to == message->to && record.u.MSG_FAULT.kind == message->kind;
-}
-
-/* A shutdown and the fault of a message begin some time after their commands. This finds the latest such command before
- * each. A command on an open connection names no host. */
-static void date_delayed(const Trace *trace, const Injections *all)
-{
-    Text texts = {0};
-    for (uint32_t i = 0; i < trace_command_count(trace); i++) {
-        uint32_t size;
-        Error err;
-        Command command;
-        const uint8_t *bytes = trace_command(trace, i, &size);
-        text_clear(&texts);
-        if (!command_decode(bytes, size, &command, &texts, &err)) continue;
-        bool is_message = command.kind == CMD_MESSAGE_FAULT;
-        if (!is_message && !script_is_shutdown(&command)) continue;
-        for (uint32_t k = 0; k < all->count; k++) {
-            const Fault *fault = all->items[k].fault;
-            if (command.time <= fault->from &&
-                (command.host == fault->host || command.host == HOST_NONE) &&
-                (is_message ? matches_message(trace, fault, &command.u.message)
-                            : fault->reason == EXIT_SHUTDOWN))
-                all->items[k].time = command.time;
-        }
-    }
-    text_deinit(&texts);
-}
-
 static Injections list_injections(const Trials *self)
 {
-    const FaultList *faults = &metrics_facts(self->subject.metrics)->faults;
-    const Trace *trace = sim_trace(script_sim(self->subject.script));
+    FaultInjections found = injections_find(&metrics_facts(self->subject.metrics)->faults,
+                                            sim_trace(script_sim(self->subject.script)));
     Injections all = {0};
-    bool has_delayed = false;
-    for (uint32_t i = 0; i < faults->all.count; i++) {
-        const Fault *fault = &faults->all.items[i];
-        /* No command has asked for an exit with an error. */
-        if (fault->planned != PLANNED_NONE || fault->reason == EXIT_FAILED ||
-            fault->reason == EXIT_REFUSED)
-            continue;
-        has_delayed |= fault->kind == FAULT_MESSAGE || fault->reason == EXIT_SHUTDOWN;
-        array_push(NULL, &all, ((Injection){fault, fault->from, false}));
-    }
-    if (has_delayed) date_delayed(trace, &all);
+    for (uint32_t i = 0; i < found.count; i++)
+        array_push(NULL, &all, ((Injection){found.items[i].fault, found.items[i].time, false}));
+    array_deinit(NULL, &found);
     return all;
 }
 
