@@ -42,6 +42,8 @@ static void evict(Server *server, uint32_t db, Key *key, Text *stream)
     keyspace_remove_as(keys, key, KEY_EXPIRED);
     keyspace_free_aside(keys, false);
     server->evicted++;
+    Tombstones *tombstones = keyspace_origin(keys)->tombstones;
+    if (tombstones && !server_is_replica(server)) tombstones->evictions++;
     server->keys_signalled = true;
     server->extra_cost += COST_COMMAND;
 }

@@ -135,8 +135,12 @@ void impact_append(const ClientImpact *impact, Text *out)
     bool risks_keys = impact->keys_at_risk > impact->at_risk;
     if (are_keys) append_count(impact->lost_keys, "key", "lost", out);
     else append_count(impact->discarded, "write", "discarded", out);
+    if (impact->evicted > 0) {
+        text_append(out, " and ");
+        append_count(impact->evicted, "key", "evicted", out);
+    }
     if (!risks_keys && impact->at_risk == 0) return;
-    if (!risks_keys && !are_keys) {
+    if (!risks_keys && !are_keys && impact->evicted == 0) {
         text_append(out, ", %" PRIu64 " at risk", impact->at_risk);
         return;
     }
@@ -155,6 +159,7 @@ void impact_add_json(const ClientImpact *impact, cJSON *object)
     }
     uint64_t unserved_us = impact->unserved / SIM_US;
     if (unserved_us > 0) cJSON_AddNumberToObject(object, "unserved_s", (double)unserved_us / 1e6);
+    if (impact->evicted > 0) cJSON_AddNumberToObject(object, "evicted", (double)impact->evicted);
     if (!impact->knows_writes) return;
     cJSON_AddNumberToObject(object, "discarded", (double)impact->discarded);
     cJSON_AddNumberToObject(object, "at_risk", (double)impact->at_risk);

@@ -18,7 +18,8 @@ typedef struct KeyCreation {
 /* The recently deleted keys of a run, each identified by a hash of its name and database. */
 typedef struct Tombstones {
     Mem *mem;
-    uint64_t *table; /* NULL before the first deletion */
+    uint64_t *table;    /* NULL before the first deletion */
+    uint64_t evictions; /* how many keys the primaries have evicted in the whole run */
     bool lists_creations;
     ARRAY_OF(KeyCreation) creations;
 } Tombstones;
