@@ -14,7 +14,9 @@
 #define OBSTACLE(name)      (UINT64_C(1) << RECORDED_##name)
 #define NODE_TIMEOUT_MIN_MS 500U
 #define RESTART_SPAN        (50 * SIM_MS) /* a crash that ends this soon is called a restart */
-#define FAULT_PLACES        4U /* directives leave at least this many of the trials to faults */
+#define AFTERMATH                                                                                  \
+    (7 * SIM_SEC)       /* after a fault, its nodes may need this long to rejoin and synchronize */
+#define FAULT_PLACES 4U /* directives leave at least this many of the trials to faults */
 
 /* Sets the title and the clause. `pattern` has "@" in the place of `names`, if it names hosts. */
 static void set_title(Alternative *change, const char *pattern, const char *names)
@@ -31,7 +33,7 @@ static void set_title(Alternative *change, const char *pattern, const char *name
 /* What the configuration files of the nodes have. A flag is set if it holds for any node. */
 typedef struct Configured {
     uint32_t node_timeout_ms; /* the longest */
-    bool needs_coverage, checks_validity, forbids_failover, writes_alone, lacks_aof;
+    bool needs_coverage, checks_validity, forbids_failover, writes_alone, allows_lag, lacks_aof;
 } Configured;
 
 static Configured read_configured(const Sim *sim)
@@ -46,17 +48,35 @@ static Configured read_configured(const Sim *sim)
         all.checks_validity |= config->replica_validity_factor > 0;
         all.forbids_failover |= config->replica_no_failover;
         all.writes_alone |= config->min_replicas_to_write == 0;
+        all.allows_lag |= config->min_replicas_max_lag_s != 1;
         all.lacks_aof |= !config->appendonly;
     }
     return all;
+}
+
+static void add_directive(Alternatives *results, const char *title, const char *conf)
+{
+    Alternative *change = &results->items[results->count++];
+    int first = (int)strcspn(conf, "\n");
+    *change = (Alternative){.is_directive = true};
+    set_title(change, title, "");
+    snprintf(change->conf, sizeof(change->conf), "%s", conf);
+    snprintf(change->change, sizeof(change->change), "%.*s%s%s", first, conf,
+             conf[first] ? ", " : "", conf[first] ? conf + first + 1 : "");
 }
 
 /* Adds at most `most` directives to the results. The more specific causes come first. */
 static void add_directives(Trials *self, uint32_t most)
 {
     Configured has = read_configured(script_sim(self->subject.script));
-    uint64_t obstacles = self->subject.obstacles;
-    bool loses_writes = self->results.original.discarded + self->results.original.at_risk > 0;
+    const ClientImpact *impact = &self->results.original;
+    uint64_t obstacles = episodes_obstacles(self->subject.episodes);
+    bool writes_in_vain = impact->discarded + impact->at_risk > 0 &&
+                          (obstacles & (OBSTACLE(SPLIT_BRAIN) | OBSTACLE(UNREPLICATED)));
+    /* No timeout closes a slot. It only moves the fault to another step of the migration. */
+    bool stays_open =
+        impact->is_open && (obstacles & (OBSTACLE(OPEN_SLOT) | OBSTACLE(IMPORT_BLOCKED)));
+    bool awaits_timeout = writes_in_vain || (obstacles & OBSTACLE(DETECTING));
     char timeout[48];
     snprintf(timeout, sizeof(timeout), "cluster-node-timeout %u", has.node_timeout_ms / 2);
     const struct {
@@ -77,18 +97,16 @@ static void add_directives(Trials *self, uint32_t most)
         {has.needs_coverage &&
              (obstacles & (OBSTACLE(FAILED_OWNER) | OBSTACLE(UNCOVERED) | OBSTACLE(STILL_MARKED))),
          "healthy shards keep serving", "cluster-require-full-coverage no"},
-        {has.writes_alone && loses_writes &&
-             (obstacles & (OBSTACLE(SPLIT_BRAIN) | OBSTACLE(UNREPLICATED))),
-         "writes need a replica", "min-replicas-to-write 1"},
-        {has.node_timeout_ms / 2 >= NODE_TIMEOUT_MIN_MS && (obstacles & OBSTACLE(DETECTING)),
+        /* With the default lag of 10 s, a lost replica still counts until after most node timeouts. */
+        {has.writes_alone && writes_in_vain, "writes need a replica",
+         "min-replicas-to-write 1\nmin-replicas-max-lag 1"},
+        {!has.writes_alone && has.allows_lag && writes_in_vain, "writes need a current replica",
+         "min-replicas-max-lag 1"},
+        {has.node_timeout_ms / 2 >= NODE_TIMEOUT_MIN_MS && awaits_timeout && !stays_open,
          "failures are detected sooner", timeout},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows) && self->results.count < most; i++) {
-        if (!rows[i].applies) continue;
-        Alternative *change = &self->results.items[self->results.count++];
-        *change = (Alternative){.is_directive = true};
-        set_title(change, rows[i].title, "");
-        snprintf(change->change, sizeof(change->change), "%s", rows[i].directive);
+        if (rows[i].applies) add_directive(&self->results, rows[i].title, rows[i].directive);
     }
 }
 
@@ -238,8 +256,19 @@ static Injections list_injections(const Trials *self)
 typedef struct FaultMoment {
     SimTime time;
     SimSpan weight;
+    bool may_matter; /* one of them, or its aftermath, coincides with harm */
 } FaultMoment;
 typedef ARRAY_OF(FaultMoment) FaultMoments;
+
+/* Only an outage has a time to compare. A loss can show long after its fault, so any fault may be behind it. */
+static bool may_matter(const Trials *self, const Stretches *outages, Stretch fault)
+{
+    const ClientImpact *impact = &self->results.original;
+    if (impact->outage == 0 || impact->is_open || alternative_harm(impact, ALTERNATIVE_LOSS) > 0)
+        return true;
+    SimTime to = fault.to == SIM_TIME_NEVER ? fault.to : fault.to + AFTERMATH;
+    return stretches_within(outages, fault.from, to) > 0;
+}
 
 static FaultMoments list_moments(const Trials *self, const Injections *all)
 {
@@ -251,11 +280,13 @@ static FaultMoments list_moments(const Trials *self, const Injections *all)
     for (uint32_t i = 0; i < all->count; i++) {
         const Fault *fault = all->items[i].fault;
         SimTime to = fault->to > fault->from + least ? fault->to : fault->from + least;
-        FaultMoment moment = {all->items[i].time, stretches_within(&outages, fault->from, to)};
+        FaultMoment moment = {all->items[i].time, stretches_within(&outages, fault->from, to),
+                              may_matter(self, &outages, (Stretch){all->items[i].time, to})};
         uint32_t at = 0;
         while (at < moments.count && moments.items[at].time != moment.time) at++;
         if (at == moments.count) array_push(NULL, &moments, moment);
-        else if (moment.weight > moments.items[at].weight) moments.items[at] = moment;
+        if (moment.weight > moments.items[at].weight) moments.items[at].weight = moment.weight;
+        moments.items[at].may_matter |= moment.may_matter;
     }
     array_deinit(NULL, &outages);
     return moments;
@@ -278,6 +309,9 @@ void trials_choose_changes(Trials *self)
     Injections injections = list_injections(self);
     FaultMoments moments = list_moments(self, &injections);
     if (moments.count == 1) array_clear(&moments); /* a run without its only fault shows nothing */
+    for (uint32_t i = moments.count; i-- > 0;) {
+        if (!moments.items[i].may_matter) array_remove(&moments, i);
+    }
     add_directives(self, ALTERNATIVES_MAX -
                              (moments.count < FAULT_PLACES ? moments.count : FAULT_PLACES));
     keep_heaviest(&moments, ALTERNATIVES_MAX - results->count);

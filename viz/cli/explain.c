@@ -75,11 +75,14 @@ static bool replay_trace(Subject *subject, const CommandLine *line, const char *
 
 /* --- what would have helped --- */
 
-static Script *open_varied(void *state, const ScriptVariation *variation)
+static Script *open_varied(void *state, const ScriptVariation *variation, uint64_t seed)
 {
     Subject *subject = state;
+    uint64_t own_seed = subject->origin.seed;
     Error err;
+    subject->origin.seed = seed;
     subject->varied = origin_begin_varied(&subject->origin, variation, &err);
+    subject->origin.seed = own_seed;
     return subject->varied;
 }
 
@@ -110,7 +113,7 @@ static void review_run(const CommandLine *line, Subject *subject, Explanation *e
     metrics_settle(metrics, trace);
     TrialSubject original = {.script = subject->origin.is_retold ? NULL : subject->script,
                              .metrics = metrics,
-                             .obstacles = episodes_obstacles(episodes)};
+                             .episodes = episodes};
     trials_init(&trials, &original, explanation->impact,
                 (TrialPlayer){open_varied, advance_varied, close_varied, subject});
     if (line->values[OPTION_TRY_CHANGES].given) trials_request(&trials);

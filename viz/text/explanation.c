@@ -186,6 +186,20 @@ static void print_caption(const Text *caption, const char *margin, Printer *prin
     printer->is_lesson = false;
 }
 
+/* A change that is not shown gets no figures, because they could be those of a lucky run. */
+static void print_change(const Alternative *change, Printer *printer)
+{
+    Text text = {0};
+    text_append(&text, "%s (%s):\n", change->title, change->change);
+    if (change->is_shown) {
+        impact_append(&change->impact, &text);
+        text_append(&text, ".\n");
+    }
+    alternative_append_evidence(change, &text);
+    printer_wrap(printer, "  - ", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
+    text_deinit(&text);
+}
+
 static void print_review(const Explanation *explanation, Printer *printer)
 {
     const Alternatives *all = &explanation->alternatives;
@@ -198,16 +212,15 @@ static void print_review(const Explanation *explanation, Printer *printer)
     if (all->status == ALTERNATIVES_COSTLY)
         text_append(&text, " To wait for it, add --try-changes.");
     if (all->status == ALTERNATIVES_UNREPEATABLE) text_append(&text, " That needs its scenario.");
-    if (text.size == 0)
-        text_append(&text, "The same seed was played again, with one change at a time.");
+    bool has_advice = alternatives_shown(all, 0) != NULL;
+    if (has_advice)
+        text_append(&text, "The figures are those of the same seed, with one change at a time.");
+    else if (all->status == ALTERNATIVES_DONE)
+        text_append(&text, " Another remedy may still help: only some settings and the omission of "
+                           "faults are tried.");
     printer_wrap(printer, "  ", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
     for (const Alternative *change = all->items; change < all->items + all->count; change++) {
-        if (!change->is_shown) continue;
-        text_clear(&text);
-        text_append(&text, "%s (%s):\n", change->title, change->change);
-        impact_append(&change->impact, &text);
-        text_append(&text, ".");
-        printer_wrap(printer, "  - ", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
+        if (has_advice ? change->is_shown : change->is_measured) print_change(change, printer);
     }
     text_deinit(&text);
 }
@@ -403,10 +416,11 @@ static void add_review(cJSON *root, const Explanation *explanation)
         cJSON *element = add_element(array);
         cJSON_AddStringToObject(element, "title", change->title);
         cJSON_AddStringToObject(element, change->is_directive ? "directive" : "omitted",
-                                change->change);
+                                change->is_directive ? change->conf : change->change);
         if (!change->is_directive) add_seconds(element, "time_s", change->time);
         cJSON_AddBoolToObject(element, "shown", change->is_shown);
         impact_add_json(&change->impact, element);
+        alternative_add_evidence(change, element);
     }
 }
 

@@ -20,12 +20,14 @@ static void close_copy(void *state)
     source_close(&((EndTrials *)state)->copy.source);
 }
 
-static Script *open_copy(void *state, const ScriptVariation *variation)
+static Script *open_copy(void *state, const ScriptVariation *variation, uint64_t seed)
 {
     EndTrials *self = state;
     Source origin = *self->original;
     Error err;
     origin.options.variation = *variation;
+    origin.options.seed = seed;
+    origin.options.is_default_seed = false;
     origin.options.is_unseen = true;
     self->copy.done = 0;
     if (!source_copy(&self->copy.source, &origin, SIM_TIME_MAX, &err)) close_copy(self);
@@ -49,7 +51,7 @@ static void begin_trials(App *app)
     TrialSubject subject = {.script = is_repeatable ? source->script : NULL,
                             .variation = source->options.variation,
                             .metrics = app->index.measure,
-                            .obstacles = episodes_obstacles(screen->episodes),
+                            .episodes = screen->episodes,
                             .outlasts_script = source->by_hand.count > 0 ||
                                                source_end(source) > source->script_end};
     self->original = source;
@@ -74,6 +76,12 @@ bool end_trials_have_work(const App *app)
     return (!self || self->trials.results.status == ALTERNATIVES_WORKING) && shows_changes(app);
 }
 
+/* Returns a number that grows whenever the card's note on the progress changes. */
+static uint32_t count_steps(const Alternatives *results)
+{
+    return results->count + results->tried + results->other_seeds;
+}
+
 void end_trials_work(App *app, const Wall *wall)
 {
     if (!end_trials_have_work(app)) return;
@@ -81,11 +89,10 @@ void end_trials_work(App *app, const Wall *wall)
     Trials *trials = &app->run.trials->trials;
     const Alternatives *results = &trials->results;
     app->run.screen.lists_changes |= !wall; /* an export has nobody to ask for them */
-    uint32_t progress = results->count + results->tried;
+    uint32_t progress = count_steps(results);
     uint64_t deadline = wall ? wall->milliseconds(wall->state) + WORK_MS : 0;
     while (trials_work(trials) && (!wall || wall->milliseconds(wall->state) < deadline)) continue;
-    app->dirty |=
-        results->status != ALTERNATIVES_WORKING || results->count + results->tried != progress;
+    app->dirty |= results->status != ALTERNATIVES_WORKING || count_steps(results) != progress;
 }
 
 void end_trials_choose(App *app, uint32_t number)
@@ -107,7 +114,7 @@ void end_trials_choose(App *app, uint32_t number)
                                  .spared = trials_fault(shown),
                                  .keeps_actions = true,
                                  .ends_with_scripts = !has_fixed_end};
-        snprintf(change->directive, sizeof(change->directive), "%.63s", trials_directive(shown));
+        snprintf(change->directive, sizeof(change->directive), "%s", shown->conf);
         snprintf(change->words, sizeof(change->words), "%s", shown->clause);
         snprintf(change->label, sizeof(change->label), "%.39s", shown->clause);
     }
