@@ -2,6 +2,7 @@
 #include "tests/viz/app_bench.h"
 
 #include "sim/analysis/branch/alternatives.h"
+#include "sim/base/text/count.h"
 #include "sim/trace/record.h"
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/legible.h"
@@ -177,6 +178,74 @@ static void a_costly_run_waits_for_the_user(void)
     bench_close(&bench);
 }
 
+/* Two faults, a stopped reshard and a long caption leave few words for the table. */
+static void the_table_has_as_many_rows_as_were_announced(void)
+{
+    bench_open(&bench, CLUSTER "c:reshard { slots = 900, to = c.n3, from = c.n1, pace = '5ms', "
+                               "background = true }\n" TWO_FAULTS);
+    show_end();
+    uint32_t count = 0;
+    while (alternatives_shown(app->run.screen.alternatives, count)) count++;
+    CU_ASSERT(count >= 3);
+    CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, LESSON_CHOOSE, count));
+    bench_close(&bench);
+}
+
+static void a_row_counts_its_failed_requests_and_evicted_keys(void)
+{
+    bench_open(&bench,
+               "local c = cluster { primaries = 3, replicas = 1, keys = 9, maxmemory = '4mb' }\n"
+               "c:client { rate = 50, value_size = 50000 } wait '6s'");
+    show_end();
+    const Alternatives *all = app->run.screen.alternatives;
+    char keys[48];
+    snprintf(keys, sizeof(keys), "%s keys", count_text(all->items[0].impact.evicted).chars);
+    CU_ASSERT(all->items[0].impact.evicted > 1 && bench_says(&bench, keys));
+    CU_ASSERT(bench_says(&bench, "Lost data") && bench_says(&bench, "evicted"));
+    CU_ASSERT(bench_says(&bench, count_text(all->original.failed).chars));
+    CU_ASSERT_EQUAL(draw_occurs(&app->list, "%"), 0);
+    bench_close(&bench);
+}
+
+static void a_row_with_two_directives_is_legible_and_opens_its_branch(void)
+{
+    TextMetrics metrics = draw_metrics_plain();
+    bench_open(
+        &bench,
+        "local c = cluster { primaries = 3, replicas = 1, node_timeout = '4s', formed = true }\n"
+        "local shop = c:client { rate = 20 } wait '1s'\n"
+        "isolate { c.n1, shop } wait '12s' heal() wait '9s'");
+    show_end();
+    Legible card = {.row = "the end card", .list = &app_still(app)->list, .metrics = &metrics};
+    CU_ASSERT_EQUAL(draw_occurs(&app->list, "min-replicas-to-write 1, -max-lag 1"), 1);
+    CU_ASSERT_EQUAL(legible_cut(&card) + legible_covered(&card), 0);
+    CU_ASSERT(open_row(0).discarded < 20);
+    bench_close(&bench);
+}
+
+static void the_users_actions_are_checked_with_other_seeds(void)
+{
+    bench_open_at(&bench, CLUSTER "wait '9s'", 2 * SIM_SEC);
+    bench_command(&bench, RUN_CRASH, 0);
+    show_end();
+    const Alternative *row = alternatives_shown(app->run.screen.alternatives, 0);
+    CU_ASSERT(row && !alternative_rests_on_one_run(row));
+    CU_ASSERT_FALSE(bench_says(&bench, "one run"));
+    bench_close(&bench);
+}
+
+static void advice_from_one_run_says_so(void)
+{
+    bench_open(&bench, CLUSTER "c.n5:kill() wait(math.random(1000, 2000) .. 'ms')\n"
+                               "c.n1:kill() wait '4s'");
+    show_summary();
+    CU_ASSERT(bench_says(&bench, "some advice rests on one run"));
+    click_on(&bench, LESSON_CHOOSE, 1);
+    frame(&bench);
+    CU_ASSERT(bench_says(&bench, "Some advice rests on one run"));
+    bench_close(&bench);
+}
+
 static void a_lesson_shows_no_changes(void)
 {
     bench_open(&bench, CLUSTER "beat 'Two nodes stop.'\n" TWO_FAULTS);
@@ -195,5 +264,10 @@ void test_end_card_suite(void)
     CU_ADD_TEST(suite, a_kept_branch_keeps_its_change_in_further_trials);
     CU_ADD_TEST(suite, a_kept_branch_does_not_omit_new_actions);
     CU_ADD_TEST(suite, a_costly_run_waits_for_the_user);
+    CU_ADD_TEST(suite, the_table_has_as_many_rows_as_were_announced);
+    CU_ADD_TEST(suite, a_row_counts_its_failed_requests_and_evicted_keys);
+    CU_ADD_TEST(suite, a_row_with_two_directives_is_legible_and_opens_its_branch);
+    CU_ADD_TEST(suite, the_users_actions_are_checked_with_other_seeds);
+    CU_ADD_TEST(suite, advice_from_one_run_says_so);
     CU_ADD_TEST(suite, a_lesson_shows_no_changes);
 }

@@ -95,11 +95,13 @@ static ResultCell outage_cell(const ClientImpact *impact, bool knows_slots)
     return cell;
 }
 
+/* A table compares counts, because a percentage of a long run would round their differences away. */
 static ResultCell failed_cell(const ClientImpact *impact, bool has_detail)
 {
     ResultCell cell = {"Failed", "0%", "", impact->failed};
     double percent = 100 * (double)impact->failed / fmax((double)impact->requests, 1);
     if (!impact->has_requests) PRINT(cell.value, "-");
+    else if (!has_detail) PRINT(cell.value, "%s", count_text(impact->failed).chars);
     else if (percent > 0 && percent < 1) PRINT(cell.value, "< 1%%");
     else PRINT(cell.value, "%.0f%%", percent < 100 ? fmin(percent, 99) : percent);
     if (has_detail && !impact->has_requests) PRINT(cell.detail, "no workload was recorded");
@@ -109,16 +111,21 @@ static ResultCell failed_cell(const ClientImpact *impact, bool has_detail)
     return cell;
 }
 
-/* Keys are given where they outnumber the writes, as when a node loses the data with which the run began. The
- * heading is that of `original`, so writes need their unit if it counts keys. */
-static ResultCell loss_cell(const ClientImpact *impact, const ClientImpact *original)
+static bool counts_keys(const ClientImpact *impact)
 {
-    uint64_t keys = impact->lost_keys, writes = impact->discarded;
-    bool are_keys = keys > writes;
-    ResultCell cell = {are_keys ? "Lost data" : "Lost writes", "unknown", "",
-                       are_keys ? keys : writes};
+    return impact->lost_keys > impact->discarded || impact->evicted > 0;
+}
+
+/* Keys are given where they outnumber the writes, as when a node loses the data with which the run began. The
+ * heading is the same for all rows, so writes need their unit if `names_unit` says that some row counts keys. */
+static ResultCell loss_cell(const ClientImpact *impact, bool names_unit)
+{
+    uint64_t writes = impact->discarded;
+    bool are_keys = counts_keys(impact);
+    ResultCell cell = {names_unit ? "Lost data" : "Lost writes", "unknown", "",
+                       (impact->lost_keys > writes ? impact->lost_keys : writes) + impact->evicted};
     if (!impact->knows_writes) return cell;
-    if (are_keys || (writes > 0 && original->lost_keys > original->discarded))
+    if (are_keys || (writes > 0 && names_unit))
         PRINT(cell.value, "%s %s%s", count_text(cell.harm).chars, are_keys ? "key" : "write",
               cell.harm == 1 ? "" : "s");
     else PRINT(cell.value, "%s", count_text(writes).chars);
@@ -127,8 +134,26 @@ static ResultCell loss_cell(const ClientImpact *impact, const ClientImpact *orig
               impact->keys_at_risk == 1 ? "" : "s");
     else if (impact->at_risk > 0)
         PRINT(cell.detail, "%s at risk", count_text(impact->at_risk).chars);
+    else if (impact->evicted == cell.harm && cell.harm > 0) PRINT(cell.detail, "evicted");
+    else if (impact->evicted > 0)
+        PRINT(cell.detail, "%s evicted", count_text(impact->evicted).chars);
     else if (!impact->knows_keys) PRINT(cell.detail, "lost keys are unknown");
     return cell;
+}
+
+/* Says how many changes help if the table does not list them, and whether too few seeds have confirmed them. */
+static void append_advice(const Alternatives *all, uint32_t helpful, bool is_listed, Text *out)
+{
+    uint32_t unconfirmed = 0;
+    for (uint32_t i = 0; i < helpful; i++)
+        unconfirmed += alternative_rests_on_one_run(alternatives_shown(all, i));
+    if (!is_listed)
+        text_append(out, "%u change%s would have helped%s", helpful, helpful == 1 ? "" : "s",
+                    unconfirmed > 0 ? ", but " : ".");
+    if (unconfirmed == helpful)
+        text_append(out, "%s advice rests on one run.", is_listed ? "This" : "this");
+    else if (unconfirmed > 0)
+        text_append(out, "%s advice rests on one run.", is_listed ? "Some" : "some");
 }
 
 static ResultTable read_table(const RunScreen *screen)
@@ -139,21 +164,23 @@ static ResultTable read_table(const RunScreen *screen)
     uint32_t helpful = 0;
     while (all && helpful < ALTERNATIVES_SHOWN && alternatives_shown(all, helpful)) helpful++;
     if (screen->lists_changes) table.count += helpful;
+    bool has_keys = counts_keys(original);
+    for (uint32_t i = 1; i < table.count; i++)
+        has_keys |= counts_keys(&alternatives_shown(all, i - 1)->impact);
     for (uint32_t i = 0; i < table.count; i++) {
         const Alternative *change = i > 0 ? alternatives_shown(all, i - 1) : NULL;
         const ClientImpact *impact = change ? &change->impact : original;
         table.rows[i] =
             (ResultRow){change,
                         {outage_cell(impact, original->unserved > 0),
-                         failed_cell(impact, table.count == 1), loss_cell(impact, original)}};
+                         failed_cell(impact, table.count == 1), loss_cell(impact, has_keys)}};
     }
     ResultCell *outage = &table.rows[0].cells[CELL_OUTAGE];
     if (original->has_requests && outage->harm == 0 && table.count == 1)
         describe_delays(outage, screen->source);
     Text note = {0};
     if (all) alternatives_append_note(all, &note);
-    if (note.size == 0 && helpful >= table.count)
-        text_append(&note, "%u change%s would have helped.", helpful, helpful == 1 ? "" : "s");
+    if (helpful > 0) append_advice(all, helpful, screen->lists_changes, &note);
     PRINT(table.note, "%s", text_chars(&note));
     text_deinit(&note);
     return table;
@@ -240,12 +267,28 @@ static bool needs_subtitle(const ResultTable *table, const Alternative *change)
     return change->is_directive || count > 1;
 }
 
+/* Two directives do not fit in a row, so the second loses the words that it shares with the first. */
+static void append_subtitle(const Alternative *change, Text *out)
+{
+    const char *first = change->conf, *end = strchr(first, '\n');
+    size_t shared = 0;
+    if (!end) {
+        text_append(out, "%s", change->change);
+        return;
+    }
+    for (size_t i = 0; first[i] == end[1 + i] && first[i] != ' '; i++)
+        if (first[i] == '-') shared = i;
+    text_append(out, "%.*s, %s", (int)(end - first), first, end + 1 + shared);
+}
+
 static void draw_result_row(Diagram *diagram, const RunScreen *screen, const ResultTable *table,
                             const ResultRow *row, Rect rect)
 {
     const Alternative *change = row->change;
     RowLayout layout = lay_out_row(rect, table->result.impact.has_requests);
     bool is_narrow = rect.w < NARROW_FRAME;
+    Text subtitle = {0};
+    if (change && !is_narrow && needs_subtitle(table, change)) append_subtitle(change, &subtitle);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, change ? ROW_OBJECT : "original");
     diagram->background = change ? diagram->colors.panel : diagram->colors.raised;
     draw_rect(&diagram->list, rect_inset(rect, is_narrow ? -6 : -16, 1), 10, diagram->background,
@@ -253,8 +296,8 @@ static void draw_result_row(Diagram *diagram, const RunScreen *screen, const Res
     draw_pair(diagram, layout.title,
               (TextStyle){is_narrow ? SMALL_TEXT : 28, WEIGHT_SEMIBOLD,
                           .is_mono = change && change->is_directive},
-              change ? change->title : "As it ran",
-              change && !is_narrow && needs_subtitle(table, change) ? change->change : "");
+              change ? change->title : "As it ran", text_chars(&subtitle));
+    text_deinit(&subtitle);
     if (layout.chart.w > 0) draw_requests(diagram, screen, change, layout.chart);
     for (uint32_t i = 0; i < CELL_COUNT; i++) {
         const ResultCell *cell = &row->cells[i];
@@ -361,19 +404,17 @@ int run_end_spare_words(const RunScreen *screen)
     return WORDS_MAX - (int)words;
 }
 
-/* A card with too many words leaves out the owners, the heading of the charts and what went well, and then rows. */
+/* A card with too many words leaves out the owners, the heading of the charts and what went well. It keeps its rows,
+ * because the summary has announced their number. */
 void run_end_draw(Diagram *diagram, const RunScreen *screen, Rect frame)
 {
     ResultTable table = read_table(screen);
     ShardPalette palette = diagram->palette;
-    uint32_t all = table.count;
     draw_card(diagram, screen, &table, frame);
-    while (run_end_spare_words(screen) < 0 && (!table.is_brief || table.count > 2)) {
-        if (!table.is_brief) table.is_brief = true;
-        else PRINT(table.note, "slotscope explain lists %u more.", all - --table.count);
-        diagram_begin(diagram, diagram->metrics, &palette);
-        draw_card(diagram, screen, &table, frame);
-    }
+    if (run_end_spare_words(screen) >= 0) return;
+    table.is_brief = true;
+    diagram_begin(diagram, diagram->metrics, &palette);
+    draw_card(diagram, screen, &table, frame);
 }
 
 void run_end_mark(DrawList *list, RunScreen *screen, Transform to_window)
