@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """A scenario that is written with a change of `slotscope explain` gives the figures that were printed for that change.
+A listed change also helps with seeds that `explain` has not played.
 
-Usage: tests/e2e/story/changes.py BUILD [FIRST_SEED]. THOROUGH=1 checks 100 generated runs that had harm.
+Usage: tests/e2e/story/changes.py BUILD [FIRST_SEED [TEST...]]. THOROUGH=1 checks 100 generated runs that had harm.
 """
 
 import itertools
@@ -17,10 +18,12 @@ from pathlib import Path
 from typing import Any
 
 from generate import Scenario, generate
+from other_seeds import Outcome, holds, play_seeds
 
 PROGRAM = Path(sys.argv[1]).resolve() / "slotscope"
 FIRST_SEED = int(sys.argv[2]) if len(sys.argv) > 2 else 1
 RUNS = 100 if os.environ.get("THOROUGH") else 5
+REPEATED_RUNS = 100 if os.environ.get("THOROUGH") else 3
 FIGURES = r"(?:no outage|outage [\d.]+ s).*?(?:writes? discarded|keys? lost)(?:, \d+ at risk|; \d+ (?:keys?|writes?) at risk)?"
 
 
@@ -56,7 +59,9 @@ class Changes(unittest.TestCase):
 
     def rewrite(self, scenario: Scenario, change: dict[str, Any]) -> Scenario:
         if "directive" in change:
-            return scenario.with_setting(*change["directive"].split())
+            for line in change["directive"].splitlines():
+                scenario = scenario.with_setting(*line.split())
+            return scenario
         omitted = [fault for fault in scenario.faults if abs(fault.start.time - change["time_s"]) < 1e-6]
         # A restart is a fault of its own if the server is still waiting for its replicas before a shutdown.
         early = [f for f in scenario.faults if f.kind == "shutdown" and f.undo and abs(f.undo.time - change["time_s"]) < 1e-6]
@@ -76,7 +81,8 @@ class Changes(unittest.TestCase):
             for change in changes:
                 with self.subTest(seed=seed):
                     figures = self.compare(change, self.rewrite(scenario, change).script())
-                    line = f"- {change['title']} ({change.get('omitted') or change['directive']}): {figures}."
+                    name = change.get("omitted") or change["directive"].replace("\n", ", ")
+                    line = f"- {change['title']} ({name}): {figures}."
                     self.assertEqual(line in text, change["shown"], f"{line}\n{text}")
                 compared, printed = compared + 1, printed + change["shown"]
             runs += bool(changes)
@@ -85,6 +91,30 @@ class Changes(unittest.TestCase):
         print(f"changes: {runs} runs, {compared} changes, {printed} printed")
         self.assertEqual(runs, RUNS)
         self.assertGreaterEqual(printed, RUNS)
+
+    def test_listed_changes_hold_with_other_seeds(self) -> None:
+        runs = silent = listed = held = unconfirmed = 0
+        for seed in itertools.islice(itertools.count(FIRST_SEED), 3 * REPEATED_RUNS):
+            scenario = generate(seed, "migration" if runs % 3 == 0 else "compound")
+            document = self.explain(scenario.script())[1]
+            if "changes" not in document:
+                continue
+            shown = [change for change in document["changes"] if change["shown"]]
+            original = Outcome.of(document, document["what_went_wrong"])
+            unchanged = play_seeds(PROGRAM, scenario.script()) if shown else []
+            for change in shown:
+                changed = play_seeds(PROGRAM, self.rewrite(scenario, change).script())
+                is_held = holds(original, Outcome.of(change), unchanged, changed)
+                listed, held, unconfirmed = listed + 1, held + is_held, unconfirmed + change["rests_on_one_run"]
+                if not is_held:
+                    print(f"run {runs}, seed {seed}: {change['title']} does not hold; explain counted {change['seeds']}", flush=True)
+            runs, silent = runs + 1, silent + (not shown)
+            if runs == REPEATED_RUNS:
+                break
+        print(f"other seeds: {held} of {listed} listed changes hold, {unconfirmed} rest on one run; {silent} of {runs} runs list nothing")
+        self.assertEqual(runs, REPEATED_RUNS)
+        self.assertGreaterEqual(held, 0.9 * listed)
+        self.assertLessEqual(silent, runs / 4)
 
     def test_a_fault_is_omitted_with_what_undoes_it(self) -> None:
         cases = [
@@ -101,10 +131,11 @@ class Changes(unittest.TestCase):
                 "c.n1:free_disk() c.n2:free_disk() c.n1:restart() c.n2:restart()",
             ),
         ]
-        head = "profile 'valkey-9.1' " + cluster()  # this version exits whenever it cannot save nodes.conf
+        head = "profile 'valkey-9.1' "  # this version exits whenever it cannot save nodes.conf
+        head += cluster(client="c:client { rate = 20 } c.n4:slow(2)")
         for name, fault, undo in cases:
             with self.subTest(fault):
-                changes = self.changes(head + f"{fault} wait '4s' {undo} wait '3s' c.n4:slow(2) wait '1s'")
+                changes = self.changes(head + f"{fault} wait '4s' {undo} wait '4s'")
                 change = changes[f"no {name} at {1.1 if 'shutdown' in name else 1.0} s"]
                 self.assertEqual((change["outage_s"], change["operations_failed"], change["lost_keys"]), (0, 0, 0))
                 self.assertEqual(sum("omitted" in each for each in changes.values()), 2)
@@ -158,6 +189,64 @@ class Changes(unittest.TestCase):
             with self.subTest(directive):
                 self.assertLess(self.changes(script)[directive][harm], self.explain(script)[1][harm] / 2)
 
+    def test_evicted_keys_are_the_price_of_eviction(self) -> None:
+        client = "shop = c:client { rate = 50, value_size = 50000, keys = 'k:{1..9999}', in_order = true }"
+        script = cluster("maxmemory = '4mb', %s", client).replace("keys = 90", "formed = true")
+        script += "wait '5s' print('missing=' .. shop:ledger().lost)"
+        text, document = self.explain(script % "")
+        (self.work / "evicting.lua").write_text(script % "maxmemory_policy = 'allkeys-lru'")
+        evicted = document["changes"][0]["evicted"]
+        self.assertIn(f"0 writes discarded and {evicted} keys evicted.", text)
+        self.assertIn(f"missing={evicted} ", self.slotscope("run", "evicting.lua", "--story"))
+
+    def test_a_split_brain_gets_both_remedies(self) -> None:
+        def scenario(options: str) -> str:
+            client = "local shop = c:client { rate = 20, keys = 'k:{1..9999}', in_order = true }"
+            return cluster(options, client).replace("'1s'", "'4s'", 1) + "isolate { c.n1, shop } wait '12s' heal() wait '9s'"
+
+        changes = self.changes(scenario(""))
+        both = changes["min-replicas-to-write 1\nmin-replicas-max-lag 1"]
+        self.compare(both, scenario("min_replicas_to_write = 1, min_replicas_max_lag = 1"))
+        for change in (both, changes["cluster-node-timeout 2000"]):
+            self.assertEqual((change["shown"], change["seeds"]["lost"]), (True, {"counted": 8, "reduced": 8}))
+        self.assertTrue(self.changes(scenario("min_replicas_to_write = 1"))["min-replicas-max-lag 1"]["shown"])
+
+    def test_a_lucky_omission_is_not_listed(self) -> None:
+        script = cluster() + "link(c.n2, c.n3, { latency = '40ms' }) wait '1s' c.n4:kill() wait '1s' c.n1:power_off() wait '4s'"
+        omissions = [(c["omitted"], c) for seed in "123456" for c in self.explain(script, "--seed", seed)[1]["changes"] if "omitted" in c]
+        harmless = [change for name, change in omissions if "n1" not in name]
+        self.assertTrue(any(change["seeds"] for change in harmless), "no seed is lucky")
+        self.assertEqual([change for change in harmless if change["shown"]], [])
+        self.assertEqual(sum(change["shown"] for _, change in omissions), 6)
+
+    def test_a_fault_far_from_the_outage_is_not_tried(self) -> None:
+        changes = self.changes(cluster() + "c.n4:slow(2) wait '1s' c.n4:slow(1) wait '9s' c.n1:kill() wait '5s' c.n4:slow(2) wait '1s'")
+        self.assertEqual([name for name in changes if name.startswith("no ")], ["no crash of n1 at 11.0 s"])
+
+    def test_no_timeout_is_tried_for_an_open_slot(self) -> None:
+        opened = "c.n2:call('CLUSTER SETSLOT 0 IMPORTING ' .. c.n1:id()) wait '1s' c.n1:kill() wait '9s'"
+        text, document = self.explain(cluster() + opened)
+        self.assertRegex(text, "has not ended.*left a slot open")
+        self.assertNotIn("cluster-node-timeout", str(document["changes"]))
+
+    def test_advice_that_no_other_seed_can_check_says_so(self) -> None:
+        text, document = self.explain(cluster() + "c.n5:kill() wait(math.random(1000, 2000) .. 'ms') c.n1:kill() wait '4s'")
+        unconfirmed = [change["title"] for change in document["changes"] if change.get("rests_on_one_run")]
+        self.assertEqual(unconfirmed, ["n1 keeps running"])
+        self.assertEqual(text.count("This advice rests on one run."), 1)
+
+    def test_useless_changes_are_named(self) -> None:
+        text = self.explain(cluster() + "c.n1:fill_disk() c.n1:call 'CONFIG SET appendonly yes' wait '5s'")[0]
+        self.assertIn("Tried without a reliable improvement: 1 setting. Another remedy may still help", text)
+        self.assertIn("(stop-writes-on-bgsave-error no): It made no clear improvement.", text)
+
+    def test_a_repair_without_loss_does_not_abandon_data(self) -> None:
+        reshard = "c:reshard { slots = 600, from = c.n2, to = c.n1, background = true } wait '150ms' c.n2:freeze() wait '12s' c.n2:thaw()"
+        head = "profile 'redis-8.6' " + cluster().replace("keys = 90", "keys = 20000")
+        text = self.explain(head + reshard + " wait '9s'")[0]
+        self.assertIn("It loses no key of this run. In another cluster, the same steps can leave keys behind.", text)
+        self.assertNotIn("abandons data", text)
+
     def test_a_change_is_dropped_if_the_script_fails_or_hangs(self) -> None:
         for check in ("assert(c.n1:status() == 'dead')", "while c.n1:status() ~= 'dead' do wait '1s' end"):
             changes = self.changes(cluster() + f"c.n1:kill() wait '1s' c.n2:kill() {check} wait '3s'")
@@ -185,8 +274,13 @@ class Changes(unittest.TestCase):
         text, document = self.explain(costly)
         self.assertEqual((document["changes_not_tried"], document["changes"]), ("costly", []))
         self.assertIn("--try-changes", text)
-        self.assertNotIn("changes_not_tried", self.explain(costly, "--try-changes")[1])
+        requested = self.explain(costly, "--try-changes")[1]
+        self.assertNotIn("changes_not_tried", requested)
+        self.assertTrue(all(tally["counted"] == 1 for change in requested["changes"] for tally in change["seeds"].values()))
+
+    def test_a_hundred_nodes_get_three_seeds_without_the_option(self) -> None:
+        self.assertEqual(self.slotscope("explain", "rack-cut").count("in 3 of 3 seeds"), 2)
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])
+    unittest.main(argv=sys.argv[:1] + sys.argv[3:])
