@@ -39,7 +39,8 @@ typedef struct ResultTable {
     ResultRow rows[ROWS_MAX];
     uint32_t count;
     RunResult result;
-    bool is_brief;
+    bool is_brief; /* it leaves out the owners, the heading of the charts and what went well */
+    bool is_terse; /* its heading is short, and a subtitle replaces its title */
     char note[128];
 } ResultTable;
 
@@ -281,23 +282,34 @@ static void append_subtitle(const Alternative *change, Text *out)
     text_append(out, "%.*s, %s", (int)(end - first), first, end + 1 + shared);
 }
 
+static void draw_row_title(Diagram *diagram, const ResultTable *table, const Alternative *change,
+                           Rect rect, bool is_narrow)
+{
+    TextStyle style = {is_narrow ? SMALL_TEXT : 28, WEIGHT_SEMIBOLD,
+                       .is_mono = change && change->is_directive};
+    Text subtitle = {0};
+    if (change && !is_narrow && needs_subtitle(table, change)) append_subtitle(change, &subtitle);
+    if (table->is_terse && subtitle.size > 0) {
+        style.size = 22;
+        draw_line_of(diagram, rect, style, text_chars(&subtitle));
+    } else {
+        draw_pair(diagram, rect, style, change ? change->title : "As it ran",
+                  text_chars(&subtitle));
+    }
+    text_deinit(&subtitle);
+}
+
 static void draw_result_row(Diagram *diagram, const RunScreen *screen, const ResultTable *table,
                             const ResultRow *row, Rect rect)
 {
     const Alternative *change = row->change;
     RowLayout layout = lay_out_row(rect, table->result.impact.has_requests);
     bool is_narrow = rect.w < NARROW_FRAME;
-    Text subtitle = {0};
-    if (change && !is_narrow && needs_subtitle(table, change)) append_subtitle(change, &subtitle);
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, change ? ROW_OBJECT : "original");
     diagram->background = change ? diagram->colors.panel : diagram->colors.raised;
     draw_rect(&diagram->list, rect_inset(rect, is_narrow ? -6 : -16, 1), 10, diagram->background,
               STROKE_NONE);
-    draw_pair(diagram, layout.title,
-              (TextStyle){is_narrow ? SMALL_TEXT : 28, WEIGHT_SEMIBOLD,
-                          .is_mono = change && change->is_directive},
-              change ? change->title : "As it ran", text_chars(&subtitle));
-    text_deinit(&subtitle);
+    draw_row_title(diagram, table, change, layout.title, is_narrow);
     if (layout.chart.w > 0) draw_requests(diagram, screen, change, layout.chart);
     for (uint32_t i = 0; i < CELL_COUNT; i++) {
         const ResultCell *cell = &row->cells[i];
@@ -313,7 +325,7 @@ static void draw_table(Diagram *diagram, const RunScreen *screen, const ResultTa
     bool is_narrow = room.w < NARROW_FRAME;
     RowLayout head = lay_out_row(rect_take_top(&room, 50), table->result.impact.has_requests);
     draw_line_of(diagram, head.title, (TextStyle){is_narrow ? 20 : 26, .weight = WEIGHT_BOLD},
-                 "The same run with one change");
+                 table->is_terse ? "Changes" : "The same run with one change");
     if (head.chart.w > 0 && !table->is_brief)
         draw_line_of(diagram, head.chart, small_style(diagram, ALIGN_LEFT),
                      "Failed requests over time");
@@ -404,17 +416,32 @@ int run_end_spare_words(const RunScreen *screen)
     return WORDS_MAX - (int)words;
 }
 
-/* A card with too many words leaves out the owners, the heading of the charts and what went well. It keeps its rows,
- * because the summary has announced their number. */
+/* Takes the next step towards fewer words, and returns false if none is left. Rows go last, because the summary has
+ * announced their number, and the note then repeats that number. */
+static bool shorten_table(ResultTable *table, uint32_t announced)
+{
+    if (!table->is_brief) return table->is_brief = true;
+    if (!table->is_terse && table->count > 1) return table->is_terse = true;
+    if (table->count <= 2) return false;
+    uint32_t listed = --table->count - 1;
+    bool is_unconfirmed = false;
+    for (uint32_t i = 1; i <= listed; i++)
+        is_unconfirmed |= alternative_rests_on_one_run(table->rows[i].change);
+    PRINT(table->note, "%u of %u changes%s: slotscope explain lists all.", listed, announced,
+          is_unconfirmed ? " (from one run)" : "");
+    return true;
+}
+
 void run_end_draw(Diagram *diagram, const RunScreen *screen, Rect frame)
 {
     ResultTable table = read_table(screen);
     ShardPalette palette = diagram->palette;
+    uint32_t announced = table.count - 1;
     draw_card(diagram, screen, &table, frame);
-    if (run_end_spare_words(screen) >= 0) return;
-    table.is_brief = true;
-    diagram_begin(diagram, diagram->metrics, &palette);
-    draw_card(diagram, screen, &table, frame);
+    while (run_end_spare_words(screen) < 0 && shorten_table(&table, announced)) {
+        diagram_begin(diagram, diagram->metrics, &palette);
+        draw_card(diagram, screen, &table, frame);
+    }
 }
 
 void run_end_mark(DrawList *list, RunScreen *screen, Transform to_window)
