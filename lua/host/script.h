@@ -192,8 +192,8 @@ int script_line_at(const Script *script, uint64_t seq, SimTime time);
 SimTime script_failed_at(const Script *script); /* virtual time, or SIM_TIME_NEVER */
 /* Returns the name of the first setting that the script has not read so far, which is probably misspelt; or NULL. */
 const char *script_unused_setting(const Script *script);
-uint32_t
-script_first_unused_setting(const Script *script); /* its index, or the number of settings */
+/* Returns its index instead, or the number of settings. */
+uint32_t script_first_unused_setting(const Script *script);
 /* Returns a setting by its index, or NULL after the last. Those of ScriptOptions come before those of replay blocks. */
 const ScriptSetting *script_setting(const Script *script, uint32_t index);
 bool script_is_saved_setting(const Script *script, uint32_t index); /* it is from a replay block */

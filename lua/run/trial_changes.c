@@ -14,9 +14,8 @@
 #define OBSTACLE(name)      (UINT64_C(1) << RECORDED_##name)
 #define NODE_TIMEOUT_MIN_MS 500U
 #define RESTART_SPAN        (50 * SIM_MS) /* a crash that ends this soon is called a restart */
-#define AFTERMATH                                                                                  \
-    (7 * SIM_SEC)       /* after a fault, its nodes may need this long to rejoin and synchronize */
-#define FAULT_PLACES 4U /* directives leave at least this many of the trials to faults */
+#define AFTERMATH           (7 * SIM_SEC) /* nodes may need this long to rejoin and synchronize */
+#define FAULT_PLACES        4U /* directives leave at least this many of the trials to faults */
 
 /* Sets the title and the clause. `pattern` has "@" in the place of `names`, if it names hosts. */
 static void set_title(Alternative *change, const char *pattern, const char *names)

@@ -9,11 +9,10 @@
 #include <string.h>
 
 /* Costs are in simple events, of which two million take about a second of CPU time. */
-#define COST_MAX     2000000U /* of a run whose changes are tried without a request */
-#define BUDGET_FIRST 8500000U /* for all repetitions, up to ALTERNATIVE_SEEDS_MIN seeds */
-#define BUDGET_MORE                                                                                \
-    5000000U /* no seed beyond those is begun if all repetitions would then cost more */
-#define HOSTS_A_COST  400U /* an event costs one more for this many hosts */
+#define COST_MAX      2000000U /* of a run whose changes are tried without a request */
+#define BUDGET_FIRST  8500000U /* for all repetitions, up to ALTERNATIVE_SEEDS_MIN seeds */
+#define BUDGET_MORE   5000000U /* for all repetitions, with further seeds */
+#define HOSTS_A_COST  400U     /* an event costs one more for this many hosts */
 #define VISITS_A_COST 8U
 #define COSTLY_MEMORY ((size_t)256 << 20)
 #define SEEDS_MAX     20U /* the further seeds, including those that turn out not to count */
@@ -96,7 +95,7 @@ static void prepare(Trials *self)
         results->status = has_harm ? ALTERNATIVES_DONE : ALTERNATIVES_NOT_NEEDED;
         return;
     }
-    self->causes = trials_causes(self->subject.episodes);
+    self->causes = episodes_causes(self->subject.episodes);
     self->change = results->items;
 }
 
@@ -176,14 +175,15 @@ static ClientImpact measure(const Repetition *run)
 
 static void take_baseline(Trials *self, const ClientImpact *impact)
 {
-    TrialCauses causes = trials_causes(self->repetition.episodes);
+    VerdictCauses causes = episodes_causes(self->repetition.episodes);
     self->baseline.impact = *impact;
     self->baseline_events = sim_event_count(script_sim(self->repetition.script));
     for (AlternativeHarm harm = 0; harm < ALTERNATIVE_HARMS; harm++) {
-        bool ends_alike =
-            harm == ALTERNATIVE_LOSS || impact->is_open == self->results.original.is_open;
-        self->baseline.is_comparable[harm] = alternative_harm(impact, harm) > 0 && ends_alike &&
-                                             causes.of[harm] == self->causes.of[harm];
+        bool is_alike = harm == ALTERNATIVE_LOSS
+                            ? causes.loss == self->causes.loss
+                            : causes.outage == self->causes.outage &&
+                                  impact->is_open == self->results.original.is_open;
+        self->baseline.is_comparable[harm] = alternative_harm(impact, harm) > 0 && is_alike;
     }
 }
 

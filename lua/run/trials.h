@@ -27,11 +27,6 @@ typedef struct TrialSubject {
     bool outlasts_script;      /* a repetition must last as long, even if its script ends earlier */
 } TrialSubject;
 
-/* Hashes of the causes that a verdict gives for each harm. */
-typedef struct TrialCauses {
-    uint64_t of[ALTERNATIVE_HARMS];
-} TrialCauses;
-
 /* One further run of the scenario. */
 typedef struct Repetition {
     Script *script; /* NULL if none is open */
@@ -47,7 +42,7 @@ typedef struct Trials {
     TrialPlayer player;
     uint64_t scanned;     /* the records of the original that have been searched for `conditions` */
     uint32_t conditions;  /* the CONDITION_* flags that any server has had */
-    TrialCauses causes;   /* of the original */
+    VerdictCauses causes; /* of the original */
     uint32_t repetitions; /* how many have been opened */
     Repetition repetition;
     Alternative *change; /* that of the next or the open repetition; NULL for an unchanged run */
@@ -67,7 +62,5 @@ ScriptSkippedFault trials_fault(const Alternative *change);
 
 /* Lists the changes to try in self->results; in trial_changes.c. */
 void trials_choose_changes(Trials *self);
-/* Returns the causes of a run whose episodes have read its whole trace; in trial_causes.c. */
-TrialCauses trials_causes(Episodes *episodes);
 
 #endif

@@ -21,8 +21,7 @@ typedef struct FaultInjection {
     const Fault *fault;
     uint32_t command; /* the index for trace_command */
     CommandKind kind;
-    HostId
-        host; /* HOST_NONE if the command names no host, as for a request on an open connection */
+    HostId host;  /* HOST_NONE for a request on an open connection, or for a network fault */
     SimTime time; /* at or before fault->from */
 } FaultInjection;
 typedef ARRAY_OF(FaultInjection) FaultInjections;

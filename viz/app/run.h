@@ -147,8 +147,8 @@ uint32_t run_unread_ms(const App *app);
  * read before the step or its cause ends. It never stops the clock. */
 SimSpan run_reading_span(const App *app, uint32_t step, SimTime now, SimSpan span,
                          uint32_t wall_ms);
-bool run_is_moving_slots(
-    const App *app); /* a slot has moved just before the moment that is shown */
+/* Whether a slot has moved just before the moment that is shown. */
+bool run_is_moving_slots(const App *app);
 /* Returns how far an endless run must be simulated, so that playback can slow down in time for its caption; or 0. */
 SimTime run_foresight(const App *app);
 void run_time_caption(App *app, uint32_t wall_ms); /* counts how long the caption has stood */

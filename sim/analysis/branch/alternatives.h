@@ -32,15 +32,15 @@ typedef struct SeedTally {
 /* The unchanged run of one seed. */
 typedef struct Baseline {
     ClientImpact impact;
-    bool is_comparable
-        [ALTERNATIVE_HARMS]; /* it has this harm of the original, from the same cause */
+    /* It has this harm of the original, from the same cause. */
+    bool is_comparable[ALTERNATIVE_HARMS];
 } Baseline;
 
 typedef struct Alternative {
     char title[64];  /* "n5 keeps running", "Any replica may take over" */
     char clause[64]; /* the title as a part of a sentence */
-    char change
-        [160]; /* "no shutdown of n5 at 3.0 s", or the lines of `conf` with commas between them */
+    /* "no shutdown of n5 at 3.0 s", or the lines of `conf` with commas between them. */
+    char change[160];
     char conf[64]; /* the lines of redis.conf, or "" */
     bool is_directive;
     SimTime time; /* the moment whose faults are omitted; 0 for a directive */
@@ -52,8 +52,8 @@ typedef struct Alternative {
     ClientImpact impact;
     RequestBin bins[ALTERNATIVE_BINS]; /* the requests over the duration of the original run */
     SeedTally tallies[ALTERNATIVE_HARMS];
-    bool
-        depends_on_seed; /* other seeds inject the omitted faults at other times, so they cannot check it */
+    /* Other seeds inject the omitted faults at other times, so they cannot check it. */
+    bool depends_on_seed;
 } Alternative;
 
 typedef enum AlternativesStatus {

@@ -46,5 +46,6 @@ bool rule_text(const Captioning *self);
 bool rule_text_of(const Captioning *self, const RunEvent *event);
 
 void verdict_text(const Captioning *self, const ClientImpact *impact);
+VerdictCauses verdict_causes(const Episodes *self, const ClientImpact *impact);
 
 #endif

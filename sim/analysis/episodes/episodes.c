@@ -353,6 +353,12 @@ void episodes_verdict(Episodes *self, Caption *out)
     verdict_text(&captioning, &impact);
 }
 
+VerdictCauses episodes_causes(Episodes *self)
+{
+    ClientImpact impact = impact_so_far(self);
+    return verdict_causes(self, &impact);
+}
+
 uint64_t episodes_obstacles(const Episodes *self)
 {
     return self->forms;

@@ -65,6 +65,11 @@ typedef struct RunResult {
     bool knows_owners; /* false for a trace of level 0, which records no owners */
 } RunResult;
 
+/* Hashes of the causes that the verdict gives for the outage and for the loss. */
+typedef struct VerdictCauses {
+    uint64_t outage, loss;
+} VerdictCauses;
+
 static inline bool moment_is_after(Moment a, Moment b)
 {
     return a.seq != b.seq ? a.seq > b.seq : a.time > b.time;
@@ -110,6 +115,8 @@ void episodes_caption_follow(Episodes *self, const TraceState *state, SimTime ti
                              Caption *caption);
 /* Replaces *out with the harm of the run so far, and its cause. That is also the caption of EPISODE_END. */
 void episodes_verdict(Episodes *self, Caption *out);
+/* Two runs have equal hashes if their verdicts name the same faults and the same reason, whatever their times. */
+VerdictCauses episodes_causes(Episodes *self);
 /* Returns a bit for each CauseForm that has kept requests from being served, or has put writes at risk. */
 uint64_t episodes_obstacles(const Episodes *self);
 void caption_deinit(Caption *caption);

@@ -5,6 +5,9 @@
 #include "sim/analysis/episodes/caption.h"
 
 #include "sim/analysis/episodes/fault_name.h"
+#include "sim/base/hash/hash.h"
+
+#include <string.h>
 
 /* A second fault is named if it has a part in this percentage of the time for which the first is blamed. */
 #define SECOND_PERCENT 45U
@@ -109,6 +112,25 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
     if (verdict.loss && verdict.loss != verdict.faults[0] && verdict.loss != verdict.faults[1])
         verdict.faults[1] = NULL;
     return verdict;
+}
+
+static uint64_t hash_fault(const Episodes *self, const Fault *fault)
+{
+    if (!fault) return 0;
+    HostBits hosts = fault_name_hosts(fault, &self->facts->outline);
+    return hash_bytes(hash_u64(hash_u64(HASH_START, fault->kind), fault->reason), &hosts,
+                      sizeof(hosts));
+}
+
+/* The sum of two faults' hashes does not depend on which of them has done more harm. */
+VerdictCauses verdict_causes(const Episodes *self, const ClientImpact *impact)
+{
+    Verdict verdict = select_causes(self, impact);
+    uint64_t faults = hash_fault(self, verdict.faults[0]) + hash_fault(self, verdict.faults[1]);
+    const char *reason =
+        obstacle_reason(verdict.longest ? verdict.longest->obstacle.form : RECORDED_NONE);
+    uint64_t outage = hash_bytes(hash_u64(HASH_START, faults), reason, strlen(reason));
+    return (VerdictCauses){outage, verdict.loss ? hash_fault(self, verdict.loss) : outage};
 }
 
 /* --- wording --- */
