@@ -82,6 +82,9 @@ static void each_state_has_its_words(void)
         {MANY "isolate(shop)", {"Cut off", "from every node", "no reply"}},
         {MANY "one_way(c.n2, c.n3)", {"n2 → n3: cut one way", "0–2340"}},
         {MANY "link(c.n2, nil, { latency = '9ms' })", {"all others", "latency +9 ms"}},
+        {CLUSTER("primaries = 3, replicas = 1, zones = { 'a', 'b' }") "wait '1s' zone_link('a', "
+                                                                      "'b', { latency = '9ms' })",
+         {"latency 9 ms"}},
         {SIX "c.n1:freeze() c.n5:failover()", {"asked to take over"}},
         {CLUSTER("primaries = 70") "wait '500ms' c.n1:kill()",
          {"1 primary is down", "69 other shards", "1% refused"}},

@@ -158,7 +158,7 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     bool was_cut_first = !state_runs_node(process) && cause && cause->kind == FAULT_NETWORK &&
                          cause->from < process->since;
     HostId named = is_partial || was_cut_first ? record->host : HOST_NONE;
-    /* The suspicion of a replica does not count towards FAIL, so it is an event only if the sentence names the replica. */
+    /* A replica's suspicion does not count towards FAIL, so it is an event only if the sentence names the replica. */
     if (named == HOST_NONE && self->hosts.items[record->host].role != HOST_OWNER) return;
     self->hosts.items[host].is_suspected = true;
     SimTime down = failovers->failures.items[failovers->failure_of.items[node] - 1].down;

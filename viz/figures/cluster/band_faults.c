@@ -65,15 +65,26 @@ static void mark_end(Bands *self, const LinkFault *entry, uint32_t end)
     }
 }
 
+static void add_link_fault(Bands *self, const NetRuleState *rule)
+{
+    LinkFault entry = {.rule = rule};
+    if (!find_ends(self, &entry)) return;
+    array_push(NULL, &self->faults, entry);
+    mark_end(self, &entry, 0);
+    mark_end(self, &entry, 1);
+}
+
 void bands_find_link_faults(Bands *self)
 {
     const TraceState *state = &self->model->state;
-    for (uint32_t i = 0; i < state->rules.count; i++) {
-        LinkFault entry = {.rule = &state->rules.items[i]};
-        if (!find_ends(self, &entry)) continue;
-        array_push(NULL, &self->faults, entry);
-        mark_end(self, &entry, 0);
-        mark_end(self, &entry, 1);
+    const RunFacts *facts = self->input->index->facts;
+    for (uint32_t i = 0; i < state->rules.count; i++) add_link_fault(self, &state->rules.items[i]);
+    if (!facts || self->model->is_belief) return;
+    /* A degraded link between zones is a fault, but not one of the state's network rules. */
+    for (uint32_t i = 0; i < facts->faults.all.count; i++) {
+        const Fault *fault = &facts->faults.all.items[i];
+        if (fault->rule && fault->rule->is_zone_link && fault_is_active(fault, state->seq))
+            add_link_fault(self, fault->rule);
     }
 }
 

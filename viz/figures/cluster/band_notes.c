@@ -326,7 +326,7 @@ static void draw_writes(Bands *self, bool are_lost, uint64_t *done)
         bands_put_on_hosts(self, hosts, writes_remark(total, are_lost ? "lost" : "at risk"));
 }
 
-/* Says what the running nodes of an emptied shard have become. Those without room for a note share one in the footer. */
+/* Says what the running nodes of an emptied shard have become. Those without room share one note in the footer. */
 static void draw_drained(Bands *self, uint64_t *done)
 {
     uint64_t replicas[BITSET_WORDS_HOSTS] = {0};

@@ -1,4 +1,4 @@
-/* band_pile.c -- draws the writes of which a node has the only copy as a pile, which falls at their loss; see bands.h. */
+/* band_pile.c -- draws the writes that only one node has as a pile, which falls at their loss; see bands.h. */
 #include "viz/figures/cluster/bands.h"
 
 #include "sim/analysis/episodes/episodes.h"

@@ -195,7 +195,7 @@ static void describe_plan(const Bands *self)
                          cluster_names(self->model, targets).chars);
 }
 
-/* The label hangs from the strip that moves last, so that it stays in place. Without room there, it is in the footer. */
+/* The label hangs from the strip that moves last, so that it stays in place. Without room, it is in the footer. */
 void bands_draw_plan_key(Bands *self)
 {
     Diagram *diagram = self->diagram;

@@ -132,7 +132,7 @@ typedef struct Bands {
     const char *zones[BAND_ROWS_MAX];
     ShardRanges ranges; /* of the drawn owners, in slot order */
     uint32_t zone_count, affected_shards;
-    /* The first of `shards`, which stand below the bar: they have slots, or take part in the migration that is shown. */
+    /* The first of `shards`, which stand below the bar: they have slots, or take part in the shown migration. */
     uint32_t owning_shards;
     bool has_fault; /* a fault was active at the anchor */
     Band bands[BANDS_MAX];
