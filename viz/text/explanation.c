@@ -4,6 +4,7 @@
 #include "sim/analysis/export/json.h"
 #include "sim/base/bitset.h"
 #include "sim/trace/clusters.h"
+#include "sim/world/branch.h"
 
 static bool owns_slots(const TraceState *state, HostId host)
 {
@@ -69,6 +70,7 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
     find_clusters(trace, state, explanation);
     explanation->impact = impact_of_trace(trace, time);
     impact_read_unserved(&explanation->impact, trace, time);
+    if (sim) explanation->impact.evicted = sim_tombstones(sim)->evictions;
     explanation->defects = defect_events_find(trace, state->seq);
     for (uint32_t i = 0; i < explanation->clusters.count; i++) {
         ExplainedCluster *cluster = &explanation->clusters.items[i];
@@ -216,8 +218,7 @@ static void print_review(const Explanation *explanation, Printer *printer)
     if (has_advice)
         text_append(&text, "The figures are those of the same seed, with one change at a time.");
     else if (all->status == ALTERNATIVES_DONE)
-        text_append(&text, " Another remedy may still help: only some settings and the omission of "
-                           "faults are tried.");
+        text_append(&text, " Another remedy may still help: only a few kinds of change are tried.");
     printer_wrap(printer, "  ", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
     for (const Alternative *change = all->items; change < all->items + all->count; change++) {
         if (has_advice ? change->is_shown : change->is_measured) print_change(change, printer);

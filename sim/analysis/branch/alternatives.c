@@ -136,7 +136,7 @@ static void append_outcome(const Alternatives *self, Text *out)
         faults += change->is_measured && !change->is_directive;
     }
     if (self->count == 0) {
-        text_append(out, "Nothing was tried: no known setting fits the cause.");
+        text_append(out, "Nothing was tried: Slotscope has no change to try for this run.");
     } else if (settings + faults == 0) {
         text_append(out, "Nothing was measured: the script does not finish with a change.");
     } else if (!alternatives_shown(self, 0)) {

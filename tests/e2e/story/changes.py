@@ -198,6 +198,7 @@ class Changes(unittest.TestCase):
         evicted = document["changes"][0]["evicted"]
         self.assertIn(f"0 writes discarded and {evicted} keys evicted.", text)
         self.assertIn(f"missing={evicted} ", self.slotscope("run", "evicting.lua", "--story"))
+        self.assertIn(f"0 writes discarded and {evicted} keys evicted.", self.slotscope("explain", "evicting.lua"))
 
     def test_a_split_brain_gets_both_remedies(self) -> None:
         def scenario(options: str) -> str:

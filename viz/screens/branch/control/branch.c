@@ -57,7 +57,7 @@ static void name_sides(App *app)
     snprintf(sides[1].title, sizeof(sides[1].title), "%s", change->words);
     panel_time(change->at, 3, time, sizeof(time));
     if (change->directive[0])
-        snprintf(sides[1].under, sizeof(sides[1].under), "%s", change->directive);
+        snprintf(sides[1].under, sizeof(sides[1].under), "%s", change->setting);
     else snprintf(sides[1].under, sizeof(sides[1].under), "changed at %s s", time);
     snprintf(picture->question, sizeof(picture->question), "What if %s?", change->words);
     for (uint32_t i = 0; i < BRANCH_SCREEN_OTHERS; i++) {

@@ -14,7 +14,8 @@ typedef struct FutureChange { /* the change that distinguishes the second branch
     char words[120];
     char label[40];            /* a short description of the change, for its button */
     ScriptSkippedFault spared; /* a fault of the original run that the branch omits */
-    char directive[64];        /* a line of redis.conf that all its nodes have, or "" */
+    char directive[64];        /* lines of redis.conf that all its nodes have, or "" */
+    char setting[64];          /* `directive` in one line, for the branch's heading */
     bool keeps_actions;        /* it also has the user's actions after `at`; `lua` must be empty */
     /* If set, both branches stop when their scripts end, as in `slotscope fork`; otherwise they run at least 30 s. */
     bool ends_with_scripts;

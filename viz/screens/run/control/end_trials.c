@@ -115,6 +115,7 @@ void end_trials_choose(App *app, uint32_t number)
                                  .keeps_actions = true,
                                  .ends_with_scripts = !has_fixed_end};
         snprintf(change->directive, sizeof(change->directive), "%s", shown->conf);
+        snprintf(change->setting, sizeof(change->setting), "%.63s", shown->change);
         snprintf(change->words, sizeof(change->words), "%s", shown->clause);
         snprintf(change->label, sizeof(change->label), "%.39s", shown->clause);
     }
