@@ -10,9 +10,8 @@ typedef struct ClientImpact {
     uint64_t failed, requests;
     uint64_t pending; /* requests counted as failed that still wait, and could yet succeed */
     uint64_t discarded, at_risk, lost_keys, keys_at_risk;
-    SimSpan unserved; /* set only by impact_read_unserved */
-    uint64_t
-        evicted; /* keys; no trace counts them, so only a caller with the simulation sets this */
+    SimSpan unserved;  /* set only by impact_read_unserved */
+    uint64_t evicted;  /* keys; not in the trace, so the caller sets it from the simulation */
     bool has_requests; /* a workload or a real client has sent requests */
     bool is_open;      /* the outage has not ended */
     bool knows_writes; /* the trace records which acknowledged writes are lost or may be */

@@ -141,9 +141,8 @@ typedef struct Bands {
     bool has_no_majority; /* there is a partition, and its first side has no majority */
 
     MigrationGroup migration; /* empty unless it belongs to this cluster */
-    bool has_order; /* slots have moved on the stage, so the shards are in their ShardOrder */
-    bool
-        shows_migration; /* it is unfinished, or is the last thing that has happened to the cluster */
+    bool has_order;       /* slots have moved on the stage, so the shards are in their ShardOrder */
+    bool shows_migration; /* it is unfinished, or is the cluster's last event */
     uint64_t moved[BITSET_WORDS(SLOT_COUNT)]; /* by the migration that is shown */
     ShardRanges planned; /* what it has yet to move, in the order of its plan */
 
