@@ -55,8 +55,13 @@ static ClientImpact open_row(uint32_t index)
     CU_ASSERT_PTR_NOT_NULL_FATAL(row);
     click_on(&bench, LESSON_CHOOSE, index + 1);
     CU_ASSERT_PTR_NOT_NULL_FATAL(app->branches);
-    while (branch_works(app)) branch_work(app);
+    Wall wall = {.milliseconds = tick, .state = &(uint64_t){0}};
+    while (branch_works(app)) branch_turn(app, 0, &wall);
     frame(&bench);
+    for (uint32_t i = 0; i < 2; i++) {
+        const Diagram *still = &app->branches->picture.sides[i].still;
+        CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_NODE, 0, NULL));
+    }
     ClientImpact impact = impact_of_trace(app->branches->runs[1].source.trace, SIM_TIME_MAX);
     CU_ASSERT(row && impact.outage == row->impact.outage && impact.failed == row->impact.failed &&
               impact.requests == row->impact.requests);

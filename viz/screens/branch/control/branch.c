@@ -319,13 +319,19 @@ bool branch_work(App *app)
     return read_part(app);
 }
 
+/* A branch that begins at time 0 is opened before its nodes exist, although its clock is already right. */
+static bool lags(const Branch *side, SimTime time)
+{
+    return side->model.time < time || side->model.state.seq < trace_last_at(side->trace, time);
+}
+
 static void show_grown(Branches *branches)
 {
     BranchScreen *picture = &branches->picture;
     SimTime wanted = picture->time > picture->fork ? picture->time : picture->fork;
     if (!picture->is_whole) branch_screen_grow(picture);
     tell_progress(branches, goal_of(branches));
-    if (picture->sides[0].model.time < wanted || picture->sides[1].model.time < wanted)
+    if (lags(&picture->sides[0], wanted) || lags(&picture->sides[1], wanted))
         branch_screen_seek(picture, wanted);
     picture->time = wanted;
 }
