@@ -127,7 +127,7 @@ static const DrawnTimer *draw_label(ProtocolLayer *layer, const Diagram *still)
         const DrawnTimer *timer = &layer->timers.items[i];
         if (timer->kind != DEADLINE_PONG) continue;
         Rect room = {timer->center.x + radius_of(layer, timer->host) + 6, timer->center.y - 8,
-                     diagram_text_width(diagram, style, "no reply from ") +
+                     diagram_text_width(diagram, style, "no PONG from ") +
                          diagram_text_width(diagram, style, peer_of(layer, timer)),
                      20};
         if ((best && best->from <= timer->from && timer->host != layer->ui->selected) ||
@@ -137,7 +137,7 @@ static const DrawnTimer *draw_label(ProtocolLayer *layer, const Diagram *still)
         place = room;
     }
     if (!best) return NULL;
-    diagram_label(diagram, (Point){place.x, rect_center(place).y}, style, "no reply from %s",
+    diagram_label(diagram, (Point){place.x, rect_center(place).y}, style, "no PONG from %s",
                   peer_of(layer, best));
     array_push(NULL, &layer->obstacles, rect_inset(place, -3, -3));
     return best;
