@@ -49,8 +49,8 @@ static bool shows_warnings(const App *app)
            (app->file.is_edited || !lesson_is_available(app));
 }
 
-/* Returns whether a fault began during an operation that has failed at `time`. The story describes such a failure, which
- * is what the scenario is about. */
+/* Returns whether a fault began during an operation that has failed at `time`. The story describes such a failure,
+ * which is what the scenario is about. */
 static bool is_stopped_by_fault(const App *app, SimTime time)
 {
     const Trace *trace = app->source.trace;

@@ -55,20 +55,6 @@ static void append_names(const FigureInput *input, const uint64_t *hosts, Text *
     names_of_hosts(&input->model->state, hosts, are_few ? NAMES_SENTENCE : NAMES_LABEL, out);
 }
 
-void callout_on_hosts(Diagram *diagram, const FigureInput *input, const uint64_t *hosts,
-                      Remark remark, Rect anchor)
-{
-    Text names = {0};
-    append_names(input, hosts, &names);
-    for (uint32_t host = bitset_next(hosts, HOSTS_MAX, 0), count = 0;
-         host < HOSTS_MAX && count++ < DESCRIBED_NODES;
-         host = bitset_next(hosts, HOSTS_MAX, host + 1))
-        cluster_describe_note(diagram, describe_host(input->model, (HostId)host),
-                              remark.forms[0].chars);
-    draw_named(diagram, input->area, text_chars(&names), &remark, anchor);
-    text_deinit(&names);
-}
-
 DegradedLinks callout_find_links(const FigureInput *input)
 {
     DegradedLinks links = {0};

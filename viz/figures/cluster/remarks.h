@@ -47,10 +47,6 @@ const char *remark_fitting(const Diagram *diagram, const Remark *remark, TextSty
 
 /* --- callouts.c --- */
 
-/* Draws a remark on these hosts, with their names, in the free part of the figure that is nearest to `anchor`. */
-void callout_on_hosts(Diagram *diagram, const FigureInput *input, const uint64_t *hosts,
-                      Remark remark, Rect anchor);
-
 typedef struct DegradedLink {
     NetRuleState rule; /* with only the hosts that the figure draws */
     Rect anchor;
