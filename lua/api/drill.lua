@@ -146,16 +146,18 @@ end
 local refusals = { ["min-replicas"] = true, ["memory-full"] = true, ["disk-full"] = true, ["wrong-address"] = true,
   ["client-port-closed"] = true }
 
-local function find_refusals(state)
-  return tables.filter(core.reasons(state.hosts), function(reason) return refusals[reason.id] and reason[1] end)
+---@param hosts integer[]?
+---@return table[] causes
+function drill.find_refusals(hosts)
+  return tables.filter(core.reasons(hosts), function(reason) return refusals[reason.id] and reason[1] end)
 end
 
 -- Waits until no request is refused, for at most `limit`. Returns the time waited, and the refusals that remain.
 local function await_acceptance(state, limit)
-  local start, found = core.now(), find_refusals(state)
+  local start, found = core.now(), drill.find_refusals(state.hosts)
   while found[1] and core.now() - start < limit do
     core.sleep(duration.SECOND)
-    found = find_refusals(state)
+    found = drill.find_refusals(state.hosts)
   end
   return core.now() - start, found
 end
@@ -285,6 +287,7 @@ end
 function drill.fault()
   local fault, cluster = core.setting "fault", registry.first_cluster
   if not cluster then fail("--set fault=%s: the scenario does not create a cluster", fault) end
+  if fault and require("drills.during").accepts(fault) then return require("drills.during").finish(fault) end
   local hosts, has_others = core.drilled()
   local nodes = tables.map(hosts, function(host) return registry.by_host[host] end)
   local running = tables.filter(nodes, is_running)

@@ -69,6 +69,7 @@ typedef struct Task {
     uint32_t exemptions; /* those of the action that started the task */
     /* How many administrative operations, such as redis-cli --cluster reshard, the task has in progress. */
     uint32_t operations;
+    bool is_skipped; /* a drill ends the task as soon as it has no operation in progress */
     Poll poll;
 } Task;
 
@@ -224,6 +225,8 @@ struct Script {
     Service *served; /* which nodes served the slots before a drill's fault, and now; or NULL */
     Outage outage;
     bool is_warming_up; /* a drill's client load was started before its fault was chosen */
+    bool has_skipped_tasks;
+    ScriptOperation first_operation;
     LedgerQuery ledger_query;
     Error error;
     Text source; /* the scenario's text as it was compiled, after decoding and autocorrection */
@@ -334,6 +337,8 @@ bool host_result_flag(lua_State *L, const char *field);
 const char *host_after(const Script *script, After after);
 /* Ends the script's event handlers and coroutines, except for the coroutines that the user started. */
 void host_end_script(Script *script);
+/* Skips the rest of the scenario. The running task and the user's go on, and the others only finish their operations. */
+void host_skip_scenario(Script *script);
 /* Returns the text after a leading position such as "x.lua:3: " in an error message, and sets *line from it. */
 const char *host_after_place(const Script *script, const char *text, int *line);
 

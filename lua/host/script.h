@@ -110,6 +110,13 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err);
 /* Starts the client load of a drill and runs it up to just before the fault, so that all faults can fork from this
  * state. The scenario must have finished with its setting `fault` NULL; set it before the next script_run. */
 void script_warm_up_drill(Script *script);
+typedef struct ScriptOperation {
+    char name[24]; /* such as "reshard"; "" if there is none */
+    SimTime time;
+} ScriptOperation;
+
+/* Returns the first administrative operation that the scenario has begun, other than the creation of a cluster. */
+const ScriptOperation *script_first_operation(const Script *script);
 /* Sets a bit for each node that a drill tests: the script's first cluster, and the nodes that its members know. */
 void script_drilled_hosts(const Script *script, uint64_t hosts[BITSET_WORDS_HOSTS]);
 Sim *script_sim(Script *script); /* the simulator exists from script_create on */

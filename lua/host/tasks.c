@@ -241,12 +241,17 @@ static void end_handlers(Script *script)
     script->handlers.count = 0;
 }
 
+static void drop_at_end(Script *script)
+{
+    luaL_unref(script->L, LUA_REGISTRYINDEX, script->at_end ? script->at_end : LUA_NOREF);
+    script->at_end = 0;
+}
+
 /* What the script has left for its end is dropped too. */
 static void abandon_script(Script *script)
 {
     host_end_script(script);
-    luaL_unref(script->L, LUA_REGISTRYINDEX, script->at_end ? script->at_end : LUA_NOREF);
-    script->at_end = 0;
+    drop_at_end(script);
 }
 
 static void end_paused_tasks(Script *script)
@@ -256,6 +261,24 @@ static void end_paused_tasks(Script *script)
     end_handlers(script);
     for (uint32_t i = script->tasks.count; i-- > 0;) {
         if (host_is_paused(script, &script->tasks.items[i])) end_task(script, i);
+    }
+}
+
+void host_skip_scenario(Script *script)
+{
+    for (uint32_t i = 0; i < script->tasks.count; i++)
+        script->tasks.items[i].is_skipped = i != script->current && !script->tasks.items[i].by_hand;
+    script->has_skipped_tasks = true;
+    script->replay.is_pending = false;
+    end_handlers(script);
+    drop_at_end(script);
+}
+
+static void end_skipped_tasks(Script *script)
+{
+    for (uint32_t i = script->has_skipped_tasks ? script->tasks.count : 0; i-- > 0;) {
+        const Task *task = &script->tasks.items[i];
+        if (task->is_skipped && task->operations == 0) end_task(script, i);
     }
 }
 
@@ -412,6 +435,7 @@ static void run_due(Script *script, bool noticed)
     }
     while (!round->is_suspended && !script->failed && !is_stopped_by_watchdog(script)) {
         end_paused_tasks(script);
+        end_skipped_tasks(script);
         uint32_t index = next_due(script, round->noticed, round->before);
         if (index == UINT32_MAX) {
             round->noticed = false;

@@ -152,8 +152,7 @@ int overview_work(void *self, Shell *shell)
 typedef struct Chosen { /* a run of the plan */
     const SweepPlan *plan;
     uint32_t group;
-    uint64_t seed;
-    double at; /* seconds */
+    DrillExample example;
 } Chosen;
 
 static Chosen chosen_of(const Overview *overview)
@@ -161,29 +160,27 @@ static Chosen chosen_of(const Overview *overview)
     const DrillScreen *board = &overview->board;
     bool is_drill = overview->kind == OVERVIEW_DRILL;
     uint32_t fault = is_drill ? drill_screen_chosen(board) : DRILL_NONE;
-    if (fault != DRILL_NONE) {
-        const DrillFault *row = &board->drill.faults.items[fault];
-        return (Chosen){&board->plan, fault, row->seed, row->at};
-    }
+    if (fault != DRILL_NONE) return (Chosen){&board->plan, fault, *drill_screen_example(board)};
     if (is_drill) return (Chosen){.plan = &board->plan, .group = DRILL_NONE};
     const SweepScreenRun *run = &overview->cloud.runs.items[overview->cloud.chosen];
-    return (Chosen){&overview->cloud.plan, run->group, run->seed, run->at};
+    return (Chosen){&overview->cloud.plan, run->group, {.seed = run->seed, .at = run->at}};
 }
 
-static App *open_run(const Overview *overview, Error *err)
+static App *open_run(Overview *overview, Error *err)
 {
     Chosen run = chosen_of(overview);
+    overview->shown = run.example;
     if (run.group >= run.plan->groups.count) return NULL;
-    AppOptions options = {.source = {.seed = run.seed, .reads_lazily = true},
+    AppOptions options = {.source = {.seed = run.example.seed, .reads_lazily = true},
                           .shell = overview->shell};
     options.source.setting_count =
-        plan_settings(run.plan, &run.plan->groups.items[run.group], options.source.settings);
+        drill_example_settings(run.plan, run.group, &overview->shown, options.source.settings);
     Text path = {0};
     text_append(&path, "%s/scenario.lua", overview->folder);
     App *app = app_create(text_chars(&path), &options, err);
     text_deinit(&path);
     if (!app) return NULL;
-    SimTime at = (SimTime)(run.at * 1e9);
+    SimTime at = (SimTime)(run.example.at * 1e9);
     run_open(app);
     run_reach(app, at > SIM_SEC ? at - SIM_SEC : 0);
     return app;

@@ -13,11 +13,12 @@ typedef struct Overview {
     const char *folder;
     OverviewKind kind;
     Shell *shell;
-    App *run;          /* the run that is open above it, or NULL */
-    uint64_t read_at;  /* the wall ms at which the folder was last read */
-    SweepScreen cloud; /* the screen of a sweep */
-    DrillScreen board; /* the screen of a drill */
-    Curve curve;       /* the screen of `slotscope odds` */
+    App *run;           /* the run that is open above it, or NULL */
+    uint64_t read_at;   /* the wall ms at which the folder was last read */
+    SweepScreen cloud;  /* the screen of a sweep */
+    DrillScreen board;  /* the screen of a drill */
+    DrillExample shown; /* the settings of the open run point into this */
+    Curve curve;        /* the screen of `slotscope odds` */
 } Overview;
 bool overview_is_folder(const char *path);
 /* Reads the folder, and pushes its screen. */

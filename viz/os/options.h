@@ -19,7 +19,7 @@ typedef enum OptionId {
     /* Options of the commands that play many runs, such as `sweep` and `drill`. */
     OPTION_SEEDS, OPTION_RUNS, OPTION_JOBS, OPTION_TIMEOUT, OPTION_VARY, OPTION_RESUME,
     OPTION_SHARD, OPTION_MEASURE, OPTION_FAULTS, OPTION_REPAIR, OPTION_WHEN, OPTION_ALL, OPTION_JUNIT,
-    OPTION_COMPLETE,
+    OPTION_COMPLETE, OPTION_DURING,
     /* Options for branching a run. */
     OPTION_FORK, OPTION_DO, OPTION_RULE, OPTION_BRANCH_PROFILE, OPTION_BY_RULE, OPTION_RESEED,
     /* Options for grading, and for `serve`. */

@@ -116,6 +116,7 @@ local function move_from(state, moves, first, after)
   for _, group in ipairs(groups) do
     local to, slots = state.members[group.to], ranges_text(group.ranges, "%d-%d")
     local how, why
+    operation.involve(state, { source = from.node, target = to.node })
     put(state, "Migrating slots %s from %s to %s: ", slots, from.address, to.address)
     if at_source then how, why = wait_for(state, from, to, group.name) else how, why = fetch(state, from, to, group) end
     put(state, "%s\n", how)
@@ -170,6 +171,7 @@ function atomic.move_as_cli(state, moves, is_quiet, after)
     for _, group in ipairs(groups) do
       local to = state.members[group.to]
       keys = keys + count_keys(state, moves, group)
+      operation.involve(state, { source = from.node, target = to.node })
       local err = migrate_as_cli(state, from, to, group, is_quiet)
       if err then operation.problem(state, "Atomic slot migration failed: %s", err) end
       failure = failure or err

@@ -64,6 +64,7 @@ local function do_batch(state, batch, view)
   for i, step in ipairs(batch) do
     state.at = #state.done + 1
     operation.record_step(state)
+    operation.involve(state, step.slots and { source = step[2], target = step.other } or { changed = step[2], primary = step.other })
     put(state, "%s\n", executor.step_text(step))
     for _, each in ipairs(i == 1 and batch or {}) do start_step(state, each, view) end
     executor.actions[step[1]](state, step, view)

@@ -269,6 +269,7 @@ function cluster_methods.add_node(self, node, options)
   servers.check_default_profile(node)
   return operation.run("add_node", options, function(state)
     local primary = options.replica_of
+    operation.involve(state, { changed = node, primary = primary ~= true and primary or nil })
     put(state, membership.ADDING, admin.address(state, node), admin.address(state, nodes[1]))
     admin.load_healthy(state, nodes)
     membership.add(state, node, primary == true or primary and tostring(primary:id()))
@@ -325,6 +326,7 @@ function cluster_methods.del_node(self, node, options)
   return operation.run("del_node", options, function(state)
     local id, entry = node:id(), admin.first_running(nodes, node) or node
     state.is_valkey = entry:version():find "^valkey" ~= nil
+    operation.involve(state, { changed = node })
     put(state, membership.REMOVING, id, admin.address(state, entry))
     admin.load(state, nodes, node)
     membership.delete(state, id)

@@ -113,6 +113,7 @@ end
 function migration.move(state, from, to, slot, how)
   local digits = format("%d", slot)
   local setslot = "CLUSTER SETSLOT " .. digits
+  operation.involve(state, { source = from.node, target = to.node })
   if not how.quiet then
     put(state, "Moving slot " .. digits .. " from " .. from.address .. " to " .. to.address .. (state.is_valkey and "" or ": "))
   end

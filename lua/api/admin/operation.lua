@@ -1,5 +1,6 @@
 -- This module runs an administrative operation, such as a reshard, in the foreground or the background, and keeps its output, errors and trace
--- records. An operation that was typed in the terminal has `state.console` (lua/api/terminal/tool_console.lua).
+-- records. An operation that was typed in the terminal has `state.console` (lua/api/terminal/tool_console.lua). One that a drill observes has the
+-- callbacks `state.on_step` and `state.on_end` (lua/api/drills/during.lua).
 local core = require "core"
 local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
 local object, scheduler = require "base.object", require "base.scheduler"
@@ -201,7 +202,18 @@ end
 ---Records the start of the operation, once. An operation from the terminal starts only with its first change, after its checks and prompts.
 ---@param state table
 function operation.begin(state)
-  if state.name and not state.number then state.number = core.operation(0, 0, state.name) end
+  if not state.name or state.number then return end
+  state.number = core.operation(0, 0, state.name)
+  local fault, seed = core.note_operation(state.name)
+  if fault and require("drills.during").accepts(fault) then require("drills.during").attach(state, fault, seed) end
+end
+
+---Declares the nodes that the operation works on from now on: the source and target of a migration, or the node that joins, leaves,
+---restarts or changes its role, with its primary if that is known.
+---@param state table
+---@param step { source: Node?, target: Node?, changed: Node?, primary: Node? }
+function operation.involve(state, step)
+  if state.on_step then state.on_step(state, step) end
 end
 
 ---@param state table
@@ -238,6 +250,7 @@ local function run(state, work)
     end
   end
   if state.number then core.operation(3, state.number, state.err or "", 0, 0, 0, 0, state.result ~= nil) end
+  if state.on_end then state.on_end() end
 end
 
 local latest -- the state of the most recent operation

@@ -5,22 +5,61 @@
 #include "sim/base/bitset.h"
 #include "sim/base/runs.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define WARM_UP (2 * SIM_SEC) /* of the load, before the fault */
 
 static const char *const after_words[] = {"repair", "fault", NULL}; /* by After */
 
-const char *host_after(const Script *script, After after)
+/* Returns the setting that asks for `after`, unless the scenario has read it for its own use. */
+static const ScriptSetting *unread_setting(const Script *script, After after)
 {
     for (uint32_t i = 0; i < script->options.setting_count; i++) {
         const ScriptSetting *setting = &script->options.settings[i];
         if (strcmp(setting->name, after_words[after]) != 0) continue;
-        if (bitset_has(&script->settings_used, i) || script->replay.is_pending) return NULL;
-        return !setting->value && script->is_warming_up ? "" : setting->value;
+        return bitset_has(&script->settings_used, i) ? NULL : setting;
     }
     const SavedSetting *saved = host_saved_setting(script, after_words[after]);
-    return saved && !saved->is_used ? saved->setting.value : NULL;
+    return saved && !saved->is_used ? &saved->setting : NULL;
+}
+
+const char *host_after(const Script *script, After after)
+{
+    const ScriptSetting *setting = unread_setting(script, after);
+    if (!setting || script->replay.is_pending) return NULL;
+    return !setting->value && script->is_warming_up ? "" : setting->value;
+}
+
+const ScriptOperation *script_first_operation(const Script *script)
+{
+    return &script->first_operation;
+}
+
+/* core.note_operation(name) -> the setting `fault` and the seed, if a drill is to observe the operation that begins */
+static int l_note_operation(lua_State *L)
+{
+    Script *script = host_of(L);
+    const char *name = luaL_checkstring(L, 1);
+    ScriptOperation *first = &script->first_operation;
+    bool has_scenario_ended = script->after[AFTER_REPAIR] == 0 || script->after[AFTER_FAULT] == 0;
+    if (has_scenario_ended || strcmp(name, "create") == 0) return 0;
+    if (first->name[0] == '\0') {
+        snprintf(first->name, sizeof(first->name), "%s", name);
+        first->time = sim_now(script->sim);
+    }
+    const ScriptSetting *fault = unread_setting(script, AFTER_FAULT);
+    if (!fault || !fault->value) return 0;
+    lua_pushstring(L, fault->value);
+    lua_pushinteger(L, (lua_Integer)script->options.seed);
+    return 2;
+}
+
+/* core.skip_scenario(): see host_skip_scenario */
+static int l_skip_scenario(lua_State *L)
+{
+    host_skip_scenario(host_of(L));
+    return 0;
 }
 
 static Service *services_of(Script *script)
@@ -210,6 +249,42 @@ static int l_losses(lua_State *L)
     return 2;
 }
 
+/* core.damage([hosts]) -> { host, lost, at_risk, has_evicted } with the numbers of keys for each host that has any of
+ * these; the slots that a running node marks as migrating or importing */
+static int l_damage(lua_State *L)
+{
+    uint64_t hosts[BITSET_WORDS_HOSTS], open[BITSET_WORDS(SLOT_COUNT)] = {0};
+    bool is_one = host_check_cluster(L, 1, hosts);
+    lua_Integer count = 0;
+    TraceState state;
+    state_init(&state, NULL);
+    sim_truth(host_of(L)->sim, &state);
+    lua_newtable(L);
+    for (uint32_t i = 0; i < state.hosts.count; i++) {
+        const HostState *host = &state.hosts.items[i];
+        bool has_evicted = host->observed.condition & CONDITION_HAS_EVICTED;
+        if (is_one && !bitset_has(hosts, i)) continue;
+        for (uint32_t k = 0; k < host->open_slots.count; k++)
+            bitset_add(open, host->open_slots.items[k].slot);
+        if (host->observed.lost_keys + host->observed.keys_at_risk == 0 && !has_evicted) continue;
+        lua_createtable(L, 0, 4);
+        host_set_integer(L, "host", i);
+        host_set_integer(L, "lost", host->observed.lost_keys);
+        host_set_integer(L, "at_risk", host->observed.keys_at_risk);
+        lua_pushboolean(L, has_evicted);
+        lua_setfield(L, -2, "has_evicted");
+        lua_rawseti(L, -2, ++count);
+    }
+    state_deinit(&state);
+    lua_newtable(L);
+    count = 0;
+    for (uint32_t slot = 0; (slot = bitset_next(open, SLOT_COUNT, slot)) < SLOT_COUNT; slot++) {
+        lua_pushinteger(L, slot);
+        lua_rawseti(L, -2, ++count);
+    }
+    return 2;
+}
+
 static void push_reason(lua_State *L, const Cause *cause)
 {
     Text text = {0};
@@ -241,6 +316,14 @@ static int l_reasons(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_drill_functions[] = {
-    {"after", l_after},     {"served", l_served},   {"missing", l_missing}, {"losses", l_losses},
-    {"reasons", l_reasons}, {"warm_up", l_warm_up}, {"drilled", l_drilled}, {NULL, NULL}};
+const luaL_Reg core_drill_functions[] = {{"after", l_after},
+                                         {"served", l_served},
+                                         {"missing", l_missing},
+                                         {"losses", l_losses},
+                                         {"reasons", l_reasons},
+                                         {"warm_up", l_warm_up},
+                                         {"drilled", l_drilled},
+                                         {"damage", l_damage},
+                                         {"note_operation", l_note_operation},
+                                         {"skip_scenario", l_skip_scenario},
+                                         {NULL, NULL}};

@@ -1,6 +1,7 @@
 /* drill.c -- see drill.h: the runs of a drill summed up by failure, and by weak place. */
 #include "sim/analysis/drill/drill.h"
 
+#include "sim/analysis/drill/drill_during.h"
 #include "sim/analysis/export/json.h"
 
 #include <stdio.h>
@@ -134,7 +135,8 @@ static void add_causes(Drill *drill, uint32_t number, const cJSON *root, bool ha
 static void add_initial_state(Drill *drill)
 {
     const DrillCluster *cluster = drill->cluster;
-    if (cluster->state < DRILL_DEGRADED) return;
+    /* An operation may be meant to repair a degraded cluster. */
+    if (cluster->state < (cluster->is_during ? DRILL_DOWN : DRILL_DEGRADED)) return;
     bool is_open =
         cluster->findings.count > 0 && strcmp(cluster->findings.items[0].id, "open-slot") == 0;
     for (uint32_t i = 0; i < drill->places.count; i++) {
@@ -170,10 +172,8 @@ static void add_result(Drill *drill, const SweepLine *line, const cJSON *root, b
         if (waited > longest) longest = waited;
         drill->pending++;
     }
-    if (fault->runs == 0 || (has_failed && fault->failed == 0)) {
-        fault->seed = line->seed;
-        fault->at = number_in(root, "at");
-    }
+    if (fault->runs == 0 || (has_failed && fault->failed == 0))
+        fault->example = (DrillExample){.seed = line->seed, .at = number_in(root, "at")};
     fault->runs++;
     fault->failed += has_failed;
     if (longest > fault->longest) fault->longest = longest;
@@ -201,7 +201,8 @@ void drill_add_run(Drill *drill, const SweepLine *line)
     snprintf(fault->model, sizeof(fault->model), "%s", json_text(reports, "inferred from"));
     drill->runs += !fault->is_inferred;
     if ((has_failed || strcmp(end, "held") == 0) && json_text(reports, "back")[0] != '\0') {
-        add_result(drill, line, root, has_failed);
+        if (drill->cluster->is_during) during_add_result(drill, line, root);
+        else add_result(drill, line, root, has_failed);
     } else {
         fault->broken++;
         if (!fault->is_inferred && drill->broken++ == 0) {
@@ -262,16 +263,17 @@ static void sum_up(Drill *drill)
         const DrillFault *fault = &drill->faults.items[i];
         begun += fault->runs + fault->broken > 0;
         if (fault->runs == 0) continue;
-        add_to_row(&drill->rows[fault->kind], fault);
+        if (!drill->cluster->is_during) add_to_row(&drill->rows[fault->kind], fault);
         add_to_row(&drill->total, fault);
     }
     drill->is_finished = drill->cluster->state == DRILL_DOWN ||
                          (drill->runs >= drill->runs_wanted && begun == drill->faults.count);
     bool is_complete =
         drill->is_finished && drill->broken == 0 && drill->cluster->other_primaries == 0;
-    drill->verdict = drill->places.count > 0 ? VERDICT_FAILS
-                     : is_complete           ? VERDICT_SURVIVES
-                                             : VERDICT_INCOMPLETE;
+    uint32_t failures = drill->cluster->is_during ? drill->weak : drill->places.count;
+    drill->verdict = failures > 0  ? VERDICT_FAILS
+                     : is_complete ? VERDICT_SURVIVES
+                                   : VERDICT_INCOMPLETE;
 }
 
 void drill_begin(Drill *drill, const DrillCluster *cluster, const SweepPlan *plan)
@@ -294,6 +296,30 @@ void drill_read(Drill *drill, const DrillCluster *cluster, const SweepPlan *plan
     add_initial_state(drill);
     sort_places(drill);
     sum_up(drill);
+}
+
+/* --- examples --- */
+
+const DrillExample *drill_place_example(const Drill *drill, const WeakPlace *place)
+{
+    if (place->fault == DRILL_NONE) return NULL;
+    return drill->cluster->is_during ? &place->example : &drill->faults.items[place->fault].example;
+}
+
+uint32_t drill_example_settings(const SweepPlan *plan, uint32_t fault, const DrillExample *example,
+                                RunSetting settings[RUN_SETTINGS_MAX])
+{
+    uint32_t count = plan_settings(plan, &plan->groups.items[fault], settings);
+    if (example->fault[0] != '\0' && count > 0) settings[count - 1].value = example->fault;
+    return count;
+}
+
+void drill_example_command(const SweepPlan *plan, uint32_t fault, const DrillExample *example,
+                           const char *verb, const char *path, Text *out)
+{
+    RunSetting settings[RUN_SETTINGS_MAX];
+    uint32_t count = drill_example_settings(plan, fault, example, settings);
+    run_command_line(out, verb, path, &example->seed, settings, count);
 }
 
 void drill_deinit(Drill *drill)

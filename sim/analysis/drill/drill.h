@@ -2,7 +2,10 @@
  * that explain the failures that it did not survive (docs/howto/twin.md).
  *
  * A drill is a sweep with one group for each failure, given by the setting `fault`. The runs report their causes as
- * text (lua/api/drill.lua); this module plans the failures and merges those causes into weak places. */
+ * text (lua/api/drill.lua); this module plans the failures and merges those causes into weak places.
+ *
+ * A drill *during* an operation has one group for each part that a node can play in it. The undisturbed run of each
+ * seed chooses the nodes and moments for the other runs of that seed (lua/api/drills/during.lua). */
 #ifndef ANALYSIS_SWEEP_DRILL_H
 #define ANALYSIS_SWEEP_DRILL_H
 
@@ -22,7 +25,16 @@ struct cJSON;
     V(DRILL_ROLLING, "rolling", "Rolling restart", true)                                           \
     V(DRILL_ADDRESSES, "addresses", "All restart with new addresses", false)                       \
     V(DRILL_POWER, "power", "All machines lose power", false)                                      \
-    V(DRILL_PAIRS, "pairs", "Two nodes crash at once", true)
+    V(DRILL_PAIRS, "pairs", "Two nodes crash at once", true)                                       \
+    /* The kinds of a drill during an operation. */                                                \
+    V(DRILL_UNDISTURBED, "undisturbed", "No failure", true)                                        \
+    V(DRILL_SOURCE, "source", "The source crashes", true)                                          \
+    V(DRILL_TARGET, "target", "The target crashes", true)                                          \
+    V(DRILL_REPLICA, "replica", "A replica of either crashes", true)                               \
+    V(DRILL_CHANGED, "changed", "The node being changed crashes", true)                            \
+    V(DRILL_PRIMARY, "primary", "That node's primary crashes", true)                               \
+    V(DRILL_BYSTANDER, "bystander", "Another primary crashes", true)                               \
+    V(DRILL_TOOL, "tool", "The tool is killed", true)
 #define DRILL_NAME(name, word, title, usual) name,
 typedef enum DrillKind { DRILL_KINDS_TABLE(DRILL_NAME) DRILL_KINDS } DrillKind;
 #undef DRILL_NAME
@@ -32,6 +44,8 @@ const char *drill_kind_title(DrillKind kind);
 /* Parses a list such as "zones,restart" into one bit for each DrillKind; NULL selects the default kinds. Returns false
  * and sets *err for an unknown word. */
 bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err);
+/* The same for the parts in an operation. The result always includes DRILL_UNDISTURBED. */
+bool drill_read_parts(const char *words, uint32_t *kinds, Error *err);
 /* Sets a bit in *kinds for each of `names` in the comma-separated `words`. Fails and sets *err on any other word. */
 bool drill_read_names(const char *words, const char *const *names, uint32_t count, uint32_t *kinds,
                       Error *err);
@@ -77,6 +91,8 @@ typedef struct DrillCluster {
     /* The scope of the drill: what it did not try, and why. */
     DrillNotes untried;
     uint64_t runs; /* the runs planned, if equivalent failures are played only once; else 0 */
+    /* The failures are injected during the scenario's operations, and the fields above describe the cluster before. */
+    bool is_during;
 } DrillCluster;
 
 void cluster_write(const DrillCluster *cluster, Text *out); /* as JSON */
@@ -95,6 +111,11 @@ bool drill_has_shared_machine(const DrillCluster *cluster);
 /* Adds a note to cluster->untried for each of these kinds that does not apply to the cluster, with the reason. */
 void drill_note_inapplicable(DrillCluster *cluster, uint32_t kinds);
 
+/* Returns whether `line` is the result of an undisturbed run. It is not if the scenario has read the setting `fault`. */
+bool drill_line_is_undisturbed(const char *line);
+/* Appends the setting `fault` that the undisturbed run in `line` has chosen for a part; false if it has none. */
+bool drill_chosen_fault(const char *line, const char *part, Text *out);
+
 /* --- what came out --- */
 
 /* The maximum client impact over several runs (sim/analysis/metrics/impact.h). */
@@ -103,6 +124,16 @@ typedef struct DrillImpact {
     bool is_partial; /* an older run lacks the counts; its `outage` is the longest unserved time */
     bool is_open;    /* the outage of a client had not ended when the run did */
 } DrillImpact;
+
+typedef struct DrillExample { /* a run that can be shown */
+    uint64_t seed;
+    double at;      /* the time of its failure, in seconds */
+    char fault[48]; /* during an operation, its setting `fault`, such as "n1 at 2.5s"; else "" */
+} DrillExample;
+
+typedef struct DrillCounts { /* how many runs during an operation had each outcome */
+    uint32_t down, lost, open, stopped, evicting;
+} DrillCounts;
 
 typedef struct DrillFault { /* one failure of a drill, with the results of its runs */
     DrillKind kind;
@@ -114,10 +145,11 @@ typedef struct DrillFault { /* one failure of a drill, with the results of its r
     char model[IP_TEXT_SIZE + 8]; /* the equivalent failure whose results this one copies */
     double longest;               /* the longest time without service of any slot, in seconds */
     DrillImpact impact;
-    uint32_t slots; /* the maximum number of slots without an owner at the end */
-    bool is_back;   /* all slots were served again, in every run */
-    uint64_t seed;  /* of the first run that was not survived, or else of the first run */
-    double at;      /* the time of the failure in the run with `seed`, in seconds */
+    uint32_t slots;       /* the maximum number of slots without an owner at the end */
+    bool is_back;         /* all slots were served again, in every run */
+    DrillExample example; /* the first run that was not survived, or else the first run */
+    DrillCounts counts;
+    double took;               /* the longest time of the undisturbed operations, in seconds */
     ARRAY_OF(uint32_t) places; /* indexes of the weak places that explain the failure */
 } DrillFault;
 
@@ -137,7 +169,10 @@ static inline bool fault_is_survived(const DrillFault *fault)
 
 /* The kinds of weak place, the worst first: enumerator, and the first word of the cause in lua/api/drill.lua. */
 #define PLACE_KINDS_TABLE(V)                                                                       \
-    V(PLACE_DOWN, "down")           /* slots are not served before the failure */                  \
+    V(PLACE_UNDISTURBED, "undisturbed") /* the operation fails without any failure */              \
+    V(PLACE_OUTAGE, "outage") /* the cluster stays down after a failure during the operation */    \
+    V(PLACE_LOSS, "loss")     /* data is lost during the operation */                              \
+    V(PLACE_DOWN, "down")     /* slots are not served before the failure */                        \
     V(PLACE_MAJORITY, "majority")   /* a majority of the primaries is lost at once */              \
     V(PLACE_MACHINE, "machine")     /* a whole shard is on one machine */                          \
     V(PLACE_ZONE, "zone")           /* a whole shard is in one zone */                             \
@@ -155,7 +190,8 @@ static inline bool fault_is_survived(const DrillFault *fault)
     V(PLACE_EXPECT, "expect")       /* an expectation of the scenario itself */                    \
     V(PLACE_DEGRADED, "degraded")   /* some requests fail before the failure */                    \
     V(PLACE_SHARD, "shard")         /* primary and replicas die together: unavoidable */           \
-    V(PLACE_HALF, "half")           /* two of at most four primaries crash: unavoidable */
+    V(PLACE_HALF, "half")           /* two of at most four primaries crash: unavoidable */         \
+    V(PLACE_LEFT_OPEN, "left-open") /* an interrupted migration leaves a slot open: unavoidable */
 #define PLACE_NAME(name, word) name,
 typedef enum PlaceKind { PLACE_KINDS_TABLE(PLACE_NAME) PLACE_KINDS } PlaceKind;
 #undef PLACE_NAME
@@ -164,7 +200,7 @@ const char *place_kind_word(PlaceKind kind);
 
 typedef struct WeakPlace {
     PlaceKind kind;
-    char words[200]; /* the details that the run reports with the cause, such as "n6 n36" */
+    char words[400]; /* the details that the run reports with the cause, such as "n6 n36" */
     uint32_t nodes[2];
     /* How many failures this weak place explains, and how many of those are not crashes of two nodes at once. */
     uint32_t faults, single;
@@ -172,15 +208,21 @@ typedef struct WeakPlace {
     uint32_t slots, keys, refused; /* slots lost, keys lost, slots refused; worst run of `fault` */
     uint32_t kinds;                /* a bit for the DrillKind of each failure that it explains */
     bool is_inferred; /* the weak place appears only in results copied from equivalent failures */
+    /* During an operation: the diagnosed cause of an outage, the runs with this finding, and the first of them. */
+    char cause[24];
+    uint32_t runs;
+    DrillExample example;
 } WeakPlace;
 
 /* Returns whether the weak place is unavoidable: no cluster with these numbers of nodes survives the failure. */
 static inline bool place_is_usual(const WeakPlace *place)
 {
-    return place->kind == PLACE_SHARD || place->kind == PLACE_HALF;
+    return place->kind == PLACE_SHARD || place->kind == PLACE_HALF ||
+           place->kind == PLACE_LEFT_OPEN;
 }
 
-typedef struct DrillRow { /* the summary of all failures of one kind */
+typedef struct
+    DrillRow { /* the summary of all failures of one kind; during an operation, of its runs */
     uint32_t tried, survived, inferred;
     DrillImpact impact; /* the worst impact on clients among the failures that were survived */
 } DrillRow;
@@ -216,8 +258,19 @@ void drill_begin(Drill *drill, const DrillCluster *cluster, const SweepPlan *pla
 void drill_add_run(Drill *drill, const SweepLine *line);
 void drill_deinit(Drill *drill);
 
+/* Returns the run that shows a weak place, or NULL if it exists before any failure. */
+const DrillExample *drill_place_example(const Drill *drill, const WeakPlace *place);
+/* Fills `settings` with those of an example of failure `fault`, and returns their number. They point into both. */
+uint32_t drill_example_settings(const SweepPlan *plan, uint32_t fault, const DrillExample *example,
+                                RunSetting settings[RUN_SETTINGS_MAX]);
+/* Appends the shell command that repeats an example with `verb`, such as "view". */
+void drill_example_command(const SweepPlan *plan, uint32_t fault, const DrillExample *example,
+                           const char *verb, const char *path, Text *out);
+
 /* Appends the name of a failure, such as "n1 and n31 crash at once". */
 void drill_fault_text(const Drill *drill, const DrillFault *fault, Text *out);
+/* Appends whether the operation of a drill succeeds when no failure is injected. */
+void drill_undisturbed_text(const Drill *drill, Text *out);
 void drill_verdict_text(const Drill *drill, Text *out); /* one sentence */
 /* These functions append a weak place's title, its description, advice, and a command. The last two may be empty. */
 typedef void PlaceWords(const Drill *drill, const WeakPlace *place, Text *out);

@@ -65,6 +65,7 @@ static void write_notes(cJSON *root, const char *name, const DrillNotes *notes)
 void cluster_add_scope(const DrillCluster *cluster, cJSON *root)
 {
     cJSON_AddStringToObject(root, "state", state_words[cluster->state]);
+    if (cluster->is_during) cJSON_AddTrueToObject(root, "during");
     write_notes(root, "findings", &cluster->findings);
     write_notes(root, "not_tried", &cluster->untried);
 }
@@ -142,6 +143,7 @@ static void read_scope(const cJSON *root, DrillCluster *cluster)
     for (uint32_t state = 0; word && state < DRILL_STATES; state++)
         if (strcmp(word, drill_state_word((DrillState)state)) == 0)
             cluster->state = (DrillState)state;
+    cluster->is_during = cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(root, "during"));
     read_notes(root, "findings", &cluster->findings);
     read_notes(root, "not_tried", &cluster->untried);
     read_count(root, "other_primaries", 0, &cluster->other_primaries);

@@ -50,15 +50,30 @@ bool drill_read_names(const char *words, const char *const *names, uint32_t coun
     return true;
 }
 
-bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err)
+/* Reads the kinds from `first` to before `end`. */
+static bool read_range(const char *words, uint32_t first, uint32_t end, uint32_t *kinds, Error *err)
 {
     const char *names[DRILL_KINDS];
-    *kinds = 0;
-    for (uint32_t i = 0; i < DRILL_KINDS; i++) {
-        names[i] = all_kinds[i].word;
-        if (!words && all_kinds[i].is_usual) *kinds |= 1u << i;
+    uint32_t bits = 0;
+    for (uint32_t i = 0; i < end - first; i++) {
+        names[i] = all_kinds[first + i].word;
+        if (!words && all_kinds[first + i].is_usual) bits |= 1u << i;
     }
-    return drill_read_names(words, names, DRILL_KINDS, kinds, err);
+    bool ok = drill_read_names(words, names, end - first, &bits, err);
+    *kinds = bits << first;
+    return ok;
+}
+
+bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err)
+{
+    return read_range(words, 0, DRILL_UNDISTURBED, kinds, err);
+}
+
+bool drill_read_parts(const char *words, uint32_t *kinds, Error *err)
+{
+    bool ok = read_range(words, DRILL_UNDISTURBED, DRILL_KINDS, kinds, err);
+    *kinds |= 1u << DRILL_UNDISTURBED;
+    return ok;
 }
 
 /* --- zones and machines --- */
@@ -127,7 +142,8 @@ static bool read_domain(const DrillCluster *cluster, const char *value, const ch
 DrillFault drill_fault_of(const DrillCluster *cluster, const char *value)
 {
     DrillFault fault = {.kind = DRILL_NODES, .nodes = {DRILL_NONE, DRILL_NONE}, .is_back = true};
-    for (uint32_t kind = 0; kind < DRILL_KINDS; kind++) {
+    /* Outside an operation, a word such as "source" is the name of a node. */
+    for (uint32_t kind = 0; kind < (cluster->is_during ? DRILL_KINDS : DRILL_UNDISTURBED); kind++) {
         if (strcmp(value, all_kinds[kind].word) != 0) continue;
         fault.kind = (DrillKind)kind;
         return fault;

@@ -1,6 +1,8 @@
 /* drill_words.c -- weak places in words for people, on the command line and in the view (drill.h). */
 #include "sim/analysis/drill/drill.h"
 
+#include "sim/analysis/drill/drill_during.h"
+
 #include <string.h>
 
 static const char *name_of(const Drill *drill, uint32_t node)
@@ -35,6 +37,7 @@ void drill_verdict_text(const Drill *drill, Text *out)
     for (uint32_t i = 0; i < drill->faults.count; i++) failed += drill->faults.items[i].failed > 0;
     if (drill->cluster->state == DRILL_DOWN)
         text_append(out, "The cluster is down before any failure, so none was tried.");
+    else if (failed > 0 && drill->cluster->is_during) during_failure_text(drill, out);
     else if (failed > 0)
         text_append(out, "The cluster does not survive %u of %u failures%s.", failed,
                     drill->total.tried, drill->is_finished ? "" : " so far");
@@ -44,6 +47,9 @@ void drill_verdict_text(const Drill *drill, Text *out)
     else if (drill->broken > 0) text_append(out, "Incomplete: some runs have no result.");
     else if (drill->verdict == VERDICT_INCOMPLETE)
         text_append(out, "Incomplete: the scenario has another cluster, which was not tested.");
+    else if (drill->cluster->is_during)
+        text_append(
+            out, "The operation succeeds, and the cluster survives the failures that were tried.");
     else text_append(out, "The cluster survives the failures that were tried.");
 }
 
@@ -79,6 +85,10 @@ void place_title(const Drill *drill, const WeakPlace *place, Text *out)
 {
     const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
     switch (place->kind) {
+    case PLACE_UNDISTURBED:
+    case PLACE_OUTAGE:
+    case PLACE_LOSS:
+    case PLACE_LEFT_OPEN: during_title(place, out); break;
     case PLACE_DOWN:
         text_append(out, "%s down before any failure",
                     drill->cluster->state == DRILL_DOWN ? "The cluster is" : "Some slots are");
@@ -132,6 +142,10 @@ void place_what(const Drill *drill, const WeakPlace *place, Text *out)
 {
     const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
     switch (place->kind) {
+    case PLACE_UNDISTURBED:
+    case PLACE_OUTAGE:
+    case PLACE_LOSS:
+    case PLACE_LEFT_OPEN: during_what(drill, place, out); break;
     case PLACE_DOWN:
     case PLACE_DEGRADED: text_append(out, "%s", main_finding(drill)); break;
     case PLACE_REFUSES:
@@ -204,6 +218,10 @@ void place_help(const Drill *drill, const WeakPlace *place, Text *out)
 {
     const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
     switch (place->kind) {
+    case PLACE_UNDISTURBED:
+    case PLACE_OUTAGE:
+    case PLACE_LOSS:
+    case PLACE_LEFT_OPEN: during_help(place, out); break;
     case PLACE_DOWN:
     case PLACE_DEGRADED:
         text_append(out, "Repair it first. If it recovers by itself, let the scenario wait.");
@@ -249,6 +267,8 @@ void place_command(const Drill *drill, const WeakPlace *place, Text *out)
                                                    [PLACE_ZONE] = "c:spread_zones()",
                                                    [PLACE_ALONE] = "redis-cli --cluster add-node",
                                                    [PLACE_OPEN] = "slotscope explain",
+                                                   [PLACE_OUTAGE] = "slotscope explain",
+                                                   [PLACE_LEFT_OPEN] = "slotscope explain",
                                                    [PLACE_WRITES] = "WAIT 1 100",
                                                    [PLACE_ADDRESSES] = "CLUSTER MEET <ip> <port>",
                                                    [PLACE_ELECTION] = "cluster-node-timeout",

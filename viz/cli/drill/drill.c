@@ -2,9 +2,10 @@
  *
  * The scenario is run once for each seed. The failures of that seed go on from there, each in a process of its own that
  * begins as a copy of this one. So a run is the same as `slotscope run FILE --seed N --set fault=...`, and needs a
- * part of the time. */
+ * part of the time. With --during, drill_operation.h plays the runs instead. */
 #include "sim/analysis/sweep/line.h"
 #include "viz/cli/cli.h"
+#include "viz/cli/drill/drill_operation.h"
 #include "viz/cli/drill/drill_print.h"
 #include "viz/cli/drill/drill_scope.h"
 #include "viz/cli/drill/drill_survey.h"
@@ -25,7 +26,9 @@ typedef struct Drilling {
     DrillScope scope;
     Drill live; /* the runs of this process so far */
     DrillOutputs outputs;
-    bool has_found; /* a weak place was printed during the runs */
+    bool
+        awaits_undisturbed; /* with --during, those runs come first, because they choose the failures */
+    bool has_found;         /* a weak place was printed during the runs */
 
     /* The scenario at its end, with this seed; NULL: none was run yet. */
     Script *script;
@@ -97,6 +100,10 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *l
     Drilling *drilling = state;
     Failure failure = {drilling, group, seed};
     int signal_number = 0;
+    if (drilling->cluster.is_during) {
+        drill_operation_run(&drilling->runs, group, seed, line);
+        return;
+    }
     prepare(drilling, seed);
     if (drilling->mistake.text[0] != '\0') {
         line_write_end(group, seed, "mistake", drilling->mistake.text, line);
@@ -119,6 +126,7 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *l
 static bool wants_run(void *state, uint32_t group, uint64_t seed)
 {
     const Drilling *drilling = state;
+    if (drilling->awaits_undisturbed && group > 0) return false;
     return drill_scope_has(&drilling->scope, &drilling->runs.plan, group, seed);
 }
 
@@ -150,6 +158,10 @@ static bool take_settings(Drilling *drilling, const CommandLine *line, Error *er
             return error_set(err, "--set fault: the drill sets this itself; use --faults");
     }
     uint32_t count = line->settings.count;
+    if (line->values[OPTION_DURING].given && (sets_repair || line->values[OPTION_REPAIR].given))
+        return error_set(err,
+                         "--repair acts after the scenario has ended, so it cannot be combined "
+                         "with --during; add c:fix() before the operation instead");
     if (sets_repair) unused_options_warn(line, UNUSED_SET_REPAIR, NULL);
     else if (line->values[OPTION_REPAIR].given) {
         drilling->settings[count++] = (ScriptSetting){"repair", "yes"};
@@ -171,14 +183,30 @@ static bool check_shard(const OptionValue *values, Error *err)
 }
 
 /* A misspelt setting would have the drill test another cluster than the intended one. */
-static bool check_settings(const Drilling *drilling, Error *err)
+static bool check_settings(const Drilling *drilling, bool has_own_fault, Error *err)
 {
-    uint32_t fault = drilling->setting_count - 1;
-    if (fault < 64 &&
-        script_uses_setting(drilling->script, fault)) /* later ones always count as used */
+    if (has_own_fault)
         return error_set(err, "%s has its own setting \"fault\", which the drill needs; rename it",
                          drilling->runs.path);
     return cli_check_settings(drilling->script, RUN_FINISHED, err);
+}
+
+static bool plan_during(Drilling *drilling, const CommandLine *line, Error *err)
+{
+    Runs *runs = &drilling->runs;
+    Text result = {0};
+    unused_options_warn(line, UNUSED_DURING, NULL);
+    drilling->script = drill_operation_probe(runs, drilling->settings, &result, err);
+    bool ok = drilling->script &&
+              check_settings(drilling, !drill_line_is_undisturbed(text_chars(&result)), err) &&
+              drill_operation_plan(runs, script_first_operation(drilling->script)->time,
+                                   text_chars(&result), line->values[OPTION_FAULTS].text,
+                                   &drilling->cluster, err);
+    if (ok) drill_scope_restore(&drilling->scope, &drilling->cluster, &runs->plan);
+    script_destroy(drilling->script);
+    drilling->script = NULL;
+    text_deinit(&result);
+    return ok;
 }
 
 /* Runs the scenario once to learn which failures its cluster can have, and its state before them. */
@@ -186,10 +214,13 @@ static bool plan_faults(Drilling *drilling, const CommandLine *line, Error *err)
 {
     DrillCluster *cluster = &drilling->cluster;
     uint32_t kinds;
+    if (line->values[OPTION_DURING].given) return plan_during(drilling, line, err);
     if (!drill_read_kinds(line->values[OPTION_FAULTS].text, &kinds, err)) return false;
     prepare(drilling, drilling->runs.plan.first);
     if (drilling->mistake.text[0] != '\0') return error_set(err, "%s", drilling->mistake.text);
-    if (!check_settings(drilling, err)) return false;
+    uint32_t fault = drilling->setting_count - 1; /* from 64 on, a setting always counts as used */
+    if (!check_settings(drilling, fault < 64 && script_uses_setting(drilling->script, fault), err))
+        return false;
     drill_survey(drilling->script, cluster);
     if (cluster->nodes.count == 0 || cluster->shards == 0)
         return error_set(
@@ -197,7 +228,13 @@ static bool plan_faults(Drilling *drilling, const CommandLine *line, Error *err)
             line->operands.items[0]);
     script_warm_up_drill(drilling->script);
     drill_check(drilling->script, cluster);
-    return drill_scope_choose(&drilling->scope, line, cluster, &drilling->runs.plan, err);
+    if (!drill_scope_choose(&drilling->scope, line, cluster, &drilling->runs.plan, err))
+        return false;
+    const char *operation = script_first_operation(drilling->script)->name;
+    if (operation[0] != '\0')
+        drill_note(&cluster->untried, "operation",
+                   "the failures came after the scenario's %s; --during tests it", operation);
+    return true;
 }
 
 /* --- all failures --- */
@@ -225,8 +262,11 @@ static bool play_all(Drilling *drilling, bool resume, Error *err)
     if (!drilling->outputs.is_quiet) {
         drill_print_subject(&drilling->subject, &drilling->cluster);
         drill_begin(&drilling->live, &drilling->cluster, &runs->plan);
-        runs->ended = print_new_places;
+        if (!drilling->cluster.is_during) runs->ended = print_new_places;
     }
+    drilling->awaits_undisturbed = drilling->cluster.is_during;
+    if (drilling->awaits_undisturbed && !play_scope(drilling, err)) return false;
+    drilling->awaits_undisturbed = false;
     if (!play_scope(drilling, err)) return false;
     if (drilling->scope.is_grouped && drill_layouts_differ(&runs->results)) {
         report_error("slotscope", "the layout of the cluster depends on the seed, so no failure "

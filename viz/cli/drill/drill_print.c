@@ -9,6 +9,7 @@
 #include <string.h>
 
 #define ROW_PLACES_MAX 10u
+#define PART_ROW       "%-31s %4s %11s %11s %10s %16s\n"
 
 /* What has no slots, no replica to copy and no fault is not counted as a shard. */
 void drill_print_subject(const DrillSubject *subject, const DrillCluster *cluster)
@@ -25,7 +26,8 @@ void drill_print_subject(const DrillSubject *subject, const DrillCluster *cluste
     }
     printf("%u nodes running, %u shards", running, cluster->shards);
     if (zones > 0) printf(", %u zone%s", zones, zones == 1 ? "" : "s");
-    printf("\nBefore the first failure: %s\n", drill_state_word(cluster->state));
+    printf("\nBefore the %s: %s\n", cluster->is_during ? "operation" : "first failure",
+           drill_state_word(cluster->state));
     for (uint32_t i = 0; i < cluster->findings.count; i++)
         report_line("  %s", cluster->findings.items[i].text);
     printf("\n");
@@ -112,7 +114,7 @@ static void tell_place(const Drill *drill, const SweepPlan *plan, const DrillSub
     if (place->is_inferred)
         report_print(stdout, "\n   Inferred from the same failure of %s.",
                      drill->faults.items[place->fault].model);
-    drill_subject_command(subject, plan, drill, place->fault, &command);
+    drill_subject_command(subject, plan, place->fault, drill_place_example(drill, place), &command);
     report_print(stdout, "\n   Reproduce: %s\n", text_chars(&command));
     text_deinit(&command);
 }
@@ -173,11 +175,56 @@ static void print_verdict(const Drill *drill)
     text_deinit(&verdict);
 }
 
+/* --- during an operation --- */
+
+static void print_parts(const Drill *drill)
+{
+    uint32_t keys = 0;
+    for (uint32_t i = 0; i < drill->cluster->nodes.count; i++)
+        keys |= drill->cluster->nodes.items[i].keys;
+    printf("\n");
+    printf(PART_ROW, "Failure during the operation", "runs", "stays down", "loses data",
+           "open slot", "operation stops");
+    for (uint32_t i = 0; i < drill->faults.count; i++) {
+        const DrillFault *fault = &drill->faults.items[i];
+        const DrillCounts *counts = &fault->counts;
+        const uint32_t numbers[] = {fault->runs, counts->down, counts->lost, counts->open,
+                                    counts->stopped};
+        char cells[ARRAY_LENGTH(numbers)][12];
+        if (fault->kind == DRILL_UNDISTURBED) continue;
+        for (size_t k = 0; k < ARRAY_LENGTH(numbers); k++)
+            snprintf(cells[k], sizeof(cells[k]), "%u", numbers[k]);
+        printf(PART_ROW, drill_kind_title(fault->kind), cells[0], cells[1],
+               keys == 0 && counts->lost == 0 ? "unknown" : cells[2], cells[3], cells[4]);
+    }
+    if (keys == 0)
+        printf("The cluster has no keys before the operation, so a loss may not show.\n");
+}
+
+static void print_during(const Drill *drill, const SweepPlan *plan, const DrillSubject *subject)
+{
+    Text text = {0};
+    drill_undisturbed_text(drill, &text);
+    report_line("%s", text_chars(&text));
+    if (drill->faults.count > 1) print_parts(drill);
+    for (uint32_t i = 0; i < drill->places.count; i++) tell_place(drill, plan, subject, i);
+    print_exceptions(drill);
+    print_untried(&drill->cluster->untried);
+    text_clear(&text);
+    drill_verdict_text(drill, &text);
+    printf("\n%s\n", text_chars(&text));
+    text_deinit(&text);
+}
+
 void drill_print(const Drill *drill, const SweepPlan *plan, const DrillSubject *subject)
 {
     if (drill->broken > 0)
         report_print(stdout, "%u runs have no result: %s%s\n\n", drill->broken, drill->broken_why,
                      drill->has_timed_out ? "; increase --timeout" : "");
+    if (drill->cluster->is_during && drill->cluster->state != DRILL_DOWN) {
+        print_during(drill, plan, subject);
+        return;
+    }
     if (drill->total.tried > 0) {
         tell_rows(drill);
         printf("\n");

@@ -57,9 +57,23 @@ static void add_place(const DrillReport *report, uint32_t index, cJSON *item)
         cJSON_AddItemToArray(nodes, cJSON_CreateString(name));
     }
     cJSON_AddNumberToObject(item, "failures", place->faults);
+    if (place->runs > 0) cJSON_AddNumberToObject(item, "runs", place->runs);
+    if (place->cause[0] != '\0') cJSON_AddStringToObject(item, "cause", place->cause);
     cJSON_AddBoolToObject(item, "inferred", place->is_inferred);
-    drill_subject_command(report->subject, report->plan, drill, place->fault, &text);
+    drill_subject_command(report->subject, report->plan, place->fault,
+                          drill_place_example(drill, place), &text);
     give_text(item, "reproduce", &text);
+}
+
+static void add_counts(const DrillFault *fault, cJSON *item)
+{
+    cJSON_AddNumberToObject(item, "down_runs", fault->counts.down);
+    cJSON_AddNumberToObject(item, "lost_runs", fault->counts.lost);
+    cJSON_AddNumberToObject(item, "open_runs", fault->counts.open);
+    cJSON_AddNumberToObject(item, "stopped_runs", fault->counts.stopped);
+    if (fault->kind != DRILL_UNDISTURBED) return;
+    cJSON_AddNumberToObject(item, "evicting_runs", fault->counts.evicting);
+    cJSON_AddNumberToObject(item, "longest_operation_s", fault->took);
 }
 
 static void add_failure(const DrillReport *report, uint32_t index, cJSON *item)
@@ -73,8 +87,9 @@ static void add_failure(const DrillReport *report, uint32_t index, cJSON *item)
     if (fault->is_inferred) cJSON_AddStringToObject(item, "inferred_from", fault->model);
     cJSON_AddNumberToObject(item, "runs", fault->is_inferred ? 0 : fault->runs);
     cJSON_AddNumberToObject(item, "failed_runs", fault->is_inferred ? 0 : fault->failed);
+    if (report->drill->cluster->is_during) add_counts(fault, item);
     cJSON_AddNumberToObject(item, "longest_outage_s", fault->longest);
-    if (fault->runs > 0 && !fault->impact.is_partial) {
+    if (fault->runs > 0 && !fault->impact.is_partial && fault->kind != DRILL_UNDISTURBED) {
         cJSON_AddNumberToObject(item, "outage_s", fault->impact.outage);
         cJSON_AddBoolToObject(item, "outage_open", fault->impact.is_open);
         cJSON_AddNumberToObject(item, "operations_failed", fault->impact.failed);
@@ -124,12 +139,16 @@ void drill_write_json(const DrillReport *report, Text *out)
 static void add_check_case(const DrillCluster *cluster, JunitSuite *suite)
 {
     Text details = {0};
+    bool is_repaired =
+        cluster->is_during && cluster->state == DRILL_DEGRADED; /* perhaps, by the operation */
     for (uint32_t i = 0; i < cluster->findings.count; i++)
         text_append(&details, "%s\n", cluster->findings.items[i].text);
     junit_add(suite,
               &(JunitCase){.group = "check",
                            .name = "Every request succeeds before the first failure",
-                           .result = cluster->state >= DRILL_DEGRADED ? JUNIT_FAILED : JUNIT_PASSED,
+                           .result = cluster->state < DRILL_DEGRADED ? JUNIT_PASSED
+                                     : is_repaired                   ? JUNIT_SKIPPED
+                                                                     : JUNIT_FAILED,
                            .message = cluster->state == DRILL_DOWN ? "The cluster is down"
                                                                    : "The cluster is degraded",
                            .details = text_chars(&details)});
@@ -150,7 +169,7 @@ static void describe_failed(const DrillReport *report, uint32_t index, Text *mes
         text_append(details, "\n");
     }
     text_append(details, "Reproduce: ");
-    drill_subject_command(report->subject, report->plan, drill, index, details);
+    drill_subject_command(report->subject, report->plan, index, &fault->example, details);
     text_append(details, "\n");
 }
 

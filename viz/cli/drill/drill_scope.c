@@ -118,7 +118,7 @@ bool drill_scope_choose(DrillScope *scope, const CommandLine *line, DrillCluster
                          cluster->untried.count > 0 ? cluster->untried.items[0].text
                                                     : "no node is running");
     if (scope->is_grouped) limit_rolling(&choice, played);
-    for (uint32_t kind = 0; kind < DRILL_KINDS; kind++)
+    for (uint32_t kind = 0; kind < DRILL_UNDISTURBED; kind++)
         if (!(selected >> kind & 1))
             drill_note(&cluster->untried, drill_kind_word((DrillKind)kind), "%s",
                        asked ? "not named in --faults" : "tested only if named in --faults");

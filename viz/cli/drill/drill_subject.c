@@ -86,12 +86,12 @@ void drill_subject_deinit(DrillSubject *subject)
     text_deinit(&subject->account);
 }
 
-void drill_subject_command(const DrillSubject *subject, const SweepPlan *plan, const Drill *drill,
-                           uint32_t fault, Text *out)
+void drill_subject_command(const DrillSubject *subject, const SweepPlan *plan, uint32_t fault,
+                           const DrillExample *example, Text *out)
 {
     const char *path = text_chars(&subject->path);
     text_append(out, "%s", text_chars(&subject->pipe));
     if (fault == DRILL_NONE)
         run_command_line(out, "explain", path, &plan->first, plan->fixed.items, plan->fixed.count);
-    else plan_command(plan, fault, "view", path, drill->faults.items[fault].seed, out);
+    else drill_example_command(plan, fault, example, "view", path, out);
 }

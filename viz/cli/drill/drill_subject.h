@@ -18,8 +18,9 @@ typedef struct DrillSubject {
 bool drill_subject_read(DrillSubject *subject, const CommandLine *line, ByteWriter *source);
 void drill_subject_deinit(DrillSubject *subject);
 
-/* Appends the shell command that shows failure `fault`; for DRILL_NONE, one that explains the cluster before any. */
-void drill_subject_command(const DrillSubject *subject, const SweepPlan *plan, const Drill *drill,
-                           uint32_t fault, Text *out);
+/* Appends the shell command that shows an example of failure `fault`. For DRILL_NONE, the command explains the
+ * cluster before any failure. */
+void drill_subject_command(const DrillSubject *subject, const SweepPlan *plan, uint32_t fault,
+                           const DrillExample *example, Text *out);
 
 #endif

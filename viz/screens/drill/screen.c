@@ -346,6 +346,14 @@ uint32_t drill_screen_chosen(const DrillScreen *board)
     return first_failed(board, -1);
 }
 
+const DrillExample *drill_screen_example(const DrillScreen *board)
+{
+    const Drill *drill = &board->drill;
+    if (board->fault == DRILL_NONE && board->kind < 0 && board->place < drill->weak)
+        return drill_place_example(drill, &drill->places.items[board->place]);
+    return &drill->faults.items[drill_screen_chosen(board)].example;
+}
+
 bool drill_screen_is_marked(const DrillScreen *board, uint32_t node)
 {
     const DrillFault *fault =
@@ -358,6 +366,6 @@ void drill_screen_command(const DrillScreen *board, Text *out)
 {
     uint32_t chosen = drill_screen_chosen(board);
     if (chosen == DRILL_NONE) return;
-    plan_command(&board->plan, chosen, "run", board->plan.scenario,
-                 board->drill.faults.items[chosen].seed, out);
+    drill_example_command(&board->plan, chosen, drill_screen_example(board), "run",
+                          board->plan.scenario, out);
 }

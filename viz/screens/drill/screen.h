@@ -71,6 +71,7 @@ void drill_screen_point(DrillScreen *board, Point at);
 void drill_screen_step(DrillScreen *board, int direction); /* selects another weakness */
 /* Returns the selected failure, whose run the user can open; DRILL_NONE if the cluster has survived all failures. */
 uint32_t drill_screen_chosen(const DrillScreen *board);
+const DrillExample *drill_screen_example(const DrillScreen *board); /* the run of that failure */
 /* Appends the command that repeats the chosen run, such as "slotscope run x.lua --seed 3 --set 'fault=n6'". */
 void drill_screen_command(const DrillScreen *board, Text *out);
 

@@ -214,6 +214,25 @@ static void tell_repaired(const DrillScreen *board, const Ui *ui, Point at, floa
     label_cut(ui, at, width, TYPE_VALUE, ui->theme->text, words);
 }
 
+static void draw_verdict(const DrillScreen *board, const Ui *ui, Rect rect)
+{
+    const Drill *drill = &board->drill;
+    RichStyle style = {
+        .role = TYPE_BODY, .color = ui->theme->text, .bold_color = ui->theme->text, .lines_max = 8};
+    Text text = {0};
+    drill_undisturbed_text(drill, &text);
+    text_append(&text, " ");
+    drill_verdict_text(drill, &text);
+    for (uint32_t i = drill->weak; i < drill->places.count; i++) {
+        text_append(&text, " ");
+        place_title(drill, &drill->places.items[i], &text);
+        text_append(&text, ". ");
+        place_what(drill, &drill->places.items[i], &text);
+    }
+    rich_draw(ui, (Rect){rect.x, rect.y + 8, rect.w, rect.h - 80}, &style, text_chars(&text));
+    text_deinit(&text);
+}
+
 static void draw_buttons(const DrillScreen *board, const Ui *ui, Rect rect)
 {
     Rect first = {rect.x, rect.y, (rect.w - 8) / 2, 40}, second = first;
@@ -222,8 +241,10 @@ static void draw_buttons(const DrillScreen *board, const Ui *ui, Rect rect)
         board->is_repairing ? "Testing the repaired twin" : "Repair the twin and retest";
     bool can_repair = board->drill.weak > 0 && !board->is_repairing && !board->has_repaired;
     if (board->has_repaired && !board->is_repairing) repair = "Repaired";
-    control_button(ui, first, repair, can_repair ? CONTROL_CHOSEN : CONTROL_DISABLED,
-                   (Action){DRILL_SCREEN_REPAIR, 0});
+    if (board->cluster.is_during) second = first; /* a repair would come after the operation */
+    else
+        control_button(ui, first, repair, can_repair ? CONTROL_CHOSEN : CONTROL_DISABLED,
+                       (Action){DRILL_SCREEN_REPAIR, 0});
     bool any = drill_screen_chosen(board) != DRILL_NONE;
     control_button(ui, second, "Open the run", any ? CONTROL_NORMAL : CONTROL_DISABLED,
                    (Action){DRILL_SCREEN_OPEN, 0});
@@ -239,7 +260,9 @@ void drill_screen_draw_pairs(const DrillScreen *board, const Ui *ui)
     ui_panel(ui, panel);
     float title =
         label_draw(ui, (Point){panel.x + 24, panel.y + 32}, ALIGN_LEFT, TYPE_TITLE, ui->theme->text,
-                   has_pairs ? "Two nodes crash together" : "Next steps");
+                   has_pairs                  ? "Two nodes crash together"
+                   : board->cluster.is_during ? "Result"
+                                              : "Next steps");
     if (has_pairs && board->drill.rows[DRILL_PAIRS].inferred > 0)
         label_cut(ui, (Point){panel.x + 40 + title, panel.y + 32}, panel.w - 64 - title, TYPE_LABEL,
                   ui->theme->text3, "fainter cells are inferred");
@@ -251,6 +274,7 @@ void drill_screen_draw_pairs(const DrillScreen *board, const Ui *ui)
         float y = tell_pairs(board, ui, rest);
         tell_pair(board, ui, (Rect){rest.x, y + 26, rest.w, 20});
     }
+    if (board->cluster.is_during) draw_verdict(board, ui, rest);
     if (board->has_repaired)
         tell_repaired(board, ui, (Point){rest.x, rect_bottom(panel) - 92}, rest.w);
     draw_buttons(board, ui, (Rect){rest.x, rect_bottom(panel) - 78, rest.w, 62});
