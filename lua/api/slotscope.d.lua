@@ -1946,6 +1946,7 @@ function Client:ledger() end
 ---@field script string
 ---@field tested boolean
 ---@field takes? Duration
+---@field lost_keys integer
 ---@field loss? string
 ---@field warning? string
 

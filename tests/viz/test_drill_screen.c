@@ -94,8 +94,8 @@ static void causes_become_places(void)
     /* One node is the plainest example, and the seed is that of the run that failed. */
     const DrillFault *example = &drill->faults.items[drill->places.items[1].fault];
     CU_ASSERT_EQUAL(example->kind, DRILL_NODES);
-    CU_ASSERT_EQUAL(example->seed, 2);
-    CU_ASSERT_DOUBLE_EQUAL(example->at, 12, 0.001);
+    CU_ASSERT_EQUAL(example->example.seed, 2);
+    CU_ASSERT_DOUBLE_EQUAL(example->example.at, 12, 0.001);
     CU_ASSERT_EQUAL(drill->rows[DRILL_NODES].tried, 11); /* n7 is dead already */
     CU_ASSERT_EQUAL(drill->rows[DRILL_NODES].survived, 9);
     CU_ASSERT_EQUAL(drill->rows[DRILL_PAIRS].tried, 55);

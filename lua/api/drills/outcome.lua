@@ -72,6 +72,15 @@ local function count_writes(start, open_slots)
   return lost, last
 end
 
+-- Reports the least harmful repair that has worked in a branch of this run, and returns the number of keys that it loses.
+local function report_repair()
+  local tested = tables.filter(registry.first_cluster:explain().repairs, function(each) return each.tested end)
+  local repair = tables.find(tested, function(each) return not each.loss end) or tested[1]
+  if not repair then return 0 end
+  narration.report("repair", ((repair.title .. "." .. (repair.loss and " " .. repair.loss or "")):gsub("[*`]", "")))
+  return repair.lost_keys
+end
+
 ---Waits until `is_over` returns true and the cluster has recovered or stays down, and reports its state. Returns whether it has survived.
 ---@param before { time: integer, lost_keys: integer } the state when the first operation began
 ---@param is_over fun(): boolean
@@ -89,6 +98,7 @@ function outcome.assess(before, is_over, victim)
     narration.report("cause id", cause.id)
     narration.report("cause", cause.text)
   end
+  if cause or open_slots[1] then keys = math.max(keys, report_repair() - last_writes) end
   narration.report("keys lost", keys)
   narration.report("writes lost", writes)
   narration.report("last writes lost", last_writes)

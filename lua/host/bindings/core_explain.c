@@ -76,6 +76,7 @@ static void push_repair(lua_State *L, const Repair *repair)
     host_set_text(L, "script", text_chars(&repair->script));
     set_boolean(L, "tested", repair->is_tested);
     if (repair->is_tested) host_set_integer(L, "takes", repair->takes);
+    host_set_integer(L, "lost_keys", repair->lost_keys);
     if (repair->loss.size > 0) host_set_text(L, "loss", text_chars(&repair->loss));
     if (repair->warning.size > 0) host_set_text(L, "warning", text_chars(&repair->warning));
     lua_newtable(L);

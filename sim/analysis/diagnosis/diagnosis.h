@@ -88,15 +88,16 @@ typedef struct RepairStep {
 typedef struct Repair {
     Text title; /* for a button: "Restart *n1*" */
     ARRAY_OF(RepairStep) steps;
-    Text commands;  /* the commands of all steps, with the pauses between them */
-    Text lua;       /* the steps as lines of a scenario; empty for a real cluster */
-    Text script;    /* a shell script of the steps and their checks, or else only comments */
-    bool is_tested; /* the repair has worked on a branch of the run */
-    bool had_keys;  /* the test had keys; otherwise it proves nothing about data loss */
-    SimSpan takes;  /* how long the repair took when it was tested on a branch */
-    Text loss;      /* a sentence about what the repair would lose; empty if nothing */
-    Text summary;   /* for a real cluster: the first part of `loss`, in about two lines */
-    Text warning;   /* what to check before the repair is applied; may be empty */
+    Text commands;      /* the commands of all steps, with the pauses between them */
+    Text lua;           /* the steps as lines of a scenario; empty for a real cluster */
+    Text script;        /* a shell script of the steps and their checks, or else only comments */
+    bool is_tested;     /* the repair has worked on a branch of the run */
+    bool had_keys;      /* the test had keys; otherwise it proves nothing about data loss */
+    uint32_t lost_keys; /* the keys that the test lost */
+    SimSpan takes;      /* how long the repair took when it was tested on a branch */
+    Text loss;          /* a sentence about what the repair would lose; empty if nothing */
+    Text summary;       /* for a real cluster: the first part of `loss`, in about two lines */
+    Text warning;       /* what to check before the repair is applied; may be empty */
 } Repair;
 
 typedef struct Diagnosis {

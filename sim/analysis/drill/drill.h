@@ -208,8 +208,9 @@ typedef struct WeakPlace {
     uint32_t slots, keys, refused; /* slots lost, keys lost, slots refused; worst run of `fault` */
     uint32_t kinds;                /* a bit for the DrillKind of each failure that it explains */
     bool is_inferred; /* the weak place appears only in results copied from equivalent failures */
-    /* During an operation: the diagnosed cause of an outage, the runs with this finding, and the first of them. */
-    char cause[24];
+    /* During an operation: the diagnosed cause of an outage, the runs with this finding, the first of them, and the
+     * repair that was tested in that run. */
+    char cause[24], repair[200];
     uint32_t runs;
     DrillExample example;
 } WeakPlace;

@@ -56,6 +56,7 @@ static void add_finding(Drill *drill, const Run *run, PlaceKind kind, const char
                        .example = run->example};
     copy_text(found.cause, sizeof(found.cause), cause);
     copy_text(found.words, sizeof(found.words), words);
+    copy_text(found.repair, sizeof(found.repair), json_text(run->reports, "repair"));
     uint32_t index = 0;
     while (index < drill->places.count &&
            (drill->places.items[index].kind != kind ||
@@ -127,64 +128,50 @@ void during_add_result(Drill *drill, const SweepLine *line, const cJSON *root)
 
 /* --- in words --- */
 
-typedef struct OutageWords {
-    const char *cause; /* of docs/reference/causes.md; NULL matches any */
-    const char *title, *remedy;
-} OutageWords;
-
-static const OutageWords outage_words[] = {
-    {"import-blocked", "The target refuses all requests", "Finish the slot's migration."},
-    {"no-replica", "No replica can take over", "Restart the node. Add a replica before you begin."},
-    {"never-synced", "The replica is not ready to take over",
-     "Restart the node. Add a replica before you begin."},
-    {"too-few-voters", "Too few primaries are left to vote", "Restart the node."},
-    {NULL, "The cluster stays down", "Follow the diagnosis."}};
-
-static const OutageWords *words_of_outage(const WeakPlace *place)
+static const char *outage_title(const char *cause)
 {
-    const OutageWords *words = outage_words;
-    while (words->cause && strcmp(words->cause, place->cause) != 0) words++;
-    return words;
+    static const char *const titles[][2] = {
+        {"import-blocked", "The target refuses all requests"},
+        {"no-replica", "A primary has no replica to take over"},
+        {"never-synced", "A replica is not ready to take over"},
+        {"too-few-voters", "Too few primaries are left to vote"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(titles); i++)
+        if (strcmp(titles[i][0], cause) == 0) return titles[i][1];
+    return "The cluster stays down";
 }
 
 void during_title(const WeakPlace *place, Text *out)
 {
     text_append(out, "%s",
                 place->kind == PLACE_UNDISTURBED ? "The operation fails undisturbed"
-                : place->kind == PLACE_OUTAGE    ? words_of_outage(place)->title
+                : place->kind == PLACE_OUTAGE    ? outage_title(place->cause)
                 : place->kind == PLACE_LOSS      ? "Data is lost"
-                                                 : "A slot stays open");
+                                                 : "The cluster serves, but a slot stays open");
 }
 
 void during_what(const Drill *drill, const WeakPlace *place, Text *out)
 {
-    const char *fault = place->example.fault;
+    const char *fault = place->example.fault, *words = place->words;
     DrillKind kind = drill->faults.items[place->fault].kind;
-    text_append(out, "In %u run%s", place->runs, place->runs == 1 ? "" : "s");
-    if (kind == DRILL_UNDISTURBED) text_append(out, " without a failure");
-    else {
-        text_append(out, "%s ", place->runs == 1 ? "," : ", such as one");
-        if (place->runs > 1) text_append(out, "in which ");
-        if (kind == DRILL_TOOL) text_append(out, "the tool is killed");
-        else
-            text_append(out, "%.*s (%s) crashes", (int)strcspn(fault, " "), fault,
-                        drill_kind_word(kind));
-        text_append(out, " at %.1f s", place->example.at);
-    }
-    const char *words =
-        place->kind != PLACE_LEFT_OPEN
-            ? place->words
-            : "the cluster serves, but requests for that slot can fail or miss keys.";
+    text_append(out, "In %u run%s", place->runs, place->runs == 1 ? ", " : "s. In one of them, ");
+    if (kind == DRILL_UNDISTURBED) text_append(out, "no failure is injected");
+    else if (kind == DRILL_TOOL) text_append(out, "the tool is killed");
+    else text_append(out, "%.*s crashes", (int)strcspn(fault, " "), fault);
+    if (kind != DRILL_UNDISTURBED) text_append(out, " at %.1f s", place->example.at);
+    if (place->kind == PLACE_LEFT_OPEN)
+        words = "requests for the slot can fail, or miss keys that have moved.";
     text_append(out, ": %s%s", words, words[0] && words[strlen(words) - 1] == '.' ? "" : ".");
 }
 
 void during_help(const WeakPlace *place, Text *out)
 {
-    text_append(out, "%s",
-                place->kind == PLACE_UNDISTURBED ? "Remove this cause, or change the plan."
-                : place->kind == PLACE_OUTAGE    ? words_of_outage(place)->remedy
-                : place->kind == PLACE_LOSS ? "None afterwards. Take a backup before you begin."
-                                            : "Finish the slot's migration.");
+    const char *help = place->repair[0] ? place->repair : "No repair is known for that run.";
+    if (place->kind == PLACE_LOSS) help = "Take a backup before the operation.";
+    if (place->kind == PLACE_UNDISTURBED)
+        help = strstr(place->words, "OOM ")
+                   ? "The data does not fit. Raise maxmemory, delete data, or keep more primaries."
+                   : "Remove this cause before the operation.";
+    text_append(out, "%s", help);
 }
 
 void drill_undisturbed_text(const Drill *drill, Text *out)

@@ -66,6 +66,8 @@ static bool read_range(const char *words, uint32_t first, uint32_t end, uint32_t
 
 bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err)
 {
+    if (words && read_range(words, DRILL_UNDISTURBED, DRILL_KINDS, kinds, &(Error){{0}}))
+        return error_set(err, "--faults %s: this is a part in an operation; add --during", words);
     return read_range(words, 0, DRILL_UNDISTURBED, kinds, err);
 }
 

@@ -109,7 +109,7 @@ static void tell_place(const Drill *drill, const SweepPlan *plan, const DrillSub
     print_text(number, place_title, drill, place);
     print_text("\n   ", place_what, drill, place);
     print_text("\n   Remedy: ", place_help, drill, place);
-    print_text("   ", place_command, drill, place);
+    if (!drill->cluster->is_during) print_text("   ", place_command, drill, place);
     Text command = {0};
     if (place->is_inferred)
         report_print(stdout, "\n   Inferred from the same failure of %s.",
@@ -208,6 +208,8 @@ static void print_during(const Drill *drill, const SweepPlan *plan, const DrillS
     report_line("%s", text_chars(&text));
     if (drill->faults.count > 1) print_parts(drill);
     for (uint32_t i = 0; i < drill->places.count; i++) tell_place(drill, plan, subject, i);
+    if (drill->places.count > 0)
+        printf("\nReplace view by explain to get the commands that repair such a run.\n");
     print_exceptions(drill);
     print_untried(&drill->cluster->untried);
     text_clear(&text);

@@ -24,9 +24,8 @@ static void draw_header(const DrillScreen *board, const Ui *ui)
         {"Drill of", board->plan.scenario, 0.18f},
         {results_are_mixed(&board->results) ? "Tested by mixed releases" : "Tested", tried, 0.28f},
         {"Pass criterion",
-         board->cluster.is_during
-             ? "the operation succeeds; a failure during it causes no lasting outage or loss"
-             : "all slots served within 60 s, no acknowledged write lost",
+         board->cluster.is_during ? "no lasting outage or loss during the operation"
+                                  : "all slots served within 60 s, no acknowledged write lost",
          0.54f}};
     label_header(ui, (Rect){24, 0, board->width - 48, 56}, fields, ARRAY_LENGTH(fields));
 }

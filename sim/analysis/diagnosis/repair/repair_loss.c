@@ -279,6 +279,7 @@ void loss_describe(const Loss *loss, const Survey *survey, Repair *repair)
 {
     Risks risks = loss->risks;
     repair->had_keys = loss->had_keys;
+    repair->lost_keys = loss->keys;
     append_counts(loss, &survey->input->state, &repair->loss);
     if (loss->overwritten > 0)
         text_append(&repair->loss,
