@@ -149,12 +149,8 @@ bool codegen_changes_restarts(const Trace *recorded)
     Text texts = {0};
     bool has_old_keys = false, restarts = false;
     for (uint32_t i = 0; i < trace_command_count(recorded) && !restarts; i++) {
-        uint32_t size;
         Command command;
-        Error err;
-        const uint8_t *bytes = trace_command(recorded, i, &size);
-        text_clear(&texts);
-        if (!command_decode(bytes, size, &command, &texts, &err)) continue;
+        if (!command_read(recorded, i, &command, &texts, NULL)) continue;
         has_old_keys |= command.kind == CMD_FORM && command.u.number == FORM_KEYS_IN_MEMORY;
         restarts = has_old_keys && command.kind == CMD_START;
     }

@@ -8,11 +8,7 @@
 
 void recording_command(const Recording *recording, uint32_t index, Command *command, Text *texts)
 {
-    Error err;
-    uint32_t size;
-    const uint8_t *bytes = trace_command(recording->recorded, index, &size);
-    text_clear(texts);
-    bool known = command_decode(bytes, size, command, texts, &err);
+    bool known = command_read(recording->recorded, index, command, texts, NULL);
     SIM_ASSERT(known); /* recording_read has read it */
 }
 
@@ -172,11 +168,8 @@ static bool read_commands(Recording *recording, Numbering *numbering, Error *err
     SimTime time = 0;
     bool ok = true;
     for (uint32_t i = 0; i < trace_command_count(recorded) && ok; i++) {
-        uint32_t size;
         Command command;
-        const uint8_t *bytes = trace_command(recorded, i, &size);
-        text_clear(&texts);
-        ok = command_decode(bytes, size, &command, &texts, err);
+        ok = command_read(recorded, i, &command, &texts, err);
         if (!ok) break;
         array_push(NULL, &recording->outcomes, outcome_of(recorded, numbering, i, &command));
         ok = (command.time >= time && command.time <= trace_end(recorded) &&

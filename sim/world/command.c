@@ -645,3 +645,11 @@ bool command_decode(const uint8_t *bytes, size_t size, Command *command, Text *t
     }
     return true;
 }
+
+bool command_read(const Trace *trace, uint32_t index, Command *command, Text *texts, Error *err)
+{
+    uint32_t size;
+    const uint8_t *bytes = trace_command(trace, index, &size);
+    text_clear(texts);
+    return command_decode(bytes, size, command, texts, err);
+}

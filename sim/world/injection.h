@@ -19,7 +19,7 @@ FaultEffect injection_effect(const Sim *sim, const Command *command);
 /* A fault, and the command that injected it. */
 typedef struct FaultInjection {
     const Fault *fault;
-    uint32_t command; /* the index for trace_command */
+    uint32_t command; /* the index for command_read */
     CommandKind kind;
     HostId host;  /* HOST_NONE for a request on an open connection, or for a network fault */
     SimTime time; /* at or before fault->from */

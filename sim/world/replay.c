@@ -72,11 +72,9 @@ static void renumber(const Sim *sim, Replaying *replaying, Command *command)
 static bool replay_command(Sim *sim, Replaying *replaying, uint32_t index, SimTime until,
                            bool *over, Error *err)
 {
-    uint32_t size;
     Text texts = {0};
     Command command;
-    const uint8_t *bytes = trace_command(replaying->recorded, index, &size);
-    bool ok = command_decode(bytes, size, &command, &texts, err);
+    bool ok = command_read(replaying->recorded, index, &command, &texts, err);
     if (ok && command.time > until) *over = true;
     if (ok && !*over) {
         renumber(sim, replaying, &command);
@@ -171,12 +169,9 @@ bool sim_recorded_reads(const Trace *recorded)
 {
     bool reads = false;
     for (uint32_t i = 0; i < trace_command_count(recorded) && !reads; i++) {
-        uint32_t size;
         Text texts = {0};
-        Error err;
         Command command;
-        const uint8_t *bytes = trace_command(recorded, i, &size);
-        if (command_decode(bytes, size, &command, &texts, &err) && command.kind == CMD_WORKLOAD_ADD)
+        if (command_read(recorded, i, &command, &texts, NULL) && command.kind == CMD_WORKLOAD_ADD)
             reads = command.u.workload.config.gets + command.u.workload.config.mgets > 0;
         text_deinit(&texts);
     }

@@ -390,11 +390,9 @@ RunLog *runlog_create(const Sim *original, const Moments *moments)
     if (sim_tells_lag(original)) sim_tell_lag(log->sim);
     sim_keep_logs(log->sim, NULL);
     Replay replay = {.log = log, .sim = log->sim, .cluster = {.log = log}, .moments = moments};
-    for (uint32_t i = 0, size; i < trace_command_count(trace); i++) {
+    for (uint32_t i = 0; i < trace_command_count(trace); i++) {
         Command command;
-        const uint8_t *bytes = trace_command(trace, i, &size);
-        text_clear(&texts);
-        bool is_valid = command_decode(bytes, size, &command, &texts, NULL);
+        bool is_valid = command_read(trace, i, &command, &texts, NULL);
         SIM_ASSERT(is_valid);
         replay_command(&replay, &command);
     }

@@ -92,12 +92,8 @@ static Candidates list_candidates(const Trace *trace)
     Candidates all = {0};
     Text texts = {0};
     for (uint32_t i = 0; i < trace_command_count(trace); i++) {
-        uint32_t size;
-        Error err;
         Command command;
-        const uint8_t *bytes = trace_command(trace, i, &size);
-        text_clear(&texts);
-        if (!command_decode(bytes, size, &command, &texts, &err)) continue;
+        if (!command_read(trace, i, &command, &texts, NULL)) continue;
         FaultEffect effect = effect_of(&command);
         if (!effect.starts) continue;
         Candidate candidate = {.injection = {NULL, i, command.kind, command.host, command.time},

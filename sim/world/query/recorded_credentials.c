@@ -98,11 +98,7 @@ bool recorded_credentials_exist(const Trace *trace)
     bool found = false;
     for (uint32_t i = 0; i < trace_command_count(trace) && !found; i++) {
         Command command;
-        uint32_t size;
-        const uint8_t *bytes = trace_command(trace, i, &size);
-        text_clear(&texts);
-        found = command_decode(bytes, size, &command, &texts, NULL) &&
-                search_command(&search, &command);
+        found = command_read(trace, i, &command, &texts, NULL) && search_command(&search, &command);
     }
     for (uint32_t i = 0; i < search.partial.count; i++) text_deinit(&search.partial.items[i].bytes);
     array_deinit(NULL, &search.partial);

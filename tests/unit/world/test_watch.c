@@ -223,11 +223,9 @@ static size_t next_record(Reader *reader, uint8_t *bytes, size_t capacity)
 static void copy_without_watching(const Trace *recorded, Sim *sim)
 {
     for (uint32_t i = 0; i < trace_command_count(recorded); i++) {
-        uint32_t size;
         Text texts = {0};
         Command command;
-        const uint8_t *bytes = trace_command(recorded, i, &size);
-        CU_ASSERT_FATAL(command_decode(bytes, size, &command, &texts, NULL));
+        CU_ASSERT_FATAL(command_read(recorded, i, &command, &texts, NULL));
         CU_ASSERT_FATAL(sim_run_to_command(sim, &command));
         CU_ASSERT(command.kind == CMD_WATCH || sim_submit(sim, &command, NULL, NULL));
         text_deinit(&texts);

@@ -114,12 +114,9 @@ static const FaultInjection *find_last_stop(const FaultInjections *injections, S
 static void write_injection(const App *app, const Trace *trace, const FaultInjection *injection,
                             char *lua, size_t size)
 {
-    uint32_t byte_count;
     Text texts = {0};
-    Error err;
     Command command;
-    const uint8_t *bytes = trace_command(trace, injection->command, &byte_count);
-    bool is_decoded = command_decode(bytes, byte_count, &command, &texts, &err);
+    bool is_decoded = command_read(trace, injection->command, &command, &texts, NULL);
     SIM_ASSERT(is_decoded); /* injections_find has decoded it too */
     if (command.host == HOST_NONE) command.kind = CMD_CALL;
     command.host = injection->fault->host;
