@@ -138,16 +138,8 @@ static FaultWords words_of(const Fault *fault)
     return kinds[fault->kind];
 }
 
-/* A fault of the run, and the time of the command that caused it. */
-typedef struct Injection {
-    const Fault *fault;
-    SimTime time;
-    bool is_named;
-} Injection;
-typedef ARRAY_OF(Injection) Injections;
-
 /* Returns whether one name can stand for both. A cut has two sides, so it needs its own. */
-static bool is_similar(const Injection *a, const Injection *b)
+static bool is_similar(const FaultInjection *a, const FaultInjection *b)
 {
     const NetRuleState *rule = a->fault->rule;
     if (rule && rule->port == PORT_ANY && rule_cuts(rule)) return a == b;
@@ -155,18 +147,24 @@ static bool is_similar(const Injection *a, const Injection *b)
            strcmp(words_of(a->fault).one, words_of(b->fault).one) == 0;
 }
 
-/* Names the faults that are similar to `first`, as in "crash of n1 and n2", and marks them as named. */
-static void name_similar(const RunFacts *facts, Injection *first, const Injection *end,
-                         Alternative *change, Text *out)
+static bool follows_similar(const FaultInjections *all, const FaultInjection *injection)
+{
+    for (const FaultInjection *each = all->items; each < injection; each++)
+        if (is_similar(each, injection)) return true;
+    return false;
+}
+
+/* Names the faults that are similar to `first`, as in "crash of n1 and n2". */
+static void name_similar(const RunFacts *facts, const FaultInjection *first,
+                         const FaultInjection *end, Alternative *change, Text *out)
 {
     const TraceState *state = &facts->outline;
     FaultWords words = words_of(first->fault);
     HostBits hosts = {{0}};
-    for (Injection *each = first; each < end; each++) {
+    for (const FaultInjection *each = first; each < end; each++) {
         if (!is_similar(first, each)) continue;
         HostBits own = fault_name_hosts(each->fault, state);
         hosts_add_all(&hosts, own.words);
-        each->is_named = true;
     }
     uint8_t roles[HOSTS_MAX] = {HOST_ABSENT}; /* a name only depends on which hosts were nodes */
     for (uint32_t i = 0; i < facts->faults.nodes.count; i++) {
@@ -217,13 +215,13 @@ static SimTime expiry_time(const FaultList *faults, const uint64_t *hosts, SimTi
     return 0;
 }
 
-static void describe_omission(const Trials *self, const Injections *all, Alternative *change)
+static void describe_omission(const Trials *self, const FaultInjections *all, Alternative *change)
 {
     const RunFacts *facts = metrics_facts(self->subject.metrics);
     Text text = {0};
     SimTime restarted = 0, began = SIM_TIME_NEVER;
     for (uint32_t i = 0; i < all->count; i++) {
-        Injection *each = &all->items[i];
+        const FaultInjection *each = &all->items[i];
         if (each->time != change->time) continue;
         const Fault *stop = resulting_exit(&facts->faults, each->fault);
         if (stop) bitset_add(change->stopped, stop->host);
@@ -231,24 +229,14 @@ static void describe_omission(const Trials *self, const Injections *all, Alterna
         /* As in the story, a shutdown has the time of its exit. Only their commands tell faults of messages apart. */
         SimTime from = each->fault->kind == FAULT_MESSAGE ? each->time : each->fault->from;
         if (from < began) began = from;
-        if (!each->is_named) name_similar(facts, each, all->items + all->count, change, &text);
+        if (!follows_similar(all, each))
+            name_similar(facts, each, all->items + all->count, change, &text);
     }
     if (restarted > 0) change->expires = expiry_time(&facts->faults, change->stopped, restarted);
     emphasis_strip(&text);
     snprintf(change->change, sizeof(change->change), "%.120s at %s s", text_chars(&text),
              impact_seconds(began).chars);
     text_deinit(&text);
-}
-
-static Injections list_injections(const Trials *self)
-{
-    FaultInjections found = injections_find(&metrics_facts(self->subject.metrics)->faults,
-                                            sim_trace(script_sim(self->subject.script)));
-    Injections all = {0};
-    for (uint32_t i = 0; i < found.count; i++)
-        array_push(NULL, &all, ((Injection){found.items[i].fault, found.items[i].time, false}));
-    array_deinit(NULL, &found);
-    return all;
 }
 
 /* A moment at which faults were injected. Its weight is the outage during the worst of them. */
@@ -269,7 +257,7 @@ static bool may_matter(const Trials *self, const Stretches *outages, Stretch fau
     return stretches_within(outages, fault.from, to) > 0;
 }
 
-static FaultMoments list_moments(const Trials *self, const Injections *all)
+static FaultMoments list_moments(const Trials *self, const FaultInjections *all)
 {
     FaultMoments moments = {0};
     Stretches outages = {0};
@@ -305,7 +293,8 @@ static void keep_heaviest(FaultMoments *moments, uint32_t most)
 void trials_choose_changes(Trials *self)
 {
     Alternatives *results = &self->results;
-    Injections injections = list_injections(self);
+    FaultInjections injections = injections_find(&metrics_facts(self->subject.metrics)->faults,
+                                                 sim_trace(script_sim(self->subject.script)));
     FaultMoments moments = list_moments(self, &injections);
     if (moments.count == 1) array_clear(&moments); /* a run without its only fault shows nothing */
     for (uint32_t i = moments.count; i-- > 0;) {
