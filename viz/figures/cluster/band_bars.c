@@ -136,7 +136,7 @@ static void place_in_order(const Bands *self, Segments *segments, Rect bar)
 
 /* Fills `rect` with the pattern of what a request gets. The lower half of a partial range stands for the keys that the
  * owner still serves. */
-static void draw_result(const Bands *self, ServiceRange range, Rect rect, Color hue)
+static void draw_result_pattern(const Bands *self, ServiceRange range, Rect rect, Color hue)
 {
     Diagram *diagram = self->diagram;
     if (range.state == SERVICE_REFUSED && (rect.h >= LABELLED_BAR || self->bands->marks.h > 0))
@@ -217,7 +217,7 @@ static void draw_segment(const Bands *self, Band *band, const Segment *segment, 
     if (has_mark || range.state == SERVICE_SERVED)
         draw_rect(&diagram->list, rect, 0, hue, STROKE_NONE);
     if (range.state != SERVICE_SERVED)
-        draw_result(self, range, mark, has_mark ? diagram->colors.danger_bg : hue);
+        draw_result_pattern(self, range, mark, has_mark ? diagram->colors.danger_bg : hue);
 }
 
 /* Shortens the slot bar to end before the columns of nodes without slots, which get a heading instead. */

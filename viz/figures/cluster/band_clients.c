@@ -13,7 +13,7 @@ static float top_of(const Band *band)
     return band->marks.h >= LABELLED_BAR ? band->marks.y : band->bar.y;
 }
 
-static void draw_result(Diagram *diagram, Point at, ServiceState state)
+static void draw_result_symbol(Diagram *diagram, Point at, ServiceState state)
 {
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "result")->state = range_state_of(state);
     if (state >= SERVICE_WAITING) symbol_error(diagram, at, 10);
@@ -68,7 +68,7 @@ static ServiceState draw_request(Bands *self, const Band *band, const Segments *
         diagram, 0, (Point[]){{from, y}, {x, y}, tip}, 3,
         (ArrowStyle){state >= SERVICE_WAITING ? diagram->colors.danger_text : diagram->colors.text2,
                      .width = 2.5F});
-    draw_result(diagram, (Point){from + way * 20, y}, state);
+    draw_result_symbol(diagram, (Point){from + way * 20, y}, state);
     return state;
 }
 
@@ -116,8 +116,8 @@ void bands_draw_clients(Bands *self, Band *band, const Segments *segments)
         diagram_client(diagram, looks[i], screen);
         diagram_focus(diagram, true);
         if (!has_arrows)
-            draw_result(diagram, (Point){rect_right(screen) + 3, screen.y + 7},
-                        worst_state(vantages[i]));
+            draw_result_symbol(diagram, (Point){rect_right(screen) + 3, screen.y + 7},
+                               worst_state(vantages[i]));
         x += screen.w + CLIENT_GAP;
     }
     if (has_arrows)
