@@ -49,23 +49,16 @@ static bool shows_warnings(const App *app)
            (app->file.is_edited || !lesson_is_available(app));
 }
 
-/* Returns whether a fault began during an operation that has failed at `time`. The story describes such a failure,
- * which is what the scenario is about. */
-static bool is_stopped_by_fault(const App *app, SimTime time)
+/* Returns whether a fault has stopped an operation at `time`. The story describes such a failure, which is what the
+ * scenario is about. */
+static bool has_stopped_operation(const App *app, SimTime time)
 {
     const Trace *trace = app->source.trace;
-    const FaultList *faults = &app->index.facts->faults;
     Records ends =
         records_between(&app->index.records, TRACE_OPERATION_ENDED,
                         time > 0 ? trace_last_at(trace, time - 1) : 0, trace_last_at(trace, time));
-    for (TraceRecord end; records_take_first(&ends, &end);) {
-        for (uint32_t i = 0; i < faults->all.count && !end.u.OPERATION_ENDED.done; i++) {
-            const Fault *fault = &faults->all.items[i];
-            if (fault->planned == PLANNED_NONE && fault->seq > end.u.OPERATION_ENDED.operation &&
-                fault->seq < end.seq)
-                return true;
-        }
-    }
+    for (TraceRecord end; records_take_first(&ends, &end);)
+        if (run_facts_is_stopped_by_fault(app->index.facts, &end)) return true;
     return false;
 }
 
@@ -75,7 +68,7 @@ static bool is_for_author(const App *app, const ScriptWarning *warning)
     if (warning->is_said) return false;
     return !warning->is_logged ||
            (app->index.seq >= trace_last_at(app->source.trace, warning->time) &&
-            !is_stopped_by_fault(app, warning->time));
+            !has_stopped_operation(app, warning->time));
 }
 
 static void begin_row(Text *out)

@@ -2,6 +2,7 @@
 #include "sim/analysis/facts/run_facts.h"
 
 #include "sim/analysis/facts/outline.h"
+#include "sim/trace/record.h"
 
 void run_facts_init(RunFacts *facts)
 {
@@ -54,4 +55,15 @@ void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *reco
         locate_last_discard(facts, trace, record);
     migrations_take(&facts->migrations, &facts->outline, record);
     histories_take(&facts->histories, &facts->outline, record);
+}
+
+bool run_facts_is_stopped_by_fault(const RunFacts *facts, const TraceRecord *end)
+{
+    for (uint32_t i = 0; i < facts->faults.all.count && !end->u.OPERATION_ENDED.done; i++) {
+        const Fault *fault = &facts->faults.all.items[i];
+        if (fault->planned == PLANNED_NONE && fault->seq > end->u.OPERATION_ENDED.operation &&
+            fault->seq < end->seq)
+            return true;
+    }
+    return false;
 }

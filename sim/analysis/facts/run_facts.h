@@ -28,5 +28,7 @@ void run_facts_init(RunFacts *facts);
 void run_facts_deinit(RunFacts *facts);
 /* Reads the next record of the trace. A host's records may be skipped, unless record_is_definition holds for them. */
 void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *record);
+/* Returns whether the operation of this OPERATION_ENDED record has failed, and an unplanned fault began during it. */
+bool run_facts_is_stopped_by_fault(const RunFacts *facts, const TraceRecord *end);
 
 #endif
