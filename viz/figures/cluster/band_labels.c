@@ -20,6 +20,11 @@ static bool has_names(const Bands *self)
     return self->is_stage && !bands_is_gathered(self) && !has_slot_numbers(self);
 }
 
+bool bands_has_owner_labels(const Bands *self)
+{
+    return has_slot_numbers(self) || has_names(self);
+}
+
 /* --- states --- */
 
 /* Returns the widest run of adjacent segments in a state. Its host is HOST_NONE unless all in that state share one. */
@@ -200,8 +205,7 @@ void bands_label_states(Bands *self, const Band *band, const Segments *segments)
 {
     for (uint32_t state = SERVICE_STATE_COUNT; band->vantages.count > 0 && state-- > 0;) {
         Segment run = widest_run(segments, (ServiceState)state);
-        if (run.slots > 0 &&
-            (state != SERVICE_SERVED || !(has_slot_numbers(self) || has_names(self))))
+        if (run.slots > 0 && (state != SERVICE_SERVED || !bands_has_owner_labels(self)))
             draw_state(self, band, segments, run);
     }
 }

@@ -15,8 +15,7 @@
 
 /* --- the progress --- */
 
-/* Returns "no progress for 5 s" if the trace has shown none for some time, else "". */
-static FigureText stall_text(const Bands *self)
+FigureText bands_stall_text(const Bands *self)
 {
     static const TraceType types[] = {TRACE_SLOT_OPENED, TRACE_SLOT_KEYS, TRACE_ATOMIC_MIGRATION};
     const SlotMigration *migration = self->migration.last;
@@ -37,7 +36,7 @@ static FigureText problem_text(const Bands *self)
 {
     const Model *model = self->model;
     MigrationStatus status = self->migration.progress.status;
-    if (status == MIGRATION_RUNNING) return stall_text(self);
+    if (status == MIGRATION_RUNNING) return bands_stall_text(self);
     if (status == MIGRATION_FINISHED) return (FigureText){""};
     return model->open_slots.count > 0
                ? bands_text("slot %u is open", model->open_slots.items->slot)
@@ -51,8 +50,7 @@ static FigureText moved_text(uint32_t moved, uint32_t planned)
                       bands_count(planned, "slot").chars);
 }
 
-/* While an atomic migration copies, returns a text such as "1,200 of 7,318 keys copied"; else "". */
-static FigureText copy_text(const Bands *self)
+FigureText bands_copy_text(const Bands *self)
 {
     AtomicModel move = model_atomic_move(self->model, self->migration.last, SLOT_COUNT);
     if (!move.is_there || move.keys == 0 || move.taken != SIM_TIME_NEVER ||
@@ -101,7 +99,7 @@ void bands_draw_progress(Bands *self)
                          group->last->end.seq < self->input->begin.seq))
         return;
     FigureText moved = moved_text(group->progress.moved, group->progress.planned);
-    FigureText copy = copy_text(self), problem = problem_text(self);
+    FigureText copy = bands_copy_text(self), problem = problem_text(self);
     bool is_copying = self->shows_migration && group->progress.moved == 0 && copy.chars[0];
     FigureText text = is_copying ? copy : moved;
     if (problem.chars[0]) text = bands_text("%s; %s", text.chars, problem.chars);
@@ -131,7 +129,7 @@ static void label_arrow(Bands *self, Point lowest)
     Diagram *diagram = self->diagram;
     uint32_t slot = bands_current_slot(self);
     FigureText text = slot < SLOT_COUNT                    ? bands_text("keys of slot %u", slot)
-                      : self->migration.progress.moved > 0 ? copy_text(self)
+                      : self->migration.progress.moved > 0 ? bands_copy_text(self)
                                                            : (FigureText){""};
     TextStyle style = {BAND_TEXT, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
                        .on = diagram->background};
@@ -190,7 +188,7 @@ void bands_draw_key_arrows(Bands *self)
     const MigrationProgress *progress = &self->migration.progress;
     uint32_t count = 0;
     Point middle = {0};
-    if (!self->shows_migration || !bands_are_slots_moving(self) || stall_text(self).chars[0])
+    if (!self->shows_migration || !bands_are_slots_moving(self) || bands_stall_text(self).chars[0])
         return;
     for (uint32_t i = 0; i < progress->pairs.count; i++) {
         const PairProgress *pair = &progress->pairs.items[i];

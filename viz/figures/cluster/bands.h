@@ -265,6 +265,10 @@ uint32_t bands_current_slot(const Bands *self);
 
 /* --- band_progress.c --- */
 
+/* Returns "no progress for 5 s" if the trace has shown none for some time, else "". */
+FigureText bands_stall_text(const Bands *self);
+/* While an atomic migration copies, returns a text such as "1,200 of 7,318 keys copied"; else "". */
+FigureText bands_copy_text(const Bands *self);
 void bands_draw_progress(Bands *self); /* in place of the meter, or else in the footer */
 void bands_draw_key_arrows(Bands *self);
 void bands_draw_slot_counts(Bands *self);
@@ -325,6 +329,7 @@ void bands_draw_bar(Bands *self, Band *band); /* with its clients and the labels
 /* --- band_labels.c --- */
 
 void bands_label_states(Bands *self, const Band *band, const Segments *segments);
+bool bands_has_owner_labels(const Bands *self);
 void bands_label_ranges(Bands *self); /* with their slot numbers, or the names of their owners */
 
 /* --- band_clients.c --- */
