@@ -326,9 +326,12 @@ Rect bands_range_rect(const Bands *self, Rect bar, uint16_t first, uint16_t last
 Color bands_range_color(const Bands *self, const Member *owner, bool is_ink);
 void bands_draw_bar(Bands *self, Band *band); /* with its clients and the labels of its states */
 
-/* --- band_labels.c --- */
+/* --- band_states.c --- */
 
 void bands_label_states(Bands *self, const Band *band, const Segments *segments);
+
+/* --- band_labels.c --- */
+
 bool bands_has_owner_labels(const Bands *self);
 void bands_label_ranges(Bands *self); /* with their slot numbers, or the names of their owners */
 
