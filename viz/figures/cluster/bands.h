@@ -251,17 +251,20 @@ void bands_find_order(const Bands *bands, ShardOrder *order); /* `holder` must b
 /* Returns the first position from `slot` on that is not used, and uses it. */
 uint16_t shard_order_take(ShardOrder *order, uint32_t slot);
 
-/* --- band_plan.c --- */
+/* --- band_migration.c --- */
 
 void bands_find_migration(Bands *self); /* and its colours; `hosts` and `has_bar` must be known */
 void bands_find_plan(Bands *self);      /* the shards must be known */
 /* Whether the migration runs, or has left slots open or unmoved. */
 bool bands_migration_is_open(const Bands *self);
-void bands_draw_plan(const Bands *self, const Band *band);
-void bands_draw_plan_key(Bands *self);
 bool bands_are_slots_moving(const Bands *self);
 /* Returns the slot that is being migrated, or else the last one of a running migration, or else SLOT_COUNT. */
 uint32_t bands_current_slot(const Bands *self);
+
+/* --- band_plan.c --- */
+
+void bands_draw_plan(const Bands *self, const Band *band);
+void bands_draw_plan_key(Bands *self);
 
 /* --- band_progress.c --- */
 
