@@ -273,7 +273,13 @@ FigureText bands_stall_text(const Bands *self);
 /* While an atomic migration copies, returns a text such as "1,200 of 7,318 keys copied"; else "". */
 FigureText bands_copy_text(const Bands *self);
 void bands_draw_progress(Bands *self); /* in place of the meter, or else in the footer */
+
+/* --- band_key_arrows.c --- */
+
 void bands_draw_key_arrows(Bands *self);
+
+/* --- band_slot_counts.c --- */
+
 void bands_draw_slot_counts(Bands *self);
 
 /* --- band_ribbons.c --- */
