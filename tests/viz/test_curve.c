@@ -141,7 +141,7 @@ static void steps_have_words_and_keys(void)
     const Curve *curve = &overview.curve;
     CU_ASSERT_EQUAL_FATAL(curve->steps.count, 3);
     CU_ASSERT_STRING_EQUAL(curve_chosen(curve)->what, "n1 is killed (kill -9)");
-    CU_ASSERT_TRUE(curve_chosen(curve)->is_fault);
+    CU_ASSERT_PTR_NOT_NULL(curve_chosen(curve)->injection.fault);
     CU_ASSERT_EQUAL(curve_chosen(curve)->from, 20);
     CU_ASSERT_EQUAL(curve_chosen(curve)->to, 60);
 

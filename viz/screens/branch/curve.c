@@ -3,9 +3,7 @@
 
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/text/quote.h"
-#include "sim/trace/fault.h"
 #include "sim/trace/record.h"
-#include "sim/world/injection.h"
 #include "viz/scene/panel.h"
 
 #include <inttypes.h>
@@ -51,9 +49,7 @@ static void write_cause(const Curve *curve, const TraceRecord *record, char *out
 static void add_steps(Curve *curve)
 {
     const Odds *odds = &curve->file.odds;
-    FaultList faults = {0};
-    faults_read_trace(&faults, curve->trace, trace_count(curve->trace));
-    FaultInjections injections = injections_find(&faults, curve->trace);
+    FaultInjections injections = injections_find(&curve->index.facts->faults, curve->trace);
     for (uint32_t i = 0; i < odds->steps.count; i++) {
         const OddsStep *found = &odds->steps.items[i];
         CurveStep step = {.time = odds->moments.items[found->at].time,
@@ -65,13 +61,13 @@ static void add_steps(Curve *curve)
         model_seek_record(&curve->model, step.record);
         trace_get(curve->trace, step.record, &record);
         write_record(curve, &record, step.what, sizeof(step.what));
-        step.is_fault = injections_of_record(&injections, step.record) != NULL;
-        if (step.is_fault) snprintf(step.after, sizeof(step.after), "injected fault");
+        const FaultInjection *injection = injections_of_record(&injections, step.record);
+        if (injection) step.injection = *injection;
+        if (injection) snprintf(step.after, sizeof(step.after), "injected fault");
         else write_cause(curve, &record, step.after, sizeof(step.after));
         array_push(NULL, &curve->steps, step);
     }
     array_deinit(NULL, &injections);
-    faults_deinit(&faults);
 }
 
 /* --- the run below the curve --- */

@@ -6,6 +6,7 @@
 #define SCREENS_BRANCH_CURVE_H
 
 #include "sim/analysis/branch/odds_file.h"
+#include "sim/world/injection.h"
 #include "viz/scene/scene.h"
 #include "viz/ui/ui.h"
 
@@ -36,7 +37,8 @@ typedef struct CurveStep {
     uint32_t from, to; /* the outcome's probability in percent, before and after the event */
     char what[120];    /* the event, such as "n1 is killed (kill -9)" */
     char after[120];   /* what led to the event; may be "" */
-    bool is_fault;     /* the event was injected, so the run can be replayed without it */
+    /* Its `fault` is NULL unless the event was injected, so that the run can be replayed without it. */
+    FaultInjection injection;
 } CurveStep;
 
 typedef struct Curve {

@@ -321,7 +321,7 @@ static void write_sentence(const Curve *curve, Text *out)
     text_append(out, "At %.3f s: *%s*. ", (double)step->time / 1e9, step->what);
     text_append(out, "The probability of the outcome goes from *%u%%* to *%u%%*.", step->from,
                 step->to);
-    if (step->after[0] && !step->is_fault) text_append(out, " Cause: %s.", step->after);
+    if (step->after[0] && !step->injection.fault) text_append(out, " Cause: %s.", step->after);
 }
 
 static void draw_buttons(const CurvePage *sheet, Rect rect)
@@ -335,7 +335,7 @@ static void draw_buttons(const CurvePage *sheet, Rect rect)
         uint32_t action;
         bool can;
     } buttons[] = {{open, CURVE_OPEN, true},
-                   {"Branch without it", CURVE_WITHOUT, step->is_fault},
+                   {"Branch without it", CURVE_WITHOUT, step->injection.fault != NULL},
                    {"Shrink the run", CURVE_SMALLER, true}};
     Rect all = {rect.x, rect.y, rect.w * 0.76f, rect.h};
     for (uint32_t i = 0; i < 3; i++) {

@@ -4,7 +4,6 @@
 
 #include "sim/base/text/quote.h"
 #include "sim/trace/record.h"
-#include "sim/world/injection.h"
 #include "viz/app/overview.h"
 #include "viz/os/files.h"
 
@@ -62,7 +61,7 @@ static void act(void *self, Shell *shell, Hit hit)
     Curve *curve = &overview->curve;
     const CurveStep *step = curve_chosen(curve);
     if (hit.action == NUMBER && hit.argument <= CURVE_SMALLER) hit.action = (uint32_t)hit.argument;
-    if (hit.action == CURVE_WITHOUT && !(step && step->is_fault))
+    if (hit.action == CURVE_WITHOUT && !(step && step->injection.fault))
         snprintf(curve->message, sizeof(curve->message),
                  "This step is not an injected fault, so it cannot be removed.");
     else if (hit.action <= CURVE_WITHOUT && step)
@@ -109,20 +108,13 @@ static void write_spared(const Trace *trace, const TraceRecord *record, char *ou
 /* Sets *change to the omission of the step's fault. Returns false if no command has injected it. */
 static bool omit_fault(const Trace *trace, const CurveStep *step, FutureChange *change)
 {
-    FaultList faults = {0};
-    faults_read_trace(&faults, trace, step->record);
-    FaultInjections injections = injections_find(&faults, trace);
-    const FaultInjection *injection = injections_of_record(&injections, step->record);
-    bool is_found = injection != NULL;
-    if (is_found) {
-        TraceRecord record;
-        trace_get(trace, step->record, &record);
-        *change = (FutureChange){.at = injection->time, .spared = script_omission_of(injection)};
-        write_spared(trace, &record, change->words, sizeof(change->words));
-    }
-    array_deinit(NULL, &injections);
-    faults_deinit(&faults);
-    return is_found;
+    const FaultInjection *injection = &step->injection;
+    TraceRecord record;
+    if (!injection->fault) return false;
+    trace_get(trace, step->record, &record);
+    *change = (FutureChange){.at = injection->time, .spared = script_omission_of(injection)};
+    write_spared(trace, &record, change->words, sizeof(change->words));
+    return true;
 }
 
 App *curve_open_run(const Overview *overview, bool without, Error *err)
