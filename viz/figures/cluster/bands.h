@@ -251,22 +251,35 @@ void bands_find_order(const Bands *bands, ShardOrder *order); /* `holder` must b
 /* Returns the first position from `slot` on that is not used, and uses it. */
 uint16_t shard_order_take(ShardOrder *order, uint32_t slot);
 
-/* --- band_plan.c --- */
+/* --- band_migration.c --- */
 
 void bands_find_migration(Bands *self); /* and its colours; `hosts` and `has_bar` must be known */
 void bands_find_plan(Bands *self);      /* the shards must be known */
 /* Whether the migration runs, or has left slots open or unmoved. */
 bool bands_migration_is_open(const Bands *self);
-void bands_draw_plan(const Bands *self, const Band *band);
-void bands_draw_plan_key(Bands *self);
 bool bands_are_slots_moving(const Bands *self);
 /* Returns the slot that is being migrated, or else the last one of a running migration, or else SLOT_COUNT. */
 uint32_t bands_current_slot(const Bands *self);
 
+/* --- band_plan.c --- */
+
+void bands_draw_plan(const Bands *self, const Band *band);
+void bands_draw_plan_key(Bands *self);
+
 /* --- band_progress.c --- */
 
+/* Returns "no progress for 5 s" if the trace has shown none for some time, else "". */
+FigureText bands_stall_text(const Bands *self);
+/* While an atomic migration copies, returns a text such as "1,200 of 7,318 keys copied"; else "". */
+FigureText bands_copy_text(const Bands *self);
 void bands_draw_progress(Bands *self); /* in place of the meter, or else in the footer */
+
+/* --- band_key_arrows.c --- */
+
 void bands_draw_key_arrows(Bands *self);
+
+/* --- band_slot_counts.c --- */
+
 void bands_draw_slot_counts(Bands *self);
 
 /* --- band_ribbons.c --- */
@@ -322,9 +335,13 @@ Rect bands_range_rect(const Bands *self, Rect bar, uint16_t first, uint16_t last
 Color bands_range_color(const Bands *self, const Member *owner, bool is_ink);
 void bands_draw_bar(Bands *self, Band *band); /* with its clients and the labels of its states */
 
-/* --- band_labels.c --- */
+/* --- band_states.c --- */
 
 void bands_label_states(Bands *self, const Band *band, const Segments *segments);
+
+/* --- band_labels.c --- */
+
+bool bands_has_owner_labels(const Bands *self);
 void bands_label_ranges(Bands *self); /* with their slot numbers, or the names of their owners */
 
 /* --- band_clients.c --- */
