@@ -148,11 +148,14 @@ void like_keys(const Recording *recording, const Text *text, Text *out)
          is_read = formplan_read((Slice){text_chars(text), text->size}, &plan, &err);
     for (uint32_t i = 0; is_read && i < plan.nodes.count; i++) {
         const FormNode *node = &plan.nodes.items[i];
-        if (node->keys == 0) continue;
+        bool has_size = node->real.keys > 0 || node->real.overhead > 0;
+        if (node->keys == 0 && !has_size) continue;
         if (is_first) begin_option("keys", out);
-        text_append(out, is_first ? "{ " : ", ");
+        text_append(out, is_first ? "{ " : has_size ? ",\n    " : ", ");
         quote_lua_key(out, name_of(recording, node->host));
-        text_append(out, " = %u", node->keys);
+        text_append(out, " = ");
+        if (has_size) placeholder_append_option(&node->real, out);
+        else text_append(out, "%u", node->keys);
         is_first = false;
     }
     if (!is_first) text_append(out, " }");

@@ -236,6 +236,16 @@ uint64_t image_count(Slice bytes)
     return bytes.size > 0 ? bytes_get_varint(&in) : 0;
 }
 
+uint64_t image_real_size(Slice bytes)
+{
+    return bytes.size + placeholder_sum(bytes).bytes;
+}
+
+uint64_t image_real_count(Slice bytes)
+{
+    return image_count(bytes) + placeholder_sum(bytes).more_keys;
+}
+
 /* The database of the next key. */
 static Keyspace *get_database(Keyspace *keys, ByteReader *in)
 {

@@ -10,6 +10,9 @@
 /* Writes the keys of all databases with their expiries, and the function libraries. */
 void image_save(const Keyspace *keys, ByteWriter *out);
 uint64_t image_count(Slice bytes); /* the number of keys in a serialized keyspace */
+/* The size and the number of keys of the real file, which include what its placeholders represent. */
+uint64_t image_real_size(Slice bytes);
+uint64_t image_real_count(Slice bytes);
 /* Replaces the contents of `keys` with what image_save wrote. On invalid bytes, returns false and empties `keys`. */
 bool image_load(Keyspace *keys, Slice bytes, Mem *mem);
 /* Adds to `names` the keys of these slots that image_save wrote, with their expiries but without their values. */

@@ -2,6 +2,7 @@
 #include "sim/rdb/rdb_code.h"
 
 #include "sim/base/hash/crc64.h"
+#include "sim/base/placeholder.h"
 #include "sim/rdb/lzf.h"
 
 #include <inttypes.h>
@@ -81,7 +82,8 @@ static bool put_compressed(ByteWriter *out, Slice string)
 
 void rdb_put_string(ByteWriter *out, Slice string)
 {
-    if (put_number(out, string) || put_compressed(out, string)) return;
+    bool must_stay_legible = placeholder_read(string).keys > 0; /* for placeholder_sum */
+    if (put_number(out, string) || (!must_stay_legible && put_compressed(out, string))) return;
     rdb_put_length(out, string.size);
     bytes_put_raw(out, string.chars, string.size);
 }

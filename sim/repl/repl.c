@@ -2,6 +2,7 @@
  * §10).
  *
  * Redis: replication.c, whose function names are cited. */
+#include "sim/base/placeholder.h"
 #include "sim/cluster/log/logevent.h"
 #include "sim/repl/repl_state.h"
 #include "sim/store/journal.h"
@@ -355,6 +356,12 @@ static void add_selects(Repl *repl, Slice commands, Text *out)
 void repl_append(Repl *repl, Slice commands, NodeEnv *env)
 {
     if (repl->primary != NODE_NONE || !repl->has_backlog) return;
+    uint64_t represented = placeholder_sum(commands).bytes;
+    if (represented > 0) { /* filler, which leaves in one message with the commands */
+        repl->offset += represented;
+        stream_add(repl, represented, (Slice){0}, env);
+        repl->has_unsent = true;
+    }
     if (repl->is_selected && !(repl->keys && keyspace_next_database(repl->keys))) {
         primary_append(repl, commands.size, commands, env);
     } else {

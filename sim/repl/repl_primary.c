@@ -368,7 +368,7 @@ static bool is_silent(const Repl *repl, const Attached *attached, const NodeEnv 
     if (attached->is_held || attached->phase == ATTACH_BUFFERING) return false;
     if (attached->phase <= ATTACH_WAIT_CHANNEL && channel_is_open_for(repl, attached)) return false;
     if (attached->phase == ATTACH_SENDING || attached->phase == ATTACH_SENDING_FILE)
-        limit_s *= 2 + repl->data / RDB_PIECE_BYTES;
+        limit_s *= 2 + (repl->data + attached->represented) / RDB_PIECE_BYTES;
     return clock_since(repl_now_s(env), attached->since_s) > limit_s;
 }
 

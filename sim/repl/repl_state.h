@@ -42,8 +42,9 @@ typedef struct Attached {
     uint8_t version; /* the replica's RDB version, from the handshake */
     uint64_t sent;   /* the replication offset up to which this replica has been sent data */
     uint64_t acked, fsynced;
-    ReplChannel channel; /* the dual-channel protocol that the replica offered in REPLCONF */
-    bool is_rdb_channel; /* this connection carries only the RDB */
+    uint64_t represented; /* the bytes that the placeholders in its RDB represent */
+    ReplChannel channel;  /* the dual-channel protocol that the replica offered in REPLCONF */
+    bool is_rdb_channel;  /* this connection carries only the RDB */
     /* The client ID of the replica's connection for the command stream, if this connection carries only the RDB. */
     uint32_t main_client;
     /* This connection carries only the RDB, and the same replica now gets the command stream on a second one. */

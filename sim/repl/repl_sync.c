@@ -5,6 +5,7 @@
  *
  * A child process makes the copy, and a server has one child at a time: nothing starts while BGSAVE
  * or a rewrite of the append-only file runs. */
+#include "sim/base/placeholder.h"
 #include "sim/cluster/log/logevent.h"
 #include "sim/rdb/image.h"
 #include "sim/rdb/rdb_version.h"
@@ -25,7 +26,8 @@
 static void send_rdb(Repl *repl, Attached *attached, Slice image, uint64_t data, Lineage lineage,
                      NodeEnv *env)
 {
-    uint64_t keys = image_count(image) > 0 ? image.size : 0;
+    uint64_t keys = image_count(image) > 0 ? image_real_size(image) : 0;
+    attached->represented = placeholder_sum(image).bytes;
     uint64_t left = RDB_EMPTY_BYTES + RDB_MARK_BYTES + data + keys;
     uint64_t pieces = (left + RDB_PIECE_BYTES - 1) / RDB_PIECE_BYTES;
     if (pieces > RDB_PIECES_MAX) pieces = RDB_PIECES_MAX;
@@ -35,7 +37,7 @@ static void send_rdb(Repl *repl, Attached *attached, Slice image, uint64_t data,
                          .lineage = lineage,
                          .bytes = left,
                          .pieces = (uint32_t)pieces};
-        slow_begin(repl, attached, copy, image_count(image), env);
+        slow_begin(repl, attached, copy, image_real_count(image), env);
         return;
     }
     attached->fits_socket = left <= SOCKET_BYTES;

@@ -11,18 +11,27 @@ uint64_t memory_data(const Server *server)
 }
 
 /* Measured in cluster mode, without a key. */
-uint64_t memory_startup(Profile version)
+uint64_t memory_startup(const Server *server)
 {
     static const uint64_t bytes[PROFILE_COUNT] = {[PROFILE_REDIS_7_0] = 1600000,
                                                   [PROFILE_REDIS_8_6] = 2260000,
                                                   [PROFILE_VALKEY_9_1] = 2500000};
-    return bytes[version];
+    uint64_t usual = bytes[server->parts.node->cfg.version], real = server->parts.overhead;
+    return real > 0 && real < usual ? real : usual;
+}
+
+/* A real server's overhead includes its backlog, so the simulated backlog adds nothing until it outgrows that. */
+static uint64_t startup_and_backlog(const Server *server)
+{
+    uint64_t real = server->parts.overhead, own = memory_startup(server);
+    own += repl_backlog_used(server->parts.repl);
+    return own > real ? own : real;
 }
 
 uint64_t memory_used(const Server *server)
 {
-    return memory_startup(server->parts.node->cfg.version) + repl_backlog_used(server->parts.repl) +
-           server->link_memory + server->backlogs.of_others + memory_data(server);
+    return startup_and_backlog(server) + server->link_memory + server->backlogs.of_others +
+           memory_data(server);
 }
 
 uint64_t server_memory(const Server *server)

@@ -269,7 +269,7 @@ bool configure_has(const Server *server, const char *name, const char *word);
 /* Returns the value of the directive `name` as a number, or `otherwise` if it is negative or not a number. */
 uint64_t configure_number(const Server *server, const char *name, uint64_t otherwise);
 
-uint64_t memory_startup(Profile version);
+uint64_t memory_startup(const Server *server);
 uint64_t memory_used(const Server *server);
 /* Measures the send buffers of the cluster bus, which count as used memory. Each call visits all links. */
 void memory_measure_links(Server *server, const NodeEnv *env);

@@ -209,6 +209,8 @@ static uint64_t key_size(const Meter *meter, const Key *key, uint64_t expiry)
 
 uint64_t footprint_of_key(const Key *key)
 {
+    Represented real = value_represented(&key->value);
+    if (real.keys > 0) return real.memory;
     Profile version = value_version(&key->value);
     if (version == PROFILE_REDIS_7_0) return 64 + key->size + value_memory(&key->value);
     Meter meter = {&layouts[version], version == PROFILE_VALKEY_9_1, false};
@@ -226,6 +228,8 @@ uint64_t footprint_of_tables(Profile version, TableUse use)
 
 uint64_t footprint_reported(const Key *key)
 {
+    Represented real = value_represented(&key->value);
+    if (real.keys > 0) return real.memory;
     Profile version = value_version(&key->value);
     if (version == PROFILE_REDIS_7_0) return 48 + key->size + value_bytes(&key->value);
     Meter meter = {&layouts[version], version == PROFILE_VALKEY_9_1, version == PROFILE_REDIS_8_6};

@@ -173,8 +173,15 @@ const char *value_type_word(ValueType type)
     return "none";
 }
 
+Represented value_represented(const Value *value)
+{
+    return placeholder_read(value->type == VALUE_STRING ? blob_slice(value->u.string) : (Slice){0});
+}
+
 uint64_t value_bytes(const Value *value)
 {
+    Represented real = value_represented(value);
+    if (real.keys > 0) return real.mean_bytes;
     switch (value->type) {
     case VALUE_NONE: return 0;
     case VALUE_STRING: return value->u.string.size;

@@ -7,6 +7,7 @@
 #define STORE_VALUE_H
 
 #include "sim/base/array.h"
+#include "sim/base/placeholder.h"
 #include "sim/base/slice.h"
 #include "sim/base/text/text.h"
 #include "sim/config/rules.h"
@@ -81,7 +82,9 @@ void value_free(Mem *mem, Value *value); /* leaves the value with the type VALUE
 Value value_copy(Mem *mem, const Value *value);
 bool value_equal(const Value *a, const Value *b); /* ignores the order in sets and hashes */
 const char *value_type_word(ValueType type); /* the reply to TYPE, such as "string" or "none" */
-/* Returns the approximate size of the value's contents, in memory and in an RDB file (docs/reference/fidelity.md). */
+Represented value_represented(const Value *value); /* all 0 unless the value is a placeholder */
+/* Returns the approximate size of the value's contents, in memory and in an RDB file (docs/reference/fidelity.md).
+ * For a placeholder, this is the size of one of the values that it represents. */
 uint64_t value_bytes(const Value *value);
 /* Returns the approximate bytes of the value's contents, plus the memory overhead of each element. */
 uint64_t value_memory(const Value *value);

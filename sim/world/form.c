@@ -11,6 +11,7 @@
 #include "sim/base/text/format.h"
 #include "sim/base/keyslot.h"
 #include "sim/server/persistence/persist.h"
+#include "sim/store/footprint.h"
 #include "sim/trace/record.h"
 #include "sim/world/carry.h"
 #include "sim/world/form_plan.h"
@@ -23,13 +24,21 @@
 #include <string.h>
 
 #define SLICE_PAIRS 4000U /* of members, that one slice handles */
-#define SLICE_NAMES 100U  /* few, because the first key of a node allocates its tables */
+#define YEAR_MS     (UINT64_C(365) * 24 * 3600 * 1000)
+#define SLICE_NAMES 100U /* few, because the first key of a node allocates its tables */
 
 /* Who follows whom, so that a key gets to all replicas: chains of indexes, which end with count. */
 typedef struct Followers {
     uint32_t *first, *next; /* first: by primary; next: by replica */
     uint32_t count;
 } Followers;
+
+/* How the placeholders of a node share its slots, keys and memory. */
+typedef struct Spread {
+    uint32_t count, slots; /* count is 0 before the node's first placeholder */
+    uint32_t rank;         /* how many of the node's slots precede Filling.slot */
+    uint64_t memory;       /* without the tables that the simulated server counts by itself */
+} Spread;
 
 /* How far the keys are added. FormNode.keys counts those that a node still lacks. */
 typedef struct Filling {
@@ -39,6 +48,7 @@ typedef struct Filling {
     uint32_t tried;
     uint32_t *tags;            /* NULL until one is needed */
     uint32_t index, slot, lap; /* of the next key with a tag */
+    Spread spread;             /* of the placeholders of the node `index` */
 } Filling;
 
 /* A CMD_FORM in progress. Each phase is carried out for all members before the next begins. */
@@ -148,6 +158,8 @@ static void name_member(Sim *sim, Forming *forming, uint32_t index)
                                    : world_new_identity(sim, node->host);
     Host *host = world_host(sim, node->host);
     host->identity = identity;
+    host->overhead =
+        (node->is_replica ? formplan_node(&forming->plan, node->follows) : node)->real.overhead;
     *member = (FormedMember){.node = identity,
                              .addr = host->told,
                              .epoch = node->epoch,
@@ -258,25 +270,37 @@ static void free_followers(Followers *list)
     mem_free(NULL, list->next, list->count * sizeof(uint32_t));
 }
 
-static void put_key(Sim *sim, Host *host, Slice name, Slice value, KeyTracking tracking)
+typedef struct InitialKey {
+    Slice name, value;
+    uint64_t expire_ms;
+} InitialKey;
+
+static void put_key(Sim *sim, Host *host, const InitialKey *initial, KeyTracking tracking)
 {
-    Key *key = keyspace_add(host->keys, name);
-    key->value = (Value){.type = VALUE_STRING, .u.string = blob_copy(sim->mem, value)};
+    Key *key = keyspace_add(host->keys, initial->name);
+    key->value = (Value){.type = VALUE_STRING, .u.string = blob_copy(sim->mem, initial->value)};
+    if (initial->expire_ms > 0) keyspace_set_expiry(host->keys, key, initial->expire_ms);
     keyspace_touch(host->keys, key);
     keyspace_track(host->keys, key, tracking);
     host->quiet = false;
 }
 
 /* A key of primary `index`, and of its replicas. */
+static void put_in_shard(Sim *sim, const FormPlan *plan, const Followers *followers, uint32_t index,
+                         const InitialKey *initial)
+{
+    put_key(sim, world_host(sim, plan->nodes.items[index].host), initial, TRACKING_PRELOADED);
+    for (uint32_t i = followers->first[index]; i < followers->count; i = followers->next[i])
+        put_key(sim, world_host(sim, plan->nodes.items[i].host), initial, TRACKING_NONE);
+}
+
 static void add_key(Sim *sim, const FormPlan *plan, const Followers *followers, uint32_t index,
                     const Text *name, uint32_t number)
 {
     char text[24];
-    Slice words = {text_chars(name), name->size};
     Slice value = {text, (uint32_t)format_into(text, sizeof(text), "value:%" PRIu32, number)};
-    put_key(sim, world_host(sim, plan->nodes.items[index].host), words, value, TRACKING_PRELOADED);
-    for (uint32_t i = followers->first[index]; i < followers->count; i = followers->next[i])
-        put_key(sim, world_host(sim, plan->nodes.items[i].host), words, value, TRACKING_NONE);
+    put_in_shard(sim, plan, followers, index,
+                 &(InitialKey){{text_chars(name), name->size}, value, 0});
 }
 
 static void prefetch_key(Sim *sim, const FormPlan *plan, const Followers *followers, uint32_t index,
@@ -340,6 +364,7 @@ static void begin_filling(const FormPlan *plan, Filling *filling)
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) filling->owner[slot] = UINT16_MAX;
     for (uint32_t i = 0; i < plan->nodes.count; i++) {
         const FormNode *node = &plan->nodes.items[i];
+        if (node->real.keys > 0) continue;
         total += node->keys;
         for (uint32_t slot = 0;
              node->keys > 0 && (slot = bitset_next(node->slots, SLOT_COUNT, slot)) < SLOT_COUNT;
@@ -379,8 +404,72 @@ static bool fill_plain(Sim *sim, FormPlan *plan, Filling *filling, uint32_t left
     return filling->tried == filling->plain_count;
 }
 
-/* The same for what is missing then, where a node has more keys a slot than others. "key:{5}:2", ...: one after the
- * other in each slot of the node. */
+/* Returns share number `index` of `count` nearly equal shares, which add up to `total`. */
+static uint64_t share_of(uint64_t total, uint64_t index, uint64_t count)
+{
+    return total * (index + 1) / count - total * index / count;
+}
+
+/* The number of a node's placeholders that expire. It is rounded up, so that a volatile policy finds one to evict. */
+static uint32_t count_expiring(const DataSize *real, uint32_t count)
+{
+    return (uint32_t)((real->expiring * count + real->keys - 1) / real->keys);
+}
+
+static Spread begin_spread(const Host *host, const FormNode *node)
+{
+    Spread spread = {.count = node->keys,
+                     .slots = bitset_count(node->slots, BITSET_WORDS(SLOT_COUNT))};
+    TableUse use = {spread.count < spread.slots ? spread.count : spread.slots,
+                    count_expiring(&node->real, spread.count)};
+    uint64_t tables = footprint_of_tables(host->config.version, use);
+    uint64_t least = node->real.keys * PLACEHOLDER_MEMORY_MIN;
+    spread.memory = node->real.memory > tables + least ? node->real.memory - tables : least;
+    return spread;
+}
+
+/* Adds the next placeholder of the node `filling->index`. They are spread evenly over its slots, not by chance, so that
+ * any range of slots has its exact share of the memory. */
+static void add_placeholder(Sim *sim, const FormPlan *plan, Filling *filling, Text *name)
+{
+    const FormNode *node = &plan->nodes.items[filling->index];
+    const Host *host = world_host(sim, node->host);
+    Spread *spread = &filling->spread;
+    if (spread->count == 0) {
+        *spread = begin_spread(host, node);
+        filling->slot = bitset_next(node->slots, SLOT_COUNT, 0);
+    }
+    uint64_t index = spread->count - node->keys;
+    for (; spread->rank < index * spread->slots / spread->count; spread->rank++)
+        filling->slot = bitset_next(node->slots, SLOT_COUNT, filling->slot + 1);
+    Text value = {0};
+    placeholder_append(share_of(node->real.keys, index, spread->count),
+                       share_of(spread->memory, index, spread->count), &value);
+    text_append(name, "key:{%" PRIu32 "}:%" PRIu64, filling->tags[filling->slot], index + 1);
+    InitialKey initial = {{text_chars(name), name->size}, {text_chars(&value), value.size}, 0};
+    if (share_of(count_expiring(&node->real, spread->count), index, spread->count) > 0)
+        initial.expire_ms = server_unix_ms(clock_unix_base_ms(sim, host), sim->now) + YEAR_MS;
+    put_in_shard(sim, plan, &filling->followers, filling->index, &initial);
+    text_deinit(&value);
+}
+
+/* Adds the next key of the node `filling->index`, in the slot after that of its last one. */
+static void add_tagged(Sim *sim, const FormPlan *plan, Filling *filling, Text *name)
+{
+    const FormNode *node = &plan->nodes.items[filling->index];
+    uint32_t slot = bitset_next(node->slots, SLOT_COUNT, filling->slot);
+    if (slot >= SLOT_COUNT) {
+        slot = bitset_next(node->slots, SLOT_COUNT, 0);
+        filling->lap++;
+    }
+    uint32_t number = filling->lap + 2;
+    text_append(name, "key:{%" PRIu32 "}:%" PRIu32, filling->tags[slot], number);
+    add_key(sim, plan, &filling->followers, filling->index, name, number);
+    filling->slot = slot + 1;
+}
+
+/* Like fill_plain, for keys with a hash tag, such as "key:{5}:2": the placeholders, and the keys that a node still
+ * lacks because it has more per slot than the others. */
 static bool fill_tagged(Sim *sim, FormPlan *plan, Filling *filling, uint32_t left)
 {
     Text name = {0};
@@ -389,20 +478,14 @@ static bool fill_tagged(Sim *sim, FormPlan *plan, Filling *filling, uint32_t lef
         if (node->keys == 0) {
             filling->index++;
             filling->slot = filling->lap = 0;
+            filling->spread = (Spread){0};
             continue;
         }
         if (!make_room(sim, plan, &filling->followers, filling->index)) break;
         if (!filling->tags) filling->tags = list_tags();
-        uint32_t slot = bitset_next(node->slots, SLOT_COUNT, filling->slot);
-        if (slot >= SLOT_COUNT) {
-            slot = bitset_next(node->slots, SLOT_COUNT, 0);
-            filling->lap++;
-        }
-        uint32_t number = filling->lap + 2;
         text_clear(&name);
-        text_append(&name, "key:{%" PRIu32 "}:%" PRIu32, filling->tags[slot], number);
-        add_key(sim, plan, &filling->followers, filling->index, &name, number);
-        filling->slot = slot + 1;
+        if (node->real.keys > 0) add_placeholder(sim, plan, filling, &name);
+        else add_tagged(sim, plan, filling, &name);
         node->keys--;
         left--;
     }
@@ -455,6 +538,18 @@ static void kill_dead_member(Sim *sim, Forming *forming, uint32_t index)
     if (node->is_dead) process_kill(sim, node->host, false);
 }
 
+static void announce_scale_model(Sim *sim, const FormPlan *plan)
+{
+    Text text = {0};
+    text_append(&text, "This cluster is ");
+    if (placeholder_describe_model(plan->real_keys, &text)) {
+        text_append(&text, ".");
+        TraceRecord record = {.type = TRACE_SAY, .u.SAY.text = {text.chars, text.size}};
+        world_note(sim, HOST_NONE, &record);
+    }
+    text_deinit(&text);
+}
+
 void form_release(Sim *sim)
 {
     Forming *forming = sim->forming;
@@ -485,6 +580,7 @@ void form_continue(Sim *sim)
         phase(sim, forming, forming->step % count);
         image_progress_clear(&sim->image);
     }
+    announce_scale_model(sim, &forming->plan);
     form_release(sim);
 }
 

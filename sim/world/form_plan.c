@@ -97,6 +97,31 @@ static bool read_move(const Slice *words, HostId host, FormPlan *plan)
     return true;
 }
 
+static bool read_amount(Slice word, uint64_t most, uint64_t *amount)
+{
+    int64_t value;
+    if (!slice_integer(word, &value) || value < 0 || (uint64_t)value > most) return false;
+    *amount = (uint64_t)value;
+    return true;
+}
+
+static bool read_size(const Slice *words, DataSize *real)
+{
+    return read_amount(words[2], PLACEHOLDER_KEYS_MAX, &real->keys) &&
+           read_amount(words[3], PLACEHOLDER_MEMORY_MAX, &real->memory) &&
+           read_amount(words[4], real->keys, &real->expiring);
+}
+
+static void count_placeholders(FormPlan *plan)
+{
+    for (uint32_t i = 0; i < plan->nodes.count; i++)
+        plan->real_keys += plan->nodes.items[i].real.keys;
+    for (uint32_t i = 0; i < plan->nodes.count; i++) {
+        FormNode *node = &plan->nodes.items[i];
+        if (node->real.keys > 0) node->keys = placeholder_count(node->real.keys, plan->real_keys);
+    }
+}
+
 /* What is said besides about the node of the last line. */
 static bool read_detail(const Slice *words, uint32_t count, FormPlan *plan)
 {
@@ -112,7 +137,10 @@ static bool read_detail(const Slice *words, uint32_t count, FormPlan *plan)
     if (slice_is(what, "gives") || slice_is(what, "takes"))
         return count == 4 && read_move(words, host, plan);
     if (slice_is(what, "dead") && count == 2) return node->is_dead = true;
+    if (slice_is(what, "keys") && count == 5) return read_size(words, &node->real);
     if (count != 3) return false;
+    if (slice_is(what, "overhead"))
+        return read_amount(words[2], PLACEHOLDER_MEMORY_MAX, &node->real.overhead);
     if (slice_is(what, "id")) {
         if (words[2].size != NODE_ID_SIZE) return false;
         memcpy(node->id, words[2].chars, NODE_ID_SIZE);
@@ -153,6 +181,7 @@ bool formplan_read(Slice text, FormPlan *plan, Error *err)
     text_append_bytes(&lines, text.chars, text.size);
     bool is_fine = read_lines(text_chars(&lines), plan, err);
     text_deinit(&lines);
+    count_placeholders(plan);
     return is_fine;
 }
 

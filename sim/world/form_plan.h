@@ -17,11 +17,14 @@
  *   HOST gives SLOT HOST           it migrates this slot to the other node
  *   HOST takes SLOT HOST           it imports this slot from the other node
  *   HOST keys COUNT                the number of its keys
+ *   HOST keys COUNT BYTES EXPIRING the same with a size, for which it gets placeholders
+ *   HOST overhead BYTES            its used memory without the keys; its replicas have the same
  *   epoch EPOCH                    the highest epoch that all nodes know */
 #ifndef WORLD_FORM_PLAN_H
 #define WORLD_FORM_PLAN_H
 
 #include "sim/base/bitset.h"
+#include "sim/base/placeholder.h"
 #include "sim/base/slice.h"
 #include "sim/trace/state/state.h"
 
@@ -42,7 +45,8 @@ typedef struct FormNode {
     char id[NODE_ID_SIZE];
     uint16_t marks;
     AddrState seen; /* the address that peers have for this node, if is_elsewhere is set */
-    uint32_t keys;
+    uint32_t keys;  /* the number of keys to store */
+    DataSize real;  /* what those keys represent; `real.keys` is 0 unless they are placeholders */
 } FormNode;
 
 typedef struct FormMove {
@@ -55,6 +59,7 @@ typedef struct FormPlan {
     ARRAY_OF(FormNode) nodes; /* allocated outside the simulator's Mem */
     ARRAY_OF(FormMove) moves;
     uint64_t epoch;
+    uint64_t real_keys; /* the keys that all placeholders represent */
 } FormPlan;
 
 /* Parses a plan. Returns false and sets *err if the text is malformed. Call formplan_deinit in either case. */

@@ -61,7 +61,7 @@ local function count_keys(state, moves, group)
   local from, to, all = registry.node_hosts[state.members[moves[group.places[1] + 1]].node], registry.node_hosts[state.members[group.to].node], 0
   group.keys = {}
   for k, i in ipairs(group.places) do
-    group.keys[k] = core.slot_cost(from, to, moves[i], 1)
+    group.keys[k] = select(7, core.slot_cost(from, to, moves[i], 1))
     all = all + group.keys[k]
   end
   return all

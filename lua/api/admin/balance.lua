@@ -15,7 +15,8 @@ function weigh.keys(state, owner)
   local weights = {}
   for slot = 0, 16383 do
     local node = owner[slot] and owner[slot].node
-    if node and databases.count(node) > 1 then -- COUNTKEYSINSLOT counts in one database only
+    -- COUNTKEYSINSLOT counts in one database only, and it counts a placeholder once.
+    if node and (databases.count(node) > 1 or registry.has_placeholders) then
       weights[slot] = core.slot_cost(registry.node_hosts[node], registry.node_hosts[node], slot, 10)
     elseif node then
       weights[slot] = session.request(state, node, format("CLUSTER COUNTKEYSINSLOT %d", slot))

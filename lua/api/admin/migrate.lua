@@ -2,6 +2,7 @@
 local core = require "core"
 local resp, tables = require "base.resp", require "base.tables"
 local credentials, databases = require "hosts.credentials", require "hosts.databases"
+local registry = require "hosts.registry"
 local admin, operation = require "admin.cli", require "admin.operation"
 local format, put, ask, try = string.format, operation.put, admin.ask, admin.try
 
@@ -72,9 +73,31 @@ local function migrate_again(state, from, to, slot, names, database, how, err)
   return migrate(state, from, to, names, database, busy)
 end
 
+-- Returns the time of a command without work, in ns. The shortest of three counts, because the node may be busy.
+local function round_trip(state, member)
+  for _ = 1, member.round_trip and 0 or 3 do
+    local start = core.now()
+    try(state, member, "PING")
+    member.round_trip = math.min(member.round_trip or math.maxinteger, core.now() - start)
+  end
+  return member.round_trip
+end
+
+-- In a scale model, few MIGRATEs move the placeholders of a slot. So that the slot stays open as long as a real one,
+-- the tool waits after each. Returns the keys per MIGRATE, and the time in ns that each key must take in all.
+local function scaled_batches(state, from, to, slot, pipeline)
+  local source, target = registry.node_hosts[from.node], registry.node_hosts[to.node]
+  local real, migrates, _, leaving, arriving, _, stored = core.slot_cost(source, target, slot, pipeline)
+  if real == stored then return pipeline end
+  local per_batch = 2 * (round_trip(state, from) + (state.pace or 0) + core.way(source, target))
+  return math.max(pipeline * stored // real, 1), (migrates * per_batch + leaving + arriving) // stored
+end
+
 -- Moves the keys of the selected database in batches and prints a dot for each. Returns their number.
 local function move_keys(state, from, to, slot, database, how)
-  local keys, line = 0, format("CLUSTER GETKEYSINSLOT %d %d", slot, how.pipeline or 10)
+  local batch, per_key = how.pipeline or 10, nil
+  if registry.has_placeholders and database == 0 then batch, per_key = scaled_batches(state, from, to, slot, batch) end
+  local keys, line, start = 0, format("CLUSTER GETKEYSINSLOT %d %d", slot, batch), core.now()
   while true do
     local names = paced(state, from, line)
     if #names == 0 then return keys end
@@ -90,6 +113,7 @@ local function move_keys(state, from, to, slot, database, how)
     end
     keys = keys + #names
     if not how.quiet then put(state, ("."):rep(#names)) end
+    if per_key then core.sleep(math.max(start + keys * per_key - core.now(), 0)) end
   end
 end
 

@@ -10,16 +10,21 @@ machines.options = { core_speed = "number", cores = "number", memory = "any", ba
   fork_time = "any", fsync_time = "any" }
 local MEMORY = { [""] = 1, k = 1 << 10, m = 1 << 20, g = 1 << 30, t = 1 << 40 }
 
--- Accepts a number of bytes or a string such as "16GB", with binary units; 0 means unlimited.
+---Converts a number of bytes, or a string such as "16GB" with a binary unit. Returns nil for any other value.
+---@param value any
+---@return number?
+function machines.bytes_of(value)
+  if type(value) ~= "string" then return type(value) == "number" and value or nil end
+  local digits, unit = value:lower():match("^%s*([%d%.]+)%s*([kmgt]?)i?b%s*$")
+  local number = tonumber(digits)
+  return number and number * MEMORY[unit]
+end
+
+-- 0 means unlimited.
 local function memory_of(value, what)
-  local number = value
-  if type(value) == "string" then
-    local digits, unit = value:lower():match("^%s*([%d%.]+)%s*([kmgt]?)i?b%s*$")
-    number = tonumber(digits)
-    if number then number = number * MEMORY[unit] end
-  end
+  local number = machines.bytes_of(value)
   if number == 0 then return 0 end
-  if type(number) == "number" and number >= 1 << 20 and number <= 1 << 50 then return math.floor(number) end
+  if number and number >= 1 << 20 and number <= 1 << 50 then return math.floor(number) end
   fail("%s must be at least 1 MB, as a number of bytes or a string such as \"16GB\", not %s", what, shown(value))
 end
 

@@ -81,7 +81,7 @@ local function plan_lines(lines, row, host, hosts, is_placed, keys)
   if row.marks > 0 then put("%d marked %d", host, row.marks) end
   if row.is_dead then put("%d dead", host) end
   if not is_placed then put("%d seen %s %d %d", host, row.ip == "" and "0" or row.ip, row.port, row.bus_port) end
-  if keys and keys > 0 then put("%d keys %d", host, keys) end
+  for _, line in ipairs(keys or {}) do put("%d %s", host, line) end
 end
 
 local function make_like(options)
@@ -96,7 +96,7 @@ local function make_like(options)
     zones[i] = zone_of(options.zones, row, names[i])
     if zones[i] ~= "" then registry.add_zone(zones[i]) end
   end
-  local keys = key_counts.of_nodes(options.keys, names, tables.map(rows, count_slots))
+  local keys = key_counts.plan_lines(options.keys, names, tables.map(rows, count_slots))
   check_node_names(options.node_options, names)
   links.configure(options)
   for i, row in ipairs(rows) do

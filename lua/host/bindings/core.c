@@ -241,19 +241,20 @@ static int l_operation(lua_State *L)
 }
 
 /* core.slot_cost(from, to, slot, pipeline) -> keys, MIGRATEs, bytes, ns at the source, ns at the
- * target, ns of the longest MIGRATE */
+ * target, ns of the longest MIGRATE, stored keys */
 static int l_slot_cost(lua_State *L)
 {
     SlotCost cost;
     sim_slot_cost(host_of(L)->sim, host_check_host(L, 1), host_check_host(L, 2),
                   (uint16_t)luaL_checkinteger(L, 3), (uint32_t)luaL_checkinteger(L, 4), &cost);
-    lua_pushinteger(L, cost.keys);
-    lua_pushinteger(L, cost.migrates);
+    lua_pushinteger(L, (lua_Integer)cost.keys);
+    lua_pushinteger(L, (lua_Integer)cost.migrates);
     lua_pushinteger(L, (lua_Integer)cost.bytes);
     lua_pushinteger(L, (lua_Integer)cost.leaving);
     lua_pushinteger(L, (lua_Integer)cost.arriving);
     lua_pushinteger(L, (lua_Integer)cost.longest);
-    return 6;
+    lua_pushinteger(L, cost.stored);
+    return 7;
 }
 
 /* core.version(host) -> the profile whose name the node tells in INFO */

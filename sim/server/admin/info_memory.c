@@ -39,7 +39,7 @@ static MemoryFigures figures_of(const Request *request)
     usage_note_peak(server);
     MemoryFigures figures = {.used = memory_used(server),
                              .peak = server->usage.memory_peak,
-                             .startup = memory_startup(server->parts.node->cfg.version),
+                             .startup = memory_startup(server),
                              .backlog = repl_backlog_used(server->parts.repl),
                              .dataset = memory_data(server)};
     figures.links = links.fixed + links.queued + sendbuf_fresh_bytes(request->env);

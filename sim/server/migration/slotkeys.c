@@ -36,6 +36,7 @@ static void copy_database(SlotCopy *copy, Keyspace *keys, const uint64_t *slots)
 {
     uint32_t piece_bytes = copy->key_delay > 0 ? 1 : SLOTKEYS_PIECE_BYTES;
     uint32_t begin = copy->pieces.count > 0 ? copy->pieces.items[copy->pieces.count - 1] : 0;
+    uint64_t represented = 0; /* by the placeholders in the current piece */
     bool is_selected = false;
     for (uint32_t slot = bitset_next(slots, SLOT_COUNT, 0); slot < SLOT_COUNT;
          slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
@@ -48,7 +49,9 @@ static void copy_database(SlotCopy *copy, Keyspace *keys, const uint64_t *slots)
         for (; key; key = key->slot_next) {
             keycommands_append(key, copy->restore_max, &copy->keys);
             provenance_export(keys, key);
-            if (copy->keys.size - begin < piece_bytes) continue;
+            represented += value_represented(&key->value).bytes;
+            if (copy->keys.size - begin + represented < piece_bytes) continue;
+            represented = 0;
             begin = copy->keys.size;
             array_push(copy->keys.mem, &copy->pieces, begin);
         }
@@ -189,7 +192,8 @@ void slotkeys_add_change(SlotCopy *copy, const SlotChange *change)
 /* --- the end --- */
 
 /* Appends the DELs to *stream, and returns their number. */
-static uint32_t drop_in_database(Keyspace *keys, const uint64_t *slots, Text *stream)
+static uint32_t drop_in_database(Server *server, Keyspace *keys, const uint64_t *slots,
+                                 Text *stream)
 {
     uint32_t dropped = 0, slot = bitset_next(slots, SLOT_COUNT, 0);
     for (; slot < SLOT_COUNT; slot = bitset_next(slots, SLOT_COUNT, slot + 1)) {
@@ -198,6 +202,7 @@ static uint32_t drop_in_database(Keyspace *keys, const uint64_t *slots, Text *st
             next = key->slot_next;
             if (dropped++ == 0) select_enter(stream, keys);
             resp_request(stream, words, 2);
+            server->extra_cost += (1 + value_represented(&key->value).more_keys) * DROP_COST;
             keyspace_remove_as(keys, key, KEY_DROPPED);
         }
     }
@@ -211,8 +216,7 @@ void slotkeys_drop(Server *server, const uint64_t *slots, NodeEnv *env)
     Text stream = {.mem = server->mem};
     uint32_t dropped = 0;
     for (Keyspace *keys = server->parts.keys; keys; keys = keyspace_next_database(keys))
-        dropped += drop_in_database(keys, slots, &stream);
-    server->extra_cost += dropped * DROP_COST;
+        dropped += drop_in_database(server, keys, slots, &stream);
     if (dropped > 0) server_propagate(server, &stream, dropped, false, env);
     text_deinit(&stream);
 }

@@ -4,6 +4,7 @@
  * The process does nothing else meanwhile. But each time it has read loading-process-events-interval-bytes, it looks at
  * its clients, who get -LOADING, and at the cluster bus. Timers wait for the end. */
 #include "sim/base/assert.h"
+#include "sim/rdb/image.h"
 #include "sim/server/persistence/persist.h"
 #include "sim/server/server_internal.h"
 #include "sim/server/migration/slotstates.h"
@@ -56,8 +57,8 @@ Slice server_instant_copy(const Server *server)
     Slice image;
     uint64_t data;
     if (server->copy_slice > 0 || !repl_copy(server->parts.repl, &image, &data)) return (Slice){0};
-    bool is_instant =
-        looks_within(server, image.size + data) == 0 || copy_span(server, image, data) == 0;
+    bool is_instant = looks_within(server, image_real_size(image) + data) == 0 ||
+                      copy_span(server, image, data) == 0;
     return is_instant ? image : (Slice){0};
 }
 
@@ -68,7 +69,7 @@ SimSpan server_take_copy(Server *server, NodeEnv *env)
     Persist *persist = &server->persist;
     if (server->copy_slice > 0 || !repl_copy(server->parts.repl, &image, &data)) return 0;
     SimSpan span = copy_span(server, image, data);
-    uint64_t bytes = image.size + data, looks = looks_within(server, bytes);
+    uint64_t bytes = image_real_size(image) + data, looks = looks_within(server, bytes);
     if (persist->child.kind == CHILD_RDB)
         persist_stop_child(server); /* its file would be the older one */
     if (looks == 0 || span == 0) {

@@ -2,6 +2,7 @@
 #include "sim/server/persistence/persist.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/placeholder.h"
 #include "sim/cluster/log/serverlog.h"
 #include "sim/config/rule.h"
 #include "sim/rdb/image.h"
@@ -363,9 +364,11 @@ void persist_take_initial_keys(Server *server, NodeEnv *env)
 static SimSpan snapshot_span(const Server *server, const DiskRdb *rdb)
 {
     uint64_t delay_us = configure_number(server, "rdb-key-save-delay", 0);
-    return disk_span(server->parts.disk, PERSIST_BYTE * (rdb->image.size + rdb->data)) +
-           (PERSIST_KEY + delay_us * SIM_US) * keyspace_total_count(server->parts.keys) +
-           fsync_span(server);
+    Represented real = placeholder_sum(blob_slice(rdb->image));
+    uint64_t keys = keyspace_total_count(server->parts.keys) + real.more_keys;
+    return disk_span(server->parts.disk,
+                     PERSIST_BYTE * (rdb->image.size + real.bytes + rdb->data)) +
+           (PERSIST_KEY + delay_us * SIM_US) * keys + fsync_span(server);
 }
 
 static SavedKeys count_saved(const Server *server)

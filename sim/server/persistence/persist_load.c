@@ -1,6 +1,7 @@
 /* persist_load.c -- reading at the start what the disk has, and whether the keys fit the slots
  * (persist.h; redis-server 7.0: loadDataFromDisk; protocol.md §2.7, §2.8). */
 #include "sim/base/assert.h"
+#include "sim/base/placeholder.h"
 #include "sim/cluster/log/logevent.h"
 #include "sim/cluster/nodesconf/verify.h"
 #include "sim/commands/expiry.h"
@@ -17,9 +18,10 @@
 
 SimSpan persist_image_span(const Server *server, Slice image, uint64_t data)
 {
-    uint64_t keys = image_count(image), delay_us = configure_number(server, "key-load-delay", 0);
+    uint64_t keys = image_real_count(image),
+             delay_us = configure_number(server, "key-load-delay", 0);
     if (keys + data == 0) return 0;
-    return disk_span(server->parts.disk, PERSIST_BYTE * (image.size + data)) +
+    return disk_span(server->parts.disk, PERSIST_BYTE * (image_real_size(image) + data)) +
            (PERSIST_KEY + delay_us * SIM_US) * keys;
 }
 
@@ -29,13 +31,19 @@ SimSpan persist_rdb_span(const Server *server)
     return rdb->exists ? persist_image_span(server, blob_slice(rdb->image), rdb->data) : 0;
 }
 
+static uint64_t real_tail_size(const DiskAof *aof)
+{
+    return aof->tail.size + placeholder_sum((Slice){aof->tail.chars, aof->tail.size}).bytes;
+}
+
 SimSpan persist_aof_span(const Server *server)
 {
     const DiskAof *aof = &server->parts.disk->aof;
     if (!aof->exists) return 0;
+    uint64_t tail = real_tail_size(aof);
     return persist_image_span(server, blob_slice(aof->base), aof->data) +
-           disk_span(server->parts.disk, PERSIST_BYTE * aof->tail.size) +
-           (PERSIST_TAIL_BYTE - PERSIST_BYTE) * aof->tail.size;
+           disk_span(server->parts.disk, PERSIST_BYTE * tail) +
+           (PERSIST_TAIL_BYTE - PERSIST_BYTE) * tail;
 }
 
 /* With appendonly the RDB is not looked at, whether there is an append-only file or not. */
@@ -48,8 +56,10 @@ SimSpan persist_load_span(const Server *server)
 uint64_t persist_load_bytes(const Server *server)
 {
     const DataDisk *disk = server->parts.disk;
-    if (server->parts.node->cfg.appendonly) return disk_aof_size(&disk->aof) + disk->aof.data;
-    return disk->rdb.image.size + disk->rdb.data;
+    if (server->parts.node->cfg.appendonly)
+        return image_real_size(blob_slice(disk->aof.base)) + real_tail_size(&disk->aof) +
+               disk->aof.data;
+    return image_real_size(blob_slice(disk->rdb.image)) + disk->rdb.data;
 }
 
 /* A primary drops what has expired while it was away, and appends the DELs to *stream; a replica

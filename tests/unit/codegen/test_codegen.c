@@ -51,6 +51,9 @@ static const struct {
      "c.n6:slow_disk(300) wait '1s' c.n6:slow_disk(1)\n"
      "c.n2:free_disk() c.n2:feed(4096) c.n1:kill() c.n1:machine { core_speed = 2, cores = 8 }\n"
      "c.n1:restart { delete_data = true } wait '2s'"},
+    {"keys with a size", "local c = cluster { keys = { count = 600000, memory = '1GB', expiring = "
+                         "9, overhead = 5e6 } }\n"
+                         "c.n1:call 'INFO memory' wait '1s'"},
     {"keys",
      "local c = cluster { primaries = 3, replicas = 1, keys = 100 } c.n4:call 'DBSIZE' wait '1s'"},
     {"files", CLUSTER
