@@ -3,6 +3,7 @@
 
 #include "sim/trace/state/state.h"
 #include "sim/twin/account.h"
+#include "sim/twin/data.h"
 #include "sim/twin/view.h"
 
 #include <inttypes.h>
@@ -112,7 +113,7 @@ static bool has_running_primary(const Twin *twin, uint32_t index)
 
 static void note_health(Twin *twin)
 {
-    TwinSet unlinked = {{0}}, uncounted = {{0}};
+    TwinSet unlinked = {{0}};
     for (uint32_t v = 0; v < twin->views.count; v++) {
         const TwinView *view = &twin->views.items[v];
         Slice value;
@@ -127,15 +128,12 @@ static void note_health(Twin *twin)
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
         TwinNode *node = &twin->nodes.items[i];
         node->is_unlinked = bitset_has(unlinked.bits, i);
-        if (!node->has_keys && bitset_count(node->slots, ARRAY_LENGTH(node->slots)) > 0)
-            bitset_add(uncounted.bits, i);
     }
     account_nodes(
         twin, TWIN_ASSUMED, "INFO of ", &unlinked,
         " reports master_link_status:down, so that link stays down and the replica cannot "
         "take over; if it was only synchronizing, collect the input again later");
-    account_nodes(twin, TWIN_ASSUMED, "no keys on ", &uncounted,
-                  ", so a full synchronization is quick; add the output of INFO or DBSIZE");
+    data_note(twin);
     bool has_unlinked = bitset_count(unlinked.bits, ARRAY_LENGTH(unlinked.bits)) > 0;
     twin_note(twin, TWIN_ASSUMED, "%sall links work, replicas are in sync, and no node is busy",
               has_unlinked ? "otherwise, " : "");

@@ -234,32 +234,42 @@ static void append_zones(const Twin *twin, Text *out)
     text_append(out, "  },\n");
 }
 
-static void append_keys(const Twin *twin, Text *out)
+/* Returns how many real keys of unknown size each of their simulated keys represents. */
+static uint64_t unsized_share(const Twin *twin)
 {
     uint64_t total = 0, share = 1;
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
         const TwinNode *node = &twin->nodes.items[i];
-        bool counts = node->follows == TWIN_NO_NODE && node->has_keys;
+        bool counts = node->follows == TWIN_NO_NODE && node->has_keys && !node->has_size;
         if (counts && node->keys < UINT64_MAX / TWIN_NODES_MAX) total += node->keys;
     }
-    if (total == 0) return;
     while (total / share > KEYS_MAX) share *= 10;
-    if (share > 1)
-        text_append(out, "  -- one key here stands for %" PRIu64 " of the real cluster\n", share);
-    text_append(out, "  keys = {");
+    return share;
+}
+
+static void append_keys(const Twin *twin, Text *out)
+{
+    uint64_t share = unsized_share(twin);
+    Text list = {0};
     uint32_t width = 10;
-    bool is_first = true;
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
         const TwinNode *node = &twin->nodes.items[i];
         bool has_slots = bitset_count(node->slots, BITSET_WORDS(SLOT_COUNT)) > 0;
-        if (!has_slots || !node->has_keys || node->keys / share == 0) continue;
-        uint32_t before = out->size;
-        text_append(out, "%s%sn%u = %" PRIu64, is_first ? "" : ",", width > WIDTH ? "\n    " : " ",
-                    i + 1, node->keys / share);
-        width = width > WIDTH ? out->size - before : width + out->size - before;
-        is_first = false;
+        if (!has_slots || (!node->has_size && node->keys / share == 0)) continue;
+        uint32_t before = list.size;
+        bool breaks = width > WIDTH || node->has_size;
+        text_append(&list, "%s%sn%u = ", before == 0 ? "" : ",", breaks ? "\n    " : " ", i + 1);
+        if (node->has_size) placeholder_append_option(&node->size, &list);
+        else text_append(&list, "%" PRIu64, node->keys / share);
+        width = (breaks ? 0 : width) + list.size - before;
     }
-    text_append(out, " },\n");
+    if (share > 1)
+        text_append(out,
+                    "  -- one key here stands for %" PRIu64
+                    " of the real cluster, unless its memory is given\n",
+                    share);
+    if (list.size > 0) text_append(out, "  keys = {%s },\n", text_chars(&list));
+    text_deinit(&list);
 }
 
 void twin_nodes_literal(const Twin *twin, Text *out)

@@ -4,6 +4,7 @@
 #include "sim/cluster/admin/nodestext.h"
 #include "sim/twin/address.h"
 #include "sim/twin/assumptions.h"
+#include "sim/twin/data.h"
 #include "sim/twin/logs.h"
 #include "sim/twin/missing.h"
 #include "sim/twin/problems.h"
@@ -338,32 +339,6 @@ static void settle_moves(Twin *twin)
     }
 }
 
-/* --- keys --- */
-
-static void settle_keys(Twin *twin)
-{
-    for (uint32_t i = 0; i < twin->views.count; i++) {
-        const TwinView *view = &twin->views.items[i];
-        if (view->keys_line == 0) continue;
-        if (view->node != TWIN_NO_NODE) {
-            twin->nodes.items[view->node].keys = view->keys;
-            twin->nodes.items[view->node].has_keys = true;
-            continue;
-        }
-        account_cite(twin, TWIN_UNUSED, place_of_line(view->file, view->keys_line),
-                     "key counts of nodes that could not be identified; add each node's prompt",
-                     NULL);
-    }
-    for (uint32_t i = 0; i < twin->nodes.count; i++) { /* a replica has those of its primary */
-        const TwinNode *node = &twin->nodes.items[i];
-        TwinNode *primary =
-            node->follows == TWIN_NO_NODE ? NULL : &twin->nodes.items[node->follows];
-        if (!primary || primary->has_keys || !node->has_keys) continue;
-        primary->keys = node->keys;
-        primary->has_keys = true;
-    }
-}
-
 bool twin_finish(Twin *twin, Error *err)
 {
     twin->reading_notes = twin->notes.count;
@@ -384,7 +359,7 @@ bool twin_finish(Twin *twin, Error *err)
     settle_moves(twin);
     twin_views_resolve(twin);
     if (!missing_check(twin, err)) return false;
-    settle_keys(twin);
+    data_settle(twin);
     versions_settle(twin);
     settings_settle(twin);
     zones_settle(twin);

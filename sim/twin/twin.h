@@ -13,6 +13,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/error.h"
 #include "sim/base/ids.h"
+#include "sim/base/placeholder.h"
 #include "sim/base/text/ip.h"
 #include "sim/base/slice.h"
 #include "sim/base/text/text.h"
@@ -40,6 +41,8 @@ typedef struct TwinNode {
     bool has_epoch;
     bool has_keys;
     uint64_t keys;
+    bool has_size; /* its INFO, or that of a replica, has the keys and the used memory */
+    DataSize size;
     uint32_t follows; /* index of its primary (set by twin_finish), or TWIN_NO_NODE */
     /* The input file and line that describe the node. If several do, the text with the highest epoch wins. */
     uint32_t file, line;

@@ -143,7 +143,7 @@ bool reading_info(Reading *reading)
     place.view = reading->view;
     reading_view(reading)->has_data = true;
     account_cite(reading->twin, TWIN_TAKEN, place,
-                 "INFO (only version, zone, epoch, key count and limits)", NULL);
+                 "INFO (only version, zone, epoch, key count, memory and limits)", NULL);
     return true;
 }
 

@@ -7,6 +7,7 @@
 
 #include <CUnit/CUnit.h>
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -336,6 +337,57 @@ static void versions_may_be_mixed(void)
     twin_destroy(twin);
 }
 
+/* Twelve primaries, each with 20 million keys in 10 GB, and with `room` bytes below maxmemory. */
+static Twin *read_large_cluster(uint64_t room)
+{
+    Text text = {0};
+    for (uint32_t i = 0; i < 12; i++)
+        text_append(&text, "%040u 10.0.1.%u:6379@16379 master - 0 0 %u connected %u-%u\n", i + 1,
+                    i + 1, i + 1, SLOT_COUNT * i / 12, SLOT_COUNT * (i + 1) / 12 - 1);
+    for (uint32_t i = 0; i < 12; i++)
+        text_append(&text,
+                    "10.0.1.%u:6379> info\nredis_version:7.0.15\nused_memory:10102000000\n"
+                    "used_memory_startup:2000000\nmem_replication_backlog:100000000\n"
+                    "maxmemory:%" PRIu64 "\ndb0:keys=20000000,expires=0\n",
+                    i + 1, UINT64_C(10102000000) + room);
+    Twin *twin = read_files((const char *const[]){"x", text_chars(&text), NULL});
+    text_deinit(&text);
+    return twin;
+}
+
+/* Each of the remaining primaries receives 909 MB. */
+static void a_scale_model_predicts_whether_a_scale_in_fits(void)
+{
+    Twin *twin = read_large_cluster(818000000);
+    expect_note(twin, TWIN_ASSUMED, "a scale model, in which one key represents about 3663 real");
+    expect_run(twin, "expect(c.n1:call('INFO'):find 'used_memory:10102000000', 'real units')\n"
+                     "local done, why = c:scale { primaries = 11 }\n"
+                     "expect(not done and why:find 'OOM', 'it does not fit')");
+    expect_run(read_large_cluster(1000000000), "expect(c:scale { primaries = 11 }, 'it fits')");
+}
+
+static void the_size_of_the_keys_comes_from_info(void)
+{
+    /* n3 speaks for its primary n1. Its buffers of 3 MB do not count towards maxmemory. */
+    Twin *twin = read_with_nodes(
+        "10.0.2.2:6379> info\nused_memory:56000000\nused_memory_startup:1500000\n"
+        "used_memory_dataset:40000000\nmem_not_counted_for_evict:3000000\n"
+        "mem_replication_backlog:1000000\nmem_clients_normal:500000\ndb0:keys=900,expires=70\n"
+        "10.0.2.1:6379> dbsize\n(integer) 20\n");
+    Text script = {0};
+    twin_script(twin, &script);
+    expect_in("script", &script,
+              "n1 = { count = 900, memory = 50000000, expiring = 70, overhead = 3000000 }, n2 = 20",
+              true);
+    expect_in("script", &script, "scale model", false);
+    expect_note(
+        twin, TWIN_ASSUMED,
+        "the data of n2 takes almost no memory, so a rehearsal cannot tell whether it fits");
+    expect_note(twin, TWIN_ASSUMED, "any amount of data fits on n1,");
+    text_deinit(&script);
+    expect_run(twin, "expect(c.n3:call 'DBSIZE' == 900 and c.n2:call 'DBSIZE' == 20, 'all keys')");
+}
+
 static void the_account_says_what_it_knows_of_zones(void)
 {
     Twin *twin = read_files((const char *const[]){
@@ -370,5 +422,7 @@ void test_twin_input_suite(void)
     CU_ADD_TEST(suite, secrets_and_hidden_names_appear_nowhere);
     CU_ADD_TEST(suite, an_upgrade_works_only_where_the_real_one_does);
     CU_ADD_TEST(suite, versions_may_be_mixed);
+    CU_ADD_TEST(suite, a_scale_model_predicts_whether_a_scale_in_fits);
+    CU_ADD_TEST(suite, the_size_of_the_keys_comes_from_info);
     CU_ADD_TEST(suite, the_account_says_what_it_knows_of_zones);
 }
