@@ -19,7 +19,7 @@ jobs:
           - compare stories PROFILE=redis-8.6
           - compare stories PROFILE=valkey-9.1
           - compare-clients compare-addresses compare-applications
-          - compare-transports compare-versions compare-drill compare-defects
+          - compare-transports compare-versions compare-drill compare-sizes compare-defects
           - broken-clusters THOROUGH=1
           - fuzz
           - soak
