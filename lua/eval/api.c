@@ -234,14 +234,14 @@ static void set_version(lua_State *L, const char *product, const char *version)
 
 static void set_versions(lua_State *L)
 {
-    const ServerVersion *version = version_of(redis_state(L)->rules);
+    ServerVersion version = version_of(redis_state(L)->rules);
     if (!has_rule(L, RULE_SERVER_IN_SCRIPTS)) {
-        set_version(L, "REDIS", version->number);
+        set_version(L, "REDIS", version.number);
         return;
     }
     set_version(L, "REDIS", VERSION_REDIS_OF_VALKEY);
-    set_version(L, "VALKEY", version->number);
-    lua_pushstring(L, version->name);
+    set_version(L, "VALKEY", version.number);
+    lua_pushstring(L, version.name);
     lua_setfield(L, -2, "SERVER_NAME");
 }
 

@@ -275,6 +275,8 @@ int host_return_costly(lua_State *L, int results);
 bool host_can_suspend(lua_State *L);
 /* Call this when a node gets a server version; it remembers whether any node runs the one that --profile names. */
 void host_note_profile(Script *script, const char *profile);
+/* Warns if `profile` names another patch release than the one that is simulated. */
+void host_note_patch(Script *script, const char *profile, int line);
 /* Returns an empty buffer that belongs to the script, so that a Lua error cannot leak it. */
 Text *host_scratch(lua_State *L);
 /* Returns a Lua string argument, which may contain NULs, or an empty slice for nil. It points into the argument. */

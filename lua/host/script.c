@@ -349,9 +349,20 @@ static bool choose_profile(Script *script, SimConfig *config, Error *err)
         script->settings_used |= UINT64_C(1) << i;
         script->given_profile = setting;
         snprintf(script->profile, sizeof(script->profile), "%s", setting->value);
-        snprintf(config->profile, sizeof(config->profile), "%s", setting->value);
+        snprintf(config->profile, sizeof(config->profile), "%s",
+                 profile_name((Profile)config->rules.profile));
+        host_note_patch(script, setting->value, 0);
     }
     return true;
+}
+
+void host_note_patch(Script *script, const char *profile, int line)
+{
+    Error note;
+    char summary[PROFILE_NAME_SIZE + 32];
+    if (!profile_is_other_patch(profile, &note)) return;
+    snprintf(summary, sizeof(summary), "%s is not simulated exactly", profile);
+    host_warn(script, line, summary, note.text);
 }
 
 void host_note_profile(Script *script, const char *profile)

@@ -227,7 +227,7 @@ void cmd_persist(Cmd *cmd)
 static bool is_shared(const Value *value)
 {
     int64_t number;
-    return value_version(value) == PROFILE_REDIS_7_0 && value->type == VALUE_STRING &&
+    return value_version(value) == FAMILY_REDIS_7 && value->type == VALUE_STRING &&
            value->form == STRING_WRITTEN && slice_integer(blob_slice(value->u.string), &number) &&
            number >= 0 && number < SHARED_INTEGERS;
 }

@@ -27,11 +27,22 @@ static const Newcomer commands[] = {
     {"cluster|syncslots", RULE_ATOMIC_SLOT_MIGRATION},
     {"cluster|syncslots", RULE_SLOT_IMPORT},
     {"clusterscan", RULE_CLUSTERSCAN},
+    {"hexpire", RULE_FIELD_EXPIRY},
+    {"hexpireat", RULE_FIELD_EXPIRY},
+    {"hexpiretime", RULE_FIELD_EXPIRY},
+    {"hgetex", RULE_FIELD_EXPIRY},
+    {"hpersist", RULE_FIELD_EXPIRY},
+    {"hpexpire", RULE_FIELD_EXPIRY},
+    {"hpexpireat", RULE_FIELD_EXPIRY},
+    {"hpexpiretime", RULE_FIELD_EXPIRY},
+    {"hpttl", RULE_FIELD_EXPIRY},
+    {"hsetex", RULE_FIELD_EXPIRY},
+    {"httl", RULE_FIELD_EXPIRY},
     {"trimslots", RULE_SLOT_IMPORT},
 };
 
 /* The abbreviations of versions.def. */
-enum { R8 = 1 << PROFILE_REDIS_8_6, VK = 1 << PROFILE_VALKEY_9_1 };
+enum { R8 = 1 << FAMILY_REDIS_8, VK = 1 << FAMILY_VALKEY };
 
 static const struct {
     const char *name;
@@ -62,11 +73,11 @@ static const Change changes[] = {
 
 /* --- which commands exist --- */
 
-bool newer_in_version(Profile version, const CommandRow *row)
+bool newer_in_version(Family version, const CommandRow *row)
 {
     uint32_t at;
     if (!(row->flags & CF_NEWER)) return true;
-    if (version == PROFILE_REDIS_7_0) return false;
+    if (version == FAMILY_REDIS_7) return false;
     array_search(at, 0, ARRAY_LENGTH(exclusive), strcmp(exclusive[at].name, row->name) < 0);
     bool is_exclusive = at < ARRAY_LENGTH(exclusive) && strcmp(exclusive[at].name, row->name) == 0;
     return !is_exclusive || (exclusive[at].versions >> version & 1) != 0;
@@ -81,10 +92,10 @@ bool newer_exists(const Rules *rules, const CommandRow *row)
         if (rule_on(rules, commands[i].rule)) return true;
         has_rule = true;
     }
-    return !has_rule && newer_in_version(rules_version(rules), row);
+    return !has_rule && newer_in_version(rules_family(rules), row);
 }
 
-const CommandRow *newer_find_in(Profile version, Slice name)
+const CommandRow *newer_find_in(Family version, Slice name)
 {
     const CommandRow *row = command_find_any(name);
     return row && newer_in_version(version, row) ? row : NULL;
@@ -113,11 +124,11 @@ const CommandRow *newer_find(const Rules *rules, Slice name)
 
 /* --- how a version defines them --- */
 
-static const Change *change_of(Profile version, const CommandRow *row)
+static const Change *change_of(Family version, const CommandRow *row)
 {
     static const Change none = {0};
     uint32_t at;
-    if (version == PROFILE_REDIS_7_0) return &none;
+    if (version == FAMILY_REDIS_7) return &none;
     array_search(at, 0, ARRAY_LENGTH(changes), strcmp(changes[at].name, row->name) < 0);
     for (; at < ARRAY_LENGTH(changes) && strcmp(changes[at].name, row->name) == 0; at++) {
         if (changes[at].versions >> version & 1) return &changes[at];
@@ -125,7 +136,7 @@ static const Change *change_of(Profile version, const CommandRow *row)
     return &none;
 }
 
-CommandRow newer_definition(Profile version, const CommandRow *row)
+CommandRow newer_definition(Family version, const CommandRow *row)
 {
     const Change *change = change_of(version, row);
     CommandRow defined = *row;
@@ -136,23 +147,23 @@ CommandRow newer_definition(Profile version, const CommandRow *row)
 
 uint32_t newer_flags(const Rules *rules, const CommandRow *row)
 {
-    return newer_definition(rules_version(rules), row).flags;
+    return newer_definition(rules_family(rules), row).flags;
 }
 
 bool newer_arity_ok(const Rules *rules, const CommandRow *row, uint32_t argc)
 {
     if (command_arity_ok(row, argc)) return true; /* versions only allow more */
-    CommandRow defined = newer_definition(rules_version(rules), row);
+    CommandRow defined = newer_definition(rules_family(rules), row);
     return command_arity_ok(&defined, argc);
 }
 
-const char *newer_tips(Profile version, const CommandRow *row)
+const char *newer_tips(Family version, const CommandRow *row)
 {
     const char *tips = change_of(version, row)->tips;
     return tips ? tips : command_tips(row);
 }
 
-const char *newer_key_flags(Profile version, const CommandRow *row, uint32_t index)
+const char *newer_key_flags(Family version, const CommandRow *row, uint32_t index)
 {
     const char *flags = index == 0 ? change_of(version, row)->key_flags : NULL;
     return flags ? flags : command_key_spec(row, index)->flags;

@@ -16,14 +16,14 @@ const CommandRow *newer_sub(const Rules *rules, const CommandRow *container, uin
 const CommandRow *newer_find(const Rules *rules, Slice name);
 
 /* Whether a server version has a command, and (next line) its lookup by name; for configuration files and ACL rules. */
-bool newer_in_version(Profile version, const CommandRow *row);
-const CommandRow *newer_find_in(Profile version, Slice name);
+bool newer_in_version(Family version, const CommandRow *row);
+const CommandRow *newer_find_in(Family version, Slice name);
 
 /* Returns a copy of the command's row with that version's arity and flags. Do not pass the copy to command_is. */
-CommandRow newer_definition(Profile version, const CommandRow *row);
+CommandRow newer_definition(Family version, const CommandRow *row);
 uint32_t newer_flags(const Rules *rules, const CommandRow *row);
 bool newer_arity_ok(const Rules *rules, const CommandRow *row, uint32_t argc);
-const char *newer_tips(Profile version, const CommandRow *row);
-const char *newer_key_flags(Profile version, const CommandRow *row, uint32_t index);
+const char *newer_tips(Family version, const CommandRow *row);
+const char *newer_key_flags(Family version, const CommandRow *row, uint32_t index);
 
 #endif

@@ -219,11 +219,11 @@ static bool check_whole(const Reading *reading)
 }
 
 /* Obsolete directives: the version ignores them in a file, and CONFIG does not know them. */
-static bool is_obsolete(Profile version, Slice name)
+static bool is_obsolete(Family version, Slice name)
 {
     static const struct {
         const char *name;
-        bool is_ignored[PROFILE_COUNT];
+        bool is_ignored[FAMILY_COUNT];
     } rows[] = {{"list-max-ziplist-entries", {1, 1, 1}},
                 {"list-max-ziplist-value", {1, 1, 1}},
                 {"lua-replicate-commands", {1, 1, 1}},
@@ -249,7 +249,7 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
     char value[VALUE_TEXT_MAX] = "";
     Error err = {{0}}, real = {{0}};
     Slice first = words->items[0];
-    Profile version = reading->config->version;
+    Family version = reading->config->version;
     uint32_t index;
     const Setting *setting = setting_find(first, &index) ? setting_in_file(index, version) : NULL;
     bool is_save = slice_is(first, "save");
@@ -337,7 +337,7 @@ bool conf_read(NodeConfig *config, Slice text, ConfProblem *problem)
     Text scratch = {0};
     Slice line, whole = text;
     bool fine = true;
-    *problem = (ConfProblem){.version = config->version};
+    *problem = (ConfProblem){.profile = profile_of_family(config->version)};
     while (fine && take_line(&text, &line)) {
         problem->line++;
         line = scan_trim(line, SCAN_SPACES);
@@ -409,7 +409,7 @@ static bool sets_directive(Slice text, uint32_t index)
     return false;
 }
 
-void conf_change_version(NodeConfig *config, Profile version, Slice text)
+void conf_change_version(NodeConfig *config, Family version, Slice text)
 {
     if (config->version == version) return;
     NodeConfig before = config_default_of(config->version), after = config_default_of(version);
@@ -422,18 +422,19 @@ void conf_change_version(NodeConfig *config, Profile version, Slice text)
     }
 }
 
-const char *conf_fatal_title(Profile version)
+void conf_fatal_title(Profile profile, Text *out)
 {
-    static const char *const titles[PROFILE_COUNT] = {
-        [PROFILE_REDIS_7_0] = "*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***",
-        [PROFILE_REDIS_8_6] = "*** FATAL CONFIG FILE ERROR (Redis 8.6.2) ***",
-        [PROFILE_VALKEY_9_1] = "*** FATAL CONFIG FILE ERROR (Version 9.1.0) ***"};
-    return titles[version];
+    const ProfileRow *row = profile_row(profile);
+    text_append(out, "*** FATAL CONFIG FILE ERROR (%s %s) ***",
+                row->release.product == PRODUCT_VALKEY ? "Version" : "Redis", row->number);
 }
 
 void conf_fatal_text(const ConfProblem *problem, Text *out)
 {
-    if (problem->fault != CONF_START) text_append(out, "%s\n", conf_fatal_title(problem->version));
+    if (problem->fault != CONF_START) {
+        conf_fatal_title(problem->profile, out);
+        text_append(out, "\n");
+    }
     if (problem->fault == CONF_LINE)
         text_append(out, "Reading the configuration file, at line %" PRIu32 "\n>>> '%s'\n",
                     problem->line, problem->shown);

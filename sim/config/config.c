@@ -73,14 +73,14 @@ NodeConfig config_default(void)
     };
 }
 
-NodeConfig config_default_of(Profile version)
+NodeConfig config_default_of(Family version)
 {
     NodeConfig config = config_default();
     config.version = version;
-    for (uint32_t i = 0; version != PROFILE_REDIS_7_0 && i < DIRECTIVE_COUNT; i++) {
+    for (uint32_t i = 0; version != FAMILY_REDIS_7 && i < DIRECTIVE_COUNT; i++) {
         uint32_t index = setting_index(DIRECTIVES[i].name);
         const Setting *own = setting_in(index, version);
-        const Setting *old = setting_in(index, PROFILE_REDIS_7_0);
+        const Setting *old = setting_in(index, FAMILY_REDIS_7);
         if (!own || (old && strcmp(own->value, old->value) == 0)) continue;
         bool is_valid = config_set(&config, DIRECTIVES[i].name, own->value, NULL);
         SIM_ASSERT(is_valid);
@@ -405,7 +405,7 @@ static bool check_ignored(const Setting *setting, const char *text, Error *err)
     return error_set(err, "%s: %s, not '%s'", setting->name, reason.text, text);
 }
 
-static bool no_such_directive(Profile version, const char *name, Error *err)
+static bool no_such_directive(Family version, const char *name, Error *err)
 {
     const char *names[2 * SETTINGS_MAX];
     uint32_t count = 0;
@@ -424,17 +424,17 @@ static bool no_such_directive(Profile version, const char *name, Error *err)
     return error_set(err, "there is no directive '%s' that a virtual node supports", name);
 }
 
-static bool of_other_version(Profile version, uint32_t index, const char *name, Error *err)
+static bool of_other_version(Family version, uint32_t index, const char *name, Error *err)
 {
-    const char *others[PROFILE_COUNT] = {"", ""};
+    const char *others[FAMILY_COUNT] = {"", ""};
     uint32_t count = 0;
-    for (Profile other = 0; other < PROFILE_COUNT; other++) {
+    for (Family other = 0; other < FAMILY_COUNT; other++) {
         if (setting_is_named(setting_in(index, other), slice_of(name)))
-            others[count++] = profile_name(other);
+            others[count++] = profile_name(profile_of_family(other));
     }
     return error_set(err, "%s has no directive '%s'; remove it, or choose the profile \"%s%s%s\"",
-                     profile_name(version), name, others[0], count > 1 ? "\" or \"" : "",
-                     others[1]);
+                     profile_name(profile_of_family(version)), name, others[0],
+                     count > 1 ? "\" or \"" : "", others[1]);
 }
 
 bool config_set(NodeConfig *config, const char *name, const char *value, Error *err)
@@ -450,7 +450,7 @@ bool config_set(NodeConfig *config, const char *name, const char *value, Error *
     return no_such_directive(config->version, name, err);
 }
 
-bool config_check(Profile version, const char *name, const char *value, Error *err)
+bool config_check(Family version, const char *name, const char *value, Error *err)
 {
     uint32_t index;
     NodeConfig scratch = config_default();

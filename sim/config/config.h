@@ -71,7 +71,7 @@ typedef struct NodeConfig {
     OutputLimit output[OUTPUT_COUNT];
     uint64_t node_timeout_rest_ms; /* the excess of cluster-node-timeout over its 5-day limit */
     /* The server version whose directives and defaults apply. Always Redis 7.0 in a Command passed to sim_submit. */
-    Profile version;
+    Family version;
 } NodeConfig;
 
 /* A longer cluster-node-timeout is reported as it was set, but acts as this one (5 days), because nodes count
@@ -87,13 +87,13 @@ static inline uint32_t node_timeout_told(const NodeConfig *config)
 #define CONFIG_VALUE_SIZE 256 /* the buffer size for the text of any directive's value */
 
 NodeConfig config_default(void); /* returns the defaults of Redis 7.0 */
-NodeConfig config_default_of(Profile version);
+NodeConfig config_default_of(Family version);
 /* Sets a directive from its name in redis.conf, current or old, and its text ("yes"/"no", a number, "1mb" for a size).
  * Directives that NodeConfig lacks (port, logfile, ...; see config.c) are only validated. Returns false and sets *err
  * if the value is invalid or the name unknown; the error then suggests the nearest name. */
 bool config_set(NodeConfig *config, const char *name, const char *value, Error *err);
 /* Validates a directive as config_set does, and also requires that the version has it. */
-bool config_check(Profile version, const char *name, const char *value, Error *err);
+bool config_check(Family version, const char *name, const char *value, Error *err);
 /* Finds a directive of NodeConfig by its current or old name. */
 bool config_find(const char *name, uint32_t *index);
 /* Parses a memory size such as "1048576", "1mb" or "64kb". Returns false if the text is not one. */

@@ -8,7 +8,7 @@
 #include "sim/config/rules.h"
 
 typedef enum Rule {
-#define RULE(NAME, name, redis_7_0, redis_8_6, valkey_9_1, section, what) RULE_##NAME,
+#define RULE(NAME, ...) RULE_##NAME,
 #include "sim/config/rules.def"
 #undef RULE
     RULE_COUNT

@@ -1,4 +1,4 @@
-/* rules.c -- the table of rules.def as data: profiles and names. */
+/* rules.c -- the table of rules.def as data. */
 #include "sim/config/rules.h"
 
 #include "sim/base/array.h"
@@ -10,33 +10,38 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define MINOR_RELEASE(major, minor) ((major)*100U + (minor))
+
+typedef struct ReleaseRange { /* from `first` to before `end`, as values of MINOR_RELEASE */
+    uint16_t first, end;
+} ReleaseRange;
+
 typedef struct RuleRow {
     const char *name;
-    bool on[PROFILE_COUNT];
+    ReleaseRange holds[PRODUCT_COUNT];
 } RuleRow;
 
 static const RuleRow ROWS[] = {
-#define RULE(NAME, name, redis_7_0, redis_8_6, valkey_9_1, section, what)                          \
-    {name, {redis_7_0, redis_8_6, valkey_9_1}},
+#define ALWAYS                                         0, UINT16_MAX
+#define NEVER                                          0, 0
+#define SINCE(major, minor)                            MINOR_RELEASE(major, minor), UINT16_MAX
+#define BEFORE(major, minor)                           0, MINOR_RELEASE(major, minor)
+#define RULE(NAME, name, redis, valkey, section, what) {name, {{redis}, {valkey}}},
 #include "sim/config/rules.def"
 #undef RULE
+#undef BEFORE
+#undef SINCE
+#undef NEVER
+#undef ALWAYS
 };
 
 _Static_assert(ARRAY_LENGTH(ROWS) == RULE_COUNT, "one row a rule");
-
-static const char *const PROFILES[] = {
-    [PROFILE_REDIS_7_0] = PROFILE_DEFAULT,
-    [PROFILE_REDIS_8_6] = "redis-8.6",
-    [PROFILE_VALKEY_9_1] = "valkey-9.1",
-};
-
 _Static_assert(RULE_COUNT <= RULES_MAX, "raise RULES_MAX");
 
 /* The longest result of rules_text(): all rules are switched. */
 typedef struct LongestText {
     char profile[PROFILE_NAME_SIZE];
-#define RULE(NAME, name, redis_7_0, redis_8_6, valkey_9_1, section, what)                          \
-    char NAME[sizeof(name) + 1];
+#define RULE(NAME, name, ...) char NAME[sizeof(name) + 1];
 #include "sim/config/rules.def"
 #undef RULE
 } LongestText;
@@ -58,50 +63,60 @@ const char *rule_name(Rule rule)
     return row_of(rule)->name;
 }
 
-const char *profile_name(Profile profile)
+static bool holds_in(Rule rule, const Release *release)
 {
-    SIM_ASSERT(profile < PROFILE_COUNT);
-    return PROFILES[profile];
+    ReleaseRange range = ROWS[rule].holds[release->product];
+    uint32_t number = MINOR_RELEASE(release->major, release->minor);
+    return range.first <= number && number < range.end;
 }
 
-static bool no_such_profile(const char *name, Error *err)
+Rules rules_of_profile(Profile profile)
 {
-    Text known = {0};
-    for (uint32_t i = 0; i < PROFILE_COUNT; i++)
-        text_append(&known, "%s%s", i == 0 ? "" : ", ", PROFILES[i]);
-    error_set(err, "there is no profile '%s'; known: %s", name, text_chars(&known));
-    text_deinit(&known);
-    return false;
+    const Release *release = &profile_row(profile)->release;
+    Rules rules = {.profile = profile};
+    for (Rule rule = 0; rule < RULE_COUNT; rule++) {
+        if (holds_in(rule, release)) rule_toggle(&rules, rule);
+    }
+    return rules;
 }
 
 bool rules_profile(const char *name, Rules *rules, Error *err)
 {
-    uint32_t profile = 0;
-    while (profile < PROFILE_COUNT && strcmp(name, PROFILES[profile]) != 0) profile++;
-    if (profile == PROFILE_COUNT) return no_such_profile(name, err);
-    *rules = (Rules){{0}};
-    for (Rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (ROWS[rule].on[profile]) rule_toggle(rules, rule);
-    }
+    Profile profile;
+    if (!profile_find(name, &profile, err)) return false;
+    *rules = rules_of_profile(profile);
     return true;
 }
 
-Profile rules_version(const Rules *rules)
+Family rules_family(const Rules *rules)
 {
-    if (rule_on(rules, RULE_REPLIES_OF_VALKEY)) return PROFILE_VALKEY_9_1;
-    return rule_on(rules, RULE_REPLIES_OF_REDIS) ? PROFILE_REDIS_8_6 : PROFILE_REDIS_7_0;
+    if (rule_on(rules, RULE_REPLIES_OF_VALKEY)) return FAMILY_VALKEY;
+    return rule_on(rules, RULE_REPLIES_OF_REDIS) ? FAMILY_REDIS_8 : FAMILY_REDIS_7;
+}
+
+Family rules_family_of(Profile profile)
+{
+    const Release *release = &profile_row(profile)->release;
+    if (holds_in(RULE_REPLIES_OF_VALKEY, release)) return FAMILY_VALKEY;
+    return holds_in(RULE_REPLIES_OF_REDIS, release) ? FAMILY_REDIS_8 : FAMILY_REDIS_7;
+}
+
+Profile rules_release(const Rules *rules)
+{
+    Profile profile = (Profile)rules->profile;
+    Family family = rules_family(rules);
+    return rules_family_of(profile) == family ? profile : profile_of_family(family);
 }
 
 bool rules_equal(const Rules *a, const Rules *b)
 {
-    return memcmp(a->bits, b->bits, sizeof(a->bits)) == 0;
+    return memcmp(a, b, sizeof(*a)) == 0;
 }
 
-void rules_text(const char *profile, const Rules *rules, char text[RULES_TEXT_SIZE])
+void rules_text(Profile profile, const Rules *rules, char text[RULES_TEXT_SIZE])
 {
-    Rules standard;
-    size_t used = (size_t)snprintf(text, RULES_TEXT_SIZE, "%s", profile);
-    if (!rules_profile(profile, &standard, NULL)) return;
+    Rules standard = rules_of_profile(profile);
+    size_t used = (size_t)snprintf(text, RULES_TEXT_SIZE, "%s", profile_name(profile));
     for (Rule rule = 0; rule < RULE_COUNT; rule++) {
         bool is_on = rule_on(rules, rule);
         if (is_on == rule_on(&standard, rule)) continue;

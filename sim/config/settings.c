@@ -15,9 +15,9 @@
 
 /* The abbreviations of settings.def. */
 enum {
-    R7 = 1 << PROFILE_REDIS_7_0,
-    R8 = 1 << PROFILE_REDIS_8_6,
-    VK = 1 << PROFILE_VALKEY_9_1,
+    R7 = 1 << FAMILY_REDIS_7,
+    R8 = 1 << FAMILY_REDIS_8,
+    VK = 1 << FAMILY_VALKEY,
     ALL = R7 | R8 | VK,
     IMMUTABLE = SETTING_IMMUTABLE,
     PROTECTED = SETTING_PROTECTED,
@@ -72,7 +72,7 @@ const Setting *setting_at(uint32_t index)
     return &settings[index];
 }
 
-const Setting *setting_in(uint32_t index, Profile version)
+const Setting *setting_in(uint32_t index, Family version)
 {
     if (setting_at(index)->status == SETTING_VARIANT) return NULL;
     do {
@@ -93,19 +93,19 @@ static Rule rule_of(uint32_t index)
 
 const Setting *setting_under(uint32_t index, const Rules *rules)
 {
-    const Setting *own = setting_in(index, rules_version(rules));
+    const Setting *own = setting_in(index, rules_family(rules));
     if (own) return own;
     Rule rule = rule_of(index);
     return rule != RULE_COUNT && rule_on(rules, rule) ? &settings[index] : NULL;
 }
 
-const Setting *setting_in_file(uint32_t index, Profile version)
+const Setting *setting_in_file(uint32_t index, Family version)
 {
     const Setting *own = setting_in(index, version);
     return own || rule_of(index) == RULE_COUNT ? own : &settings[index];
 }
 
-const Setting *setting_nearest(uint32_t index, Profile version)
+const Setting *setting_nearest(uint32_t index, Family version)
 {
     const Setting *own = setting_in(index, version);
     return own ? own : &settings[index];

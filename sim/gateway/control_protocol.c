@@ -93,7 +93,7 @@ static void answer_auth(const Request *request)
 static const char *version_number(const Request *request)
 {
     Rules rules = sim_rules(request->control->sim);
-    return version_of(&rules)->number;
+    return version_of(&rules).number;
 }
 
 static void answer_hello(const Request *request)

@@ -26,7 +26,7 @@ static void warn_of_losses(const ImportLosses *losses, const char *path, Text *w
         text_append(warnings,
                     "warning: --rdb %s: the fields of %" PRIu64
                     " %s lost their expiry, which Redis 7.0 does not have: "
-                    "use the profile redis-8.6 or valkey-9.1 to keep it\n",
+                    "use a profile such as redis-7.4 or valkey-9.0 to keep it\n",
                     path, hashes, hashes == 1 ? "hash" : "hashes");
 }
 

@@ -14,7 +14,7 @@ void rdb_dump(const Value *value, uint8_t version, ByteWriter *out)
 uint8_t rdb_oldest_version(const Value *value)
 {
     if (!value_has_expiring_fields(value)) return RDB_VERSION;
-    return value_version(value) == PROFILE_VALKEY_9_1 ? RDB_VERSION_VALKEY : RDB_VERSION_REDIS;
+    return value_version(value) == FAMILY_VALKEY ? RDB_VERSION_VALKEY : RDB_VERSION_REDIS;
 }
 
 /* Bytes behind the value are passed over, as redis-server does. */

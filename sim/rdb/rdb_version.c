@@ -7,7 +7,11 @@
 uint8_t rdb_version_of(const Rules *rules)
 {
     if (rule_on(rules, RULE_RDB_OF_VALKEY)) return RDB_VERSION_VALKEY;
-    return rule_on(rules, RULE_RDB_OF_REDIS) ? RDB_VERSION_REDIS : RDB_VERSION;
+    uint8_t own = profile_row((Profile)rules->profile)->rdb_version;
+    bool needs_rule =
+        own >= RDB_VERSION_REDIS; /* a scenario can switch the two rules of versions */
+    if (!rule_on(rules, RULE_RDB_OF_REDIS)) return needs_rule ? RDB_VERSION : own;
+    return needs_rule && own != RDB_VERSION_VALKEY ? own : RDB_VERSION_REDIS;
 }
 
 bool rdb_version_reads(uint8_t own, uint32_t version)
@@ -24,8 +28,10 @@ uint8_t rdb_version_for(uint8_t own, uint8_t replica)
 /* A file of Valkey 9 does not begin with the word REDIS. */
 const char *rdb_version_complaint(uint8_t version)
 {
-    if (version == RDB_VERSION_COMMON) return "Can't handle RDB format version 11";
-    if (version == RDB_VERSION_REDIS) return "Can't handle RDB format version 13";
-    SIM_ASSERT(version == RDB_VERSION_VALKEY);
-    return "Wrong signature trying to load DB from file";
+    static const char *const complaints[] = {
+        "Can't handle RDB format version 11", "Can't handle RDB format version 12",
+        "Can't handle RDB format version 13", "Can't handle RDB format version 14"};
+    if (version == RDB_VERSION_VALKEY) return "Wrong signature trying to load DB from file";
+    SIM_ASSERT(version >= RDB_VERSION_COMMON && version <= RDB_VERSION_NEWEST);
+    return complaints[version - RDB_VERSION_COMMON];
 }

@@ -76,6 +76,7 @@ typedef struct ReplMsg {
     ReplChannel channel; /* the dual-channel protocol that a replica offers or a primary accepts */
     bool is_rdb_channel; /* in REPLCONF: this connection is to carry only the RDB */
     uint64_t fsynced;    /* in an ACK: the offset up to which the replica's AOF is fsynced, or 0 */
+    bool is_valkey;  /* in REPLCONF: the replica sends REPLCONF VERSION, as Valkey does since 8.0 */
     uint8_t version; /* an RDB version: in REPLCONF the replica's, in FULLRESYNC the snapshot's */
     /* The payload: stream data, the serialized keyspace (in the last RDB message), or the password (in REPLCONF). */
     Blob content;
@@ -234,10 +235,10 @@ bool repl_has_fsynced(const Repl *repl, uint64_t offset);
 bool repl_set_fsynced(Repl *repl, bool has_aof, uint64_t offset);
 /* For WAITAOF on a primary without a backlog: advances the offset by one for each command written to the AOF. */
 void repl_count_unreplicated(Repl *repl, uint32_t commands, NodeEnv *env);
-/* Returns how many online replicas have identified themselves as Valkey (REPLCONF VERSION). */
-uint32_t repl_valkey_replicas(const Repl *repl);
-/* Changes the RDB version that a primary assumes for its replicas, when the version of all servers has been changed. */
-void repl_assume_version(Repl *repl, uint8_t version);
+/* Returns how many online replicas have identified themselves as Valkey, with at least this RDB version. */
+uint32_t repl_valkey_replicas(const Repl *repl, uint8_t version_min);
+/* Changes the release that a primary assumes for its replicas, when the rules of all servers have been changed. */
+void repl_assume_version(Repl *repl, const Rules *rules);
 /* Returns true if every attached replica has acknowledged all of the stream (isReadyToShutdown). */
 bool repl_all_acked(const Repl *repl);
 /* Asks all replicas to acknowledge now (REPLCONF GETACK). */

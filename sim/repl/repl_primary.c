@@ -20,19 +20,23 @@ uint32_t primary_replica_count(const Repl *repl)
     return count;
 }
 
-uint32_t repl_valkey_replicas(const Repl *repl)
+uint32_t repl_valkey_replicas(const Repl *repl, uint8_t version_min)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < repl->attached.count; i++) {
         const Attached *attached = &repl->attached.items[i];
-        count += attached->phase == ATTACH_ONLINE && attached->version == RDB_VERSION_VALKEY;
+        count += attached->phase == ATTACH_ONLINE && attached->is_valkey &&
+                 attached->version >= version_min;
     }
     return count;
 }
 
-void repl_assume_version(Repl *repl, uint8_t version)
+void repl_assume_version(Repl *repl, const Rules *rules)
 {
-    for (uint32_t i = 0; i < repl->attached.count; i++) repl->attached.items[i].version = version;
+    for (uint32_t i = 0; i < repl->attached.count; i++) {
+        repl->attached.items[i].version = rdb_version_of(rules);
+        repl->attached.items[i].is_valkey = rules_family(rules) == FAMILY_VALKEY;
+    }
 }
 
 static Attached *find(Repl *repl, LinkId link)
@@ -317,6 +321,7 @@ bool primary_on_message(Repl *repl, LinkId link, const ReplMsg *msg, NodeEnv *en
         attached->listens = msg->addr;
         attached->addr = msg->announced != ADDR_NONE ? msg->announced : msg->addr;
         attached->version = msg->version;
+        attached->is_valkey = msg->is_valkey;
         attached->channel = msg->channel;
         attached->is_rdb_channel = msg->is_rdb_channel;
         if (!slice_equal(blob_slice(msg->content), blob_slice(repl->own_password))) {
@@ -350,6 +355,7 @@ void primary_adopt(Repl *repl, LinkId link, const Repl *replica, NodeEnv *env)
                          .listens = replica->addr,
                          .phase = ATTACH_ONLINE,
                          .version = rdb_version_of(env->rules),
+                         .is_valkey = rules_family(env->rules) == FAMILY_VALKEY,
                          .sent = repl->offset,
                          .acked = repl->offset,
                          .last = REPLMSG_ACK};

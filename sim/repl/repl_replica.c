@@ -113,6 +113,7 @@ ReplMsg follow_conf(const Repl *repl, const NodeEnv *env)
                      .announced = repl->announced,
                      .channel = channel_kind(repl, env),
                      .version = rdb_version_of(env->rules),
+                     .is_valkey = rules_family(env->rules) == FAMILY_VALKEY,
                      .content = blob_copy(env->mem, blob_slice(repl->primary_password))};
 }
 
@@ -371,8 +372,8 @@ static void log_refused_password(const Repl *repl, Slice reply, NodeEnv *env)
 {
     if (repl->primary_password.size == 0) return; /* it has sent no AUTH */
     SERVER_LOG(env, LL_WARNING, "Unable to AUTH to %s: -%.*s",
-               rules_version(env->rules) == PROFILE_VALKEY_9_1 ? "PRIMARY" : "MASTER",
-               (int)reply.size, reply.chars);
+               rules_family(env->rules) == FAMILY_VALKEY ? "PRIMARY" : "MASTER", (int)reply.size,
+               reply.chars);
 }
 
 void follow_on_message(Repl *repl, const ReplMsg *msg, NodeEnv *env)

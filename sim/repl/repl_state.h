@@ -40,6 +40,7 @@ typedef struct Attached {
     AddrId addr, listens; /* the announced address, and the real one */
     AttachPhase phase;
     uint8_t version; /* the replica's RDB version, from the handshake */
+    bool is_valkey;  /* it has sent REPLCONF VERSION */
     uint64_t sent;   /* the replication offset up to which this replica has been sent data */
     uint64_t acked, fsynced;
     uint64_t represented; /* the bytes that the placeholders in its RDB represent */

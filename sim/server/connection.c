@@ -100,9 +100,9 @@ static void reply_hello(Request *request)
     Slice zone = has_zones ? configure_kept(request->server, "availability-zone") : (Slice){0};
     reply_map(reply, zone.size > 0 ? 8 : 7);
     reply_bulk_text(reply, "server");
-    reply_bulk_text(reply, version_of(request->env->rules)->name);
+    reply_bulk_text(reply, version_of(request->env->rules).name);
     reply_bulk_text(reply, "version");
-    reply_bulk_text(reply, version_of(request->env->rules)->number);
+    reply_bulk_text(reply, version_of(request->env->rules).number);
     reply_bulk_text(reply, "proto");
     reply_integer(reply, reply->protocol);
     reply_bulk_text(reply, "id");

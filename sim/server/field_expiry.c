@@ -78,10 +78,10 @@ void field_expiry_reset_stats(Server *server)
 void field_expiry_info(const Server *server, Text *out)
 {
     const FieldExpiry *state = keyspace_field_expiry(server->parts.keys);
-    Profile version = server->parts.node->cfg.version;
-    if (version == PROFILE_VALKEY_9_1)
+    Family version = server->parts.node->cfg.version;
+    if (version == FAMILY_VALKEY)
         text_append(out, "expired_fields:%" PRIu64 "\r\n", state->expired);
-    else if (version == PROFILE_REDIS_8_6)
+    else if (version == FAMILY_REDIS_8)
         text_append(out, "expired_subkeys:%" PRIu64 "\r\nexpired_subkeys_active:%" PRIu64 "\r\n",
                     state->expired, state->expired_by_cycle);
 }

@@ -36,7 +36,7 @@ void handover_at_shutdown(Server *server, NodeEnv *env)
     Repl *repl = server->parts.repl;
     if (!node_is_primary(server->parts.node)) return;
     if (rdb_version_of(env->rules) == RDB_VERSION_VALKEY &&
-        repl_valkey_replicas(repl) < repl_acked_by(repl, 0)) {
+        repl_valkey_replicas(repl, RDB_VERSION_VALKEY) < repl_acked_by(repl, 0)) {
         SERVER_LOG(env, LL_NOTICE,
                    "Unable to perform auto failover on shutdown since there are legacy replicas.");
         return;

@@ -13,9 +13,8 @@ uint64_t memory_data(const Server *server)
 /* Measured in cluster mode, without a key. */
 uint64_t memory_startup(const Server *server)
 {
-    static const uint64_t bytes[PROFILE_COUNT] = {[PROFILE_REDIS_7_0] = 1600000,
-                                                  [PROFILE_REDIS_8_6] = 2260000,
-                                                  [PROFILE_VALKEY_9_1] = 2500000};
+    static const uint64_t bytes[FAMILY_COUNT] = {
+        [FAMILY_REDIS_7] = 1600000, [FAMILY_REDIS_8] = 2260000, [FAMILY_VALKEY] = 2500000};
     uint64_t usual = bytes[server->parts.node->cfg.version], real = server->parts.overhead;
     return real > 0 && real < usual ? real : usual;
 }

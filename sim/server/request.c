@@ -349,7 +349,7 @@ static bool refuse_loading(Request *request)
         !(copy == REPL_LOADS_ASIDE && request->flags & CF_NO_ASYNC_LOADING))
         return false;
     reject(request, "LOADING %s is loading the dataset in memory",
-           version_of(request->env->rules)->title);
+           version_of(request->env->rules).title);
     return true;
 }
 

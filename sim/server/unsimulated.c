@@ -13,17 +13,17 @@ void unsimulated_command(Request *request)
 
 static const struct {
     CommandId command;
-    Profile version;
+    Family version;
     uint32_t first; /* the index in argv of the first argument that can be an option */
     const char *words[OPTIONS_MAX];
 } options[] = {
-    {COMMAND_BGSAVE, PROFILE_VALKEY_9_1, 1, {"cancel"}},
-    {COMMAND_BITOP, PROFILE_REDIS_8_6, 1, {"andor", "diff", "diff1", "one"}},
-    {COMMAND_GEOSEARCH, PROFILE_VALKEY_9_1, 2, {"bypolygon"}},
-    {COMMAND_GEOSEARCHSTORE, PROFILE_VALKEY_9_1, 3, {"bypolygon"}},
-    {COMMAND_XADD, PROFILE_REDIS_8_6, 2, {"acked", "delref", "idmp", "idmpauto", "keepref"}},
-    {COMMAND_XREADGROUP, PROFILE_REDIS_8_6, 4, {"claim"}},
-    {COMMAND_XTRIM, PROFILE_REDIS_8_6, 2, {"acked", "delref", "keepref"}},
+    {COMMAND_BGSAVE, FAMILY_VALKEY, 1, {"cancel"}},
+    {COMMAND_BITOP, FAMILY_REDIS_8, 1, {"andor", "diff", "diff1", "one"}},
+    {COMMAND_GEOSEARCH, FAMILY_VALKEY, 2, {"bypolygon"}},
+    {COMMAND_GEOSEARCHSTORE, FAMILY_VALKEY, 3, {"bypolygon"}},
+    {COMMAND_XADD, FAMILY_REDIS_8, 2, {"acked", "delref", "idmp", "idmpauto", "keepref"}},
+    {COMMAND_XREADGROUP, FAMILY_REDIS_8, 4, {"claim"}},
+    {COMMAND_XTRIM, FAMILY_REDIS_8, 2, {"acked", "delref", "keepref"}},
 };
 
 /* Is `word` an option followed by a value? The value is skipped, as it may look like an option or an entry ID. */
@@ -60,7 +60,7 @@ bool unsimulated_option(Request *request)
     CommandId command = (CommandId)(request->row - command_rows);
     for (uint32_t i = 0; i < ARRAY_LENGTH(options); i++) {
         if (options[i].command != command) continue;
-        if (options[i].version != rules_version(request->env->rules)) continue;
+        if (options[i].version != rules_family(request->env->rules)) continue;
         const char *word = find_option(request, options[i].first, options[i].words);
         if (!word) continue;
         reply_error(&request->client->reply,

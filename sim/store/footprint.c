@@ -34,9 +34,9 @@ typedef struct Layout {
     uint32_t timers;      /* the fixed bytes of a hash's index of field expiry times */
 } Layout;
 
-static const Layout layouts[PROFILE_COUNT] = {
-    [PROFILE_REDIS_8_6] = {15, 2600, 120, 96, 6, 39, 560, 18, 6, 24},
-    [PROFILE_VALKEY_9_1] = {16, 150, 150, 96, 2, 41, 560, 8, 10, 40},
+static const Layout layouts[FAMILY_COUNT] = {
+    [FAMILY_REDIS_8] = {15, 2600, 120, 96, 6, 39, 560, 18, 6, 24},
+    [FAMILY_VALKEY] = {16, 150, 150, 96, 2, 41, 560, 8, 10, 40},
 };
 
 /* Selects how memory is estimated. The "nominal" way is that of Redis's MEMORY USAGE: most allocations are not rounded
@@ -211,15 +211,15 @@ uint64_t footprint_of_key(const Key *key)
 {
     Represented real = value_represented(&key->value);
     if (real.keys > 0) return real.memory;
-    Profile version = value_version(&key->value);
-    if (version == PROFILE_REDIS_7_0) return 64 + key->size + value_memory(&key->value);
-    Meter meter = {&layouts[version], version == PROFILE_VALKEY_9_1, false};
+    Family version = value_version(&key->value);
+    if (version == FAMILY_REDIS_7) return 64 + key->size + value_memory(&key->value);
+    Meter meter = {&layouts[version], version == FAMILY_VALKEY, false};
     return meter.layout->key + key_size(&meter, key, 0);
 }
 
-uint64_t footprint_of_tables(Profile version, TableUse use)
+uint64_t footprint_of_tables(Family version, TableUse use)
 {
-    if (version == PROFILE_REDIS_7_0) return 0;
+    if (version == FAMILY_REDIS_7) return 0;
     const Layout *layout = &layouts[version];
     uint64_t expiring_slots = use.expires < use.slots ? use.expires : use.slots;
     return (uint64_t)use.slots * layout->slot + expiring_slots * layout->slot_expiry +
@@ -230,16 +230,16 @@ uint64_t footprint_reported(const Key *key)
 {
     Represented real = value_represented(&key->value);
     if (real.keys > 0) return real.memory;
-    Profile version = value_version(&key->value);
-    if (version == PROFILE_REDIS_7_0) return 48 + key->size + value_bytes(&key->value);
-    Meter meter = {&layouts[version], version == PROFILE_VALKEY_9_1, version == PROFILE_REDIS_8_6};
+    Family version = value_version(&key->value);
+    if (version == FAMILY_REDIS_7) return 48 + key->size + value_bytes(&key->value);
+    Meter meter = {&layouts[version], version == FAMILY_VALKEY, version == FAMILY_REDIS_8};
     return key_size(&meter, key, key->expire_ms != 0 ? EXPIRY_SIZE : 0);
 }
 
 const char *footprint_encoding(const Key *key)
 {
-    Profile version = value_version(&key->value);
-    if (version == PROFILE_REDIS_7_0 || key->value.type != VALUE_STRING || is_integer(&key->value))
+    Family version = value_version(&key->value);
+    if (version == FAMILY_REDIS_7 || key->value.type != VALUE_STRING || is_integer(&key->value))
         return value_encoding(&key->value);
-    return is_embedded(key, version == PROFILE_VALKEY_9_1) ? "embstr" : "raw";
+    return is_embedded(key, version == FAMILY_VALKEY) ? "embstr" : "raw";
 }

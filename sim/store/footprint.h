@@ -17,7 +17,7 @@ typedef struct TableUse {
     uint32_t expires; /* keys with an expiry */
 } TableUse;
 /* The memory for expiry times, and for the separate tables of each slot. */
-uint64_t footprint_of_tables(Profile version, TableUse use);
+uint64_t footprint_of_tables(Family version, TableUse use);
 
 uint64_t footprint_reported(const Key *key); /* the result of MEMORY USAGE */
 /* Returns the reply to OBJECT ENCODING. After Redis 7.0, whether a string is "embstr" also depends on its key. */

@@ -64,7 +64,7 @@ HashOrder *hashorder_create(const ValueLimits *limits, uint32_t count, Mem *mem)
     HashOrder *order = mem_alloc(mem, sizeof(*order));
     order->mem = mem;
     order->seed = hash_u64(HASH_START, limits->hash_seed);
-    order->bucket_size = limits->version == PROFILE_VALKEY_9_1 ? VALKEY_BUCKET_SIZE : 1;
+    order->bucket_size = limits->version == FAMILY_VALKEY ? VALKEY_BUCKET_SIZE : 1;
     resize(order, count);
     return order;
 }

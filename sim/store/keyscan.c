@@ -34,7 +34,7 @@ uint64_t keyscan(Keyspace *keys, uint64_t cursor, SlotSpan slots, ScanBatch *bat
 {
     const ValueLimits *limits = keyspace_limits(keys);
     if (keyspace_count(keys) == 0) return 0;
-    if (limits->is_cluster && limits->version != PROFILE_REDIS_7_0)
+    if (limits->is_cluster && limits->version != FAMILY_REDIS_7)
         cursor = scan_slots(keys, cursor, slots, batch);
     else cursor = hashorder_scan(keyspace_order(keys, ALL_SLOTS), (uint32_t)cursor, batch);
     work_walk_keys(keyspace_work(keys), batch->names.count, keyspace_count(keys));

@@ -200,7 +200,7 @@ uint64_t value_bytes(const Value *value)
 
 static const ValueLimits *limits_of(const Value *value)
 {
-    static const ValueLimits usual = {512,   64, 128,   64, 512, 0, 0, PROFILE_REDIS_7_0,
+    static const ValueLimits usual = {512,   64, 128,   64, 512, 0, 0, FAMILY_REDIS_7,
                                       false, 0,  {0, 0}};
     return value->limits ? value->limits : &usual;
 }
@@ -226,7 +226,7 @@ ListLimit value_list_limit(const Value *value)
     return (ListLimit){LIST_NODE_BYTES, UINT32_MAX};
 }
 
-Profile value_version(const Value *value)
+Family value_version(const Value *value)
 {
     return limits_of(value)->version;
 }
@@ -246,20 +246,20 @@ bool value_has_expiring_fields(const Value *value)
 /* Redis 7.0 has no compact encoding for sets of texts. */
 static bool is_small_set(const DictHistory *history, const ValueLimits *limits)
 {
-    return limits->version != PROFILE_REDIS_7_0 &&
+    return limits->version != FAMILY_REDIS_7 &&
            is_small(history, limits->set_packed_entries, limits->set_packed_value);
 }
 
 /* Valkey has no compact encoding for fields that expire. */
 static bool is_small_hash(const DictHistory *history, const ValueLimits *limits)
 {
-    if (history->expiries && limits->version == PROFILE_VALKEY_9_1) return false;
+    if (history->expiries && limits->version == FAMILY_VALKEY) return false;
     return is_small(history, limits->hash_entries, limits->hash_value);
 }
 
 static const char *list_encoding(const Value *value)
 {
-    bool is_compact = value_version(value) != PROFILE_REDIS_7_0 && !list_is_large(value->u.list);
+    bool is_compact = value_version(value) != FAMILY_REDIS_7 && !list_is_large(value->u.list);
     return is_compact ? "listpack" : "quicklist";
 }
 

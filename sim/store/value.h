@@ -47,7 +47,7 @@ typedef struct ListLimit { /* the maximum size of one listpack in a list */
 typedef struct ValueLimits {
     uint64_t hash_entries, hash_value, zset_entries, zset_value, set_entries;
     uint64_t set_packed_entries, set_packed_value; /* set-max-listpack-entries and -value */
-    Profile version;    /* the server version whose encodings and memory layout apply */
+    Family version;     /* the server version whose encodings and memory layout apply */
     bool is_cluster;    /* in cluster mode, versions after Redis 7.0 have a table for each slot */
     uint64_t hash_seed; /* the hash seed of this process (hash_order.h) */
     ListLimit list;     /* from list-max-listpack-size; all zero means the default */
@@ -94,7 +94,7 @@ const char *value_encoding(const Value *value);
 bool value_is_loose(const Value *value);
 bool value_is_intset(const Value *value);
 bool value_has_expiring_fields(const Value *value);
-Profile value_version(const Value *value);
+Family value_version(const Value *value);
 ListLimit value_list_limit(const Value *value);
 
 #endif

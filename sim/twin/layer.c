@@ -41,7 +41,7 @@ const char *layer_value_text(const ValuePool *pool, uint32_t value)
 
 uint32_t layer_value_default(ValuePool *pool, uint32_t setting, Profile profile)
 {
-    return layer_value_add(pool, setting_nearest(setting, profile)->value);
+    return layer_value_add(pool, setting_nearest(setting, rules_family_of(profile))->value);
 }
 
 /* Appends the value of a redis.conf line as CONFIG GET reports it: sizes in bytes, and keywords in lower case. */
@@ -63,9 +63,9 @@ static void append_value(const Setting *setting, const char *line, Text *out)
 
 /* --- lines --- */
 
-static bool is_accepted(const char *line, Profile profile, ConfProblem *problem)
+static bool is_accepted(const char *line, Family family, ConfProblem *problem)
 {
-    NodeConfig config = config_default_of(profile);
+    NodeConfig config = config_default_of(family);
     return conf_read(&config, slice_of(line), problem);
 }
 
@@ -76,7 +76,7 @@ static void cite_refused(Parse *parse, const TwinDirective *directive, const cha
     ConfProblem ignored;
     const char *name = setting_at(directive->setting)->name;
     bool is_valid = false;
-    for (Profile other = 0; other < PROFILE_COUNT; other++)
+    for (Family other = 0; other < FAMILY_COUNT; other++)
         is_valid = is_valid || is_accepted(line, other, &ignored);
     /* The parser's error message repeats the directive's value, so it is shown only if the value is a single word. */
     bool is_short = strchr(line, ' ') == strrchr(line, ' ');
@@ -140,14 +140,15 @@ static void read_directive(Parse *parse, uint32_t index)
     Twin *twin = parse->twin;
     const TwinDirective *directive = &twin->directives.items[index];
     const char *line = text_chars(&twin->directive_lines) + directive->line;
-    const Setting *setting = setting_nearest(directive->setting, parse->layer->profile);
+    const Setting *setting =
+        setting_nearest(directive->setting, rules_family_of(parse->layer->profile));
     const Setting *row = setting_at(directive->setting);
     Text value = {0};
     ConfProblem problem;
     append_value(setting, line, &value);
     bool is_default = strcmp(text_chars(&value), setting->value) == 0;
     const char *obstacle = find_obstacle(row, text_chars(&value), is_default);
-    bool is_foreign = !setting_in(directive->setting, parse->layer->profile);
+    bool is_foreign = !setting_in(directive->setting, rules_family_of(parse->layer->profile));
     if (row->status == SETTING_HARMLESS)
         account_ignore(twin, directive->place,
                        "directives that cannot change a run, such as file names");
@@ -155,7 +156,7 @@ static void read_directive(Parse *parse, uint32_t index)
     else if (row->status != SETTING_SIMULATED || (is_foreign && is_default) ||
              (strcmp(row->name, "cluster-enabled") == 0 && strcmp(text_chars(&value), "yes") == 0))
         account_routine(twin, "directives with their default value");
-    else if (!is_accepted(line, parse->layer->profile, &problem))
+    else if (!is_accepted(line, rules_family_of(parse->layer->profile), &problem))
         cite_refused(parse, directive, line, &problem);
     else accept(parse, index, line, text_chars(&value));
     text_deinit(&value);
@@ -229,7 +230,7 @@ static void read_range(Parse *parse, uint32_t first, uint32_t end)
 void layer_read(Twin *twin, uint32_t first, uint32_t end, ValuePool *pool, Layer *layer)
 {
     Parse parse = {.twin = twin, .pool = pool, .layer = layer};
-    NodeConfig config = config_default_of(layer->profile);
+    NodeConfig config = config_default_of(rules_family_of(layer->profile));
     ConfProblem problem;
     read_range(&parse, first, end);
     /* Each line was valid alone, so parsing them together can fail only because of too many save points. */

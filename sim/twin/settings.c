@@ -127,7 +127,8 @@ static void drop_impossible(Settling *settling, uint32_t setting)
         const char *value = layer_value_text(&settling->pool, settling->values[i]);
         bool needs_name = strcmp(name, "cluster-preferred-endpoint-type") == 0 &&
                           strcmp(value, "hostname") == 0 && !node->host_name[0];
-        if (!needs_name && config_check(node->profile, name, value, NULL)) continue;
+        if (!needs_name && config_check(rules_family_of(node->profile), name, value, NULL))
+            continue;
         uint32_t fallback = layer_value_default(&settling->pool, setting, node->profile);
         if (settling->values[i] != fallback) bitset_add(lacking.bits, i);
         settling->values[i] = fallback;
@@ -168,7 +169,8 @@ static void write_values(Settling *settling, uint32_t setting)
     bool is_valid = true;
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
         needed += settling->values[i] == usual && !is_default(settling, setting, i);
-        is_valid = is_valid && config_check(twin->nodes.items[i].profile, setting_at(setting)->name,
+        is_valid = is_valid && config_check(rules_family_of(twin->nodes.items[i].profile),
+                                            setting_at(setting)->name,
                                             layer_value_text(&settling->pool, usual), NULL);
     }
     bool is_shared = is_valid && 2 * needed > twin->nodes.count;
@@ -299,7 +301,7 @@ bool twin_has_directive(const Twin *twin, const char *name)
 
 NodeConfig twin_node_config(const Twin *twin, uint32_t node)
 {
-    NodeConfig config = config_default_of(twin->nodes.items[node].profile);
+    NodeConfig config = config_default_of(rules_family_of(twin->nodes.items[node].profile));
     for (uint32_t i = 0; i < twin->settings.count; i++) {
         const TwinSetting *setting = &twin->settings.items[i];
         if (setting->node == node || setting->node == TWIN_NO_NODE)

@@ -116,7 +116,7 @@ typedef struct Twin {
     uint64_t slot_epoch[SLOT_COUNT];
     uint32_t slot_node[SLOT_COUNT];
     Profile profile;       /* the simulated server version of most nodes */
-    bool has_newer_server; /* a real server is newer than the version that simulates it */
+    bool has_newer_server; /* a real server is newer than the family that simulates it */
     /* the first text is from a live cluster, so the report on the input cites no file name or lines for it */
     bool is_live;
     /* Slotscope fetched the first input text from the servers, so it is complete */

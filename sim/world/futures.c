@@ -68,8 +68,7 @@ uint32_t command_set_rules(Sim *sim, const Command *command)
         host->rules = rules;
         host->quiet = false;
         if (command->host == HOST_NONE || host->server) rewrite_files(host);
-        if (command->host == HOST_NONE && host->repl)
-            repl_assume_version(host->repl, rdb_version_of(&rules));
+        if (command->host == HOST_NONE && host->repl) repl_assume_version(host->repl, &rules);
     }
     if (command->host == HOST_NONE) {
         sim->config.rules = rules;

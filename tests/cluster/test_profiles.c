@@ -175,9 +175,10 @@ static void versions_live_in_one_cluster(void)
     for (uint32_t seed = 1; seed <= 27; seed++) {
         Fixture fixture = open_as("redis-7.0", seed, 3, 1);
         uint32_t digits = seed;
-        for (HostId host = 0; host < fixture.hosts; host++, digits /= PROFILE_COUNT) {
+        for (HostId host = 0; host < fixture.hosts; host++, digits /= FAMILY_COUNT) {
             if (digits == 0) digits = seed;
-            set_profile(&fixture, host, profile_name((Profile)(digits % PROFILE_COUNT)));
+            set_profile(&fixture, host,
+                        profile_name(profile_of_family((Family)(digits % FAMILY_COUNT))));
         }
         uint64_t mark = watch_mark(&fixture);
         fixture_run(&fixture, SIM_SEC);

@@ -291,8 +291,8 @@ static uint64_t play(const char *const *steps, const Rules *rules)
 static Rules rules_around(Rule rule)
 {
     Rules rules;
-    for (Profile profile = 0; profile < PROFILE_COUNT; profile++) {
-        rules_profile(profile_name(profile), &rules, NULL);
+    for (Family profile = 0; profile < FAMILY_COUNT; profile++) {
+        rules_profile(profile_name(profile_of_family(profile)), &rules, NULL);
         if (rule_on(&rules, rule)) return rules;
     }
     rules_profile(PROFILE_DEFAULT, &rules, NULL);

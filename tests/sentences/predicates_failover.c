@@ -132,8 +132,8 @@ SENTENCE_HOLDS(COVERAGE_PLAIN)
 /* Every version has this default, and the rule has just made a primary refuse requests. */
 SENTENCE_HOLDS(RULE_COVERAGE)
 {
-    for (uint32_t version = 0; version < PROFILE_COUNT; version++)
-        if (!config_default_of((Profile)version).require_full_coverage) return false;
+    for (uint32_t version = 0; version < FAMILY_COUNT; version++)
+        if (!config_default_of((Family)version).require_full_coverage) return false;
     return claim_find(claim, is_refusal_for_coverage).hosts != 0;
 }
 

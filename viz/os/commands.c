@@ -20,7 +20,7 @@
 #define END      {.name = NULL}
 
 #define SEED    OPTION(SEED, NUMBER, "--seed", "N", "the random seed", .fallback = "1", .high = UINT64_MAX)
-#define PROFILE OPTION(PROFILE, PROFILE, "--profile", "NAME", "redis-7.0 (default), redis-8.6 or valkey-9.1")
+#define PROFILE OPTION(PROFILE, PROFILE, "--profile", "NAME", "a release, such as valkey-8.1 (default redis-7.0)")
 #define SET     OPTION(SET, SETTING, "--set", "name=value", "override a setting of the scenario; may be repeated")
 #define UNTIL   OPTION(UNTIL, TIME, "--until", "T", "stop at this virtual time, such as 12.5, 800ms or 2min")
 #define FROM    OPTION(FROM, TIME, "--from", "T", "start at this virtual time, such as 12.5, 800ms or end")

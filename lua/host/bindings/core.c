@@ -262,11 +262,7 @@ static int l_version(lua_State *L)
 {
     const Sim *sim = host_of(L)->sim;
     HostId host = host_check_host(L, 1);
-    Profile profile =
-        rule_on(sim_host_rules(sim, host), RULE_REPLIES_OF_VALKEY)  ? PROFILE_VALKEY_9_1
-        : rule_on(sim_host_rules(sim, host), RULE_REPLIES_OF_REDIS) ? PROFILE_REDIS_8_6
-                                                                    : PROFILE_REDIS_7_0;
-    lua_pushstring(L, profile_name(profile));
+    lua_pushstring(L, profile_name(rules_release(sim_host_rules(sim, host))));
     return 1;
 }
 
@@ -346,12 +342,11 @@ static int l_reseed(lua_State *L)
 }
 
 /* In the middle of a run it is a command, as every change from outside. */
-static bool set_rules(Script *script, HostId host, const char *profile, const Rules *rules,
-                      Error *err)
+static bool set_rules(Script *script, HostId host, const Rules *rules, Error *err)
 {
-    if (sim_host_count(script->sim) == 0) return sim_set_rules(script->sim, profile, rules, err);
+    if (sim_host_count(script->sim) == 0) return sim_set_rules(script->sim, rules, err);
     char text[RULES_TEXT_SIZE];
-    rules_text(profile, rules, text);
+    rules_text((Profile)rules->profile, rules, text);
     Command command = {.kind = CMD_RULES, .host = host, .text = slice_of(text)};
     return sim_submit(script->sim, &command, NULL, err);
 }
@@ -373,7 +368,8 @@ static int l_rules(lua_State *L)
             lua_pop(L, 1);
         }
     }
-    if (ok) ok = set_rules(script, host, profile, &rules, &err);
+    if (ok) ok = set_rules(script, host, &rules, &err);
+    if (ok && profile != script->profile) host_note_patch(script, profile, host_caller_line(L));
     if (ok && host == HOST_NONE && sim_now(script->sim) == 0) script->has_given_profile = false;
     if (ok && script->has_hosts) host_note_profile(script, profile);
     if (ok && host == HOST_NONE && profile != script->profile)

@@ -31,7 +31,7 @@ static void check_name(lua_State *L, int arg, char *name, size_t capacity, const
 }
 
 /* The version of the profile that argument `arg` names; without one, that of the run. */
-static bool find_version(lua_State *L, int arg, Profile *version, Error *err)
+static bool find_version(lua_State *L, int arg, Family *version, Error *err)
 {
     Rules rules = sim_rules(host_of(L)->sim);
     Error unknown = {{0}};
@@ -39,7 +39,7 @@ static bool find_version(lua_State *L, int arg, Profile *version, Error *err)
         error_set(err, "profile: %s", unknown.text);
         return false;
     }
-    *version = rules_version(&rules);
+    *version = rules_family(&rules);
     return true;
 }
 
@@ -47,7 +47,7 @@ static bool find_version(lua_State *L, int arg, Profile *version, Error *err)
 static int l_directive(lua_State *L)
 {
     Error err = {{0}};
-    Profile version;
+    Family version;
     if (find_version(L, 3, &version, &err) &&
         config_check(version, luaL_checkstring(L, 1), luaL_checkstring(L, 2), &err))
         return 0;
@@ -152,11 +152,11 @@ static int l_conf_ports(lua_State *L)
 /* Reads the configuration file as the host's version does. */
 static bool read_config(lua_State *L, Command *command, Error *err)
 {
-    Profile version;
+    Family version;
     if (!find_version(L, 8, &version, err)) return false;
     command->u.add.config = config_default_of(version);
     if (!config_read(&command->u.add.config, lua_tostring(L, 5), err)) return false;
-    conf_change_version(&command->u.add.config, PROFILE_REDIS_7_0, command->text);
+    conf_change_version(&command->u.add.config, FAMILY_REDIS_7, command->text);
     return server_check_conf(command->text, version, err);
 }
 

@@ -20,17 +20,17 @@ void decisionlog_state(const Node *self, ClusterState state, DownReason reason, 
 /* --- elections --- */
 
 /* Returns the number of seconds after which an unchanged reason for "unable to failover" is logged again. */
-static uint32_t repeat_s(ElectRefusal reason, Profile version)
+static uint32_t repeat_s(ElectRefusal reason, Family version)
 {
-    if (version == PROFILE_REDIS_7_0) return 300;
-    return version == PROFILE_REDIS_8_6 || reason == ELECT_DATA_AGE ? 10 : 1;
+    if (version == FAMILY_REDIS_7) return 300;
+    return version == FAMILY_REDIS_8 || reason == ELECT_DATA_AGE ? 10 : 1;
 }
 
 /* Returns true if the failover is not yet overdue. Until then, Redis does not log why a replica cannot fail over. */
 static bool is_too_early(const Node *self, const NodeEnv *env)
 {
     const Peer *primary = &self->peers[self->peers[self->self].primary];
-    return rules_version(env->rules) != PROFILE_VALKEY_9_1 && primary->flags & FLAG_FAIL &&
+    return rules_family(env->rules) != FAMILY_VALKEY && primary->flags & FLAG_FAIL &&
            clock_since(env->now_ms, primary->fail_ms) <
                self->cfg.node_timeout_ms + QUIET_AFTER_FAIL_MS;
 }
@@ -45,7 +45,7 @@ void decisionlog_refusal(const Node *self, ElectRefusal reason, const NodeEnv *e
     if (!log) return;
     uint32_t now_s = env->now_ms / 1000;
     bool is_repeated = log->refusal == reason && clock_since(now_s, log->refusal_s) <
-                                                     repeat_s(reason, rules_version(env->rules));
+                                                     repeat_s(reason, rules_family(env->rules));
     log->refusal = (uint8_t)reason;
     if (reason == ELECT_NONE || reason == ELECT_NO_FAILOVER) return;
     if (is_repeated || is_too_early(self, env)) return;

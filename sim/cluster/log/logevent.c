@@ -8,7 +8,7 @@
 
 typedef struct Row {
     bool is_first; /* this row of log_lines.def is the first one of its event */
-    char levels[PROFILE_COUNT + 1];
+    char levels[FAMILY_COUNT + 1];
     const char *text;
 } Row;
 
@@ -30,7 +30,7 @@ static bool append_term(const NodeEnv *env, Slice name, Text *out)
                                            {"Redis", "Valkey"}};
     for (uint32_t i = 0; i < ARRAY_LENGTH(terms); i++) {
         if (!slice_equal(name, slice_of(terms[i][0]))) continue;
-        text_append(out, "%s", terms[i][rules_version(env->rules) == PROFILE_VALKEY_9_1]);
+        text_append(out, "%s", terms[i][rules_family(env->rules) == FAMILY_VALKEY]);
         return true;
     }
     return false;
@@ -74,7 +74,7 @@ static void append_value(const NodeEnv *env, const LogValues *values, Slice name
 static void write_row(const NodeEnv *env, const Row *row, const LogValues *values)
 {
     static const char marks[] = SERVERLOG_MARKS;
-    const char *mark = strchr(marks, row->levels[rules_version(env->rules)]), *at = row->text;
+    const char *mark = strchr(marks, row->levels[rules_family(env->rules)]), *at = row->text;
     if (!mark || !serverlog_wants(env, (LogLevel)(mark - marks))) return;
     Text line = {0};
     for (const char *open = strchr(at, '{'); open; open = strchr(at, '{')) {

@@ -118,12 +118,11 @@ LogWords serverlog_node(const NodeEnv *env, NodeId node)
     const Node *self = env->log->node;
     const NodeEntry *entry = &env->directory->nodes.items[node];
     const char *name = self ? labels_get(&self->labels, node, LABEL_NODENAME) : NULL;
-    Profile version = rules_version(env->rules);
+    Family version = rules_family(env->rules);
     bool is_known = self && peer_known(self, node);
     LogWords words, addr = serverlog_addr(env, is_known ? self->peers[node].addr : entry->addr);
-    if (!name) name = version == PROFILE_VALKEY_9_1 ? addr.chars : "";
-    if (version == PROFILE_REDIS_7_0)
-        snprintf(words.chars, sizeof(words.chars), "%.40s", entry->id);
+    if (!name) name = version == FAMILY_VALKEY ? addr.chars : "";
+    if (version == FAMILY_REDIS_7) snprintf(words.chars, sizeof(words.chars), "%.40s", entry->id);
     else snprintf(words.chars, sizeof(words.chars), "%.40s (%.127s)", entry->id, name);
     return words;
 }

@@ -226,7 +226,7 @@ static Span apply_limit(Span span, const RangeOptions *options)
 /* Redis 7.0 walks over the members before the offset; later versions find it by its rank. */
 static void count_skipped(Cmd *cmd, const Value *zset, int64_t offset)
 {
-    if (value_version(zset) == PROFILE_REDIS_7_0 && offset > 0 && offset < value_count(zset))
+    if (value_version(zset) == FAMILY_REDIS_7 && offset > 0 && offset < value_count(zset))
         work_reply(cmd_work(cmd), (uint64_t)offset, value_is_loose(zset));
 }
 

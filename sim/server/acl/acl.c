@@ -98,11 +98,11 @@ static AclUser *add_user(AclUsers *users, Slice name, Mem *mem)
     return user;
 }
 
-void acl_create(AclUsers *users, Profile version, Mem *mem)
+void acl_create(AclUsers *users, Family version, Mem *mem)
 {
     AclUser *user = add_user(users, slice_of("default"), mem);
     user->version = version;
-    user->sanitizes = version != PROFILE_REDIS_7_0;
+    user->sanitizes = version != FAMILY_REDIS_7;
     user->is_on = user->no_password = true;
     user->all_keys = user->all_channels = user->all_commands = true;
 }
@@ -282,7 +282,7 @@ bool acl_knows_category(Slice name)
 }
 
 /* A command, a sub-command, or a command without sub-commands with its first argument. */
-static bool knows_rule(Profile version, Slice name, bool allows)
+static bool knows_rule(Family version, Slice name, bool allows)
 {
     if (name.size > 0 && name.chars[0] == '@')
         return acl_knows_category((Slice){name.chars + 1, name.size - 1});
@@ -369,7 +369,7 @@ static bool set_rule(AclUser *user, Slice word, Error *err, Mem *mem)
 {
     if (word.size == 0) return true;
     if (set_by_word(user, word, mem)) return true;
-    if (user->version == PROFILE_VALKEY_9_1 && acl_is_database_rule(word))
+    if (user->version == FAMILY_VALKEY && acl_is_database_rule(word))
         return acl_set_databases(user, word, err, mem);
     switch (word.chars[0]) {
     case '>':
@@ -400,10 +400,10 @@ bool acl_set(AclUsers *users, Slice name, const Slice *rules, uint32_t count, Er
     Error why;
     AclUser *user = acl_find(users, name);
     if (!is_name(name)) return error_set(err, "Usernames can't contain spaces or null characters");
-    Profile version = default_user(users)->version;
+    Family version = default_user(users)->version;
     AclUser fresh = {.name = {(char *)(uintptr_t)name.chars, name.size},
                      .version = version,
-                     .sanitizes = version != PROFILE_REDIS_7_0};
+                     .sanitizes = version != FAMILY_REDIS_7};
     AclUser copy = copy_of(user ? user : &fresh, mem);
     for (uint32_t i = 0; i < count; i++) {
         if (set_rule(&copy, rules[i], &why, mem)) continue;
@@ -452,7 +452,7 @@ void acl_describe(const AclUser *user, Text *out)
         acl_describe_patterns(user, true, out);
         text_append(out, " ");
     }
-    if (user->version == PROFILE_VALKEY_9_1) {
+    if (user->version == FAMILY_VALKEY) {
         acl_describe_databases(user, "resetdbs", out);
         text_append(out, " ");
     }

@@ -26,7 +26,7 @@ typedef struct AclHash {
 typedef struct AclUser {
     Blob name;
     /* The server's version: it decides which commands exist, and how the rules are listed. */
-    Profile version;
+    Family version;
     bool is_on, no_password, sanitizes, skips_sanitizing;
     /* all_commands is true if the rules for commands begin with +@all rather than -@all. */
     bool all_keys, all_channels, all_commands;
@@ -40,7 +40,7 @@ typedef struct AclUser {
 
 typedef ARRAY_OF(AclUser *) AclUsers; /* sorted by name; always includes the user `default` */
 
-void acl_create(AclUsers *users, Profile version, Mem *mem);
+void acl_create(AclUsers *users, Family version, Mem *mem);
 void acl_deinit(AclUsers *users, Mem *mem);
 AclUser *acl_find(const AclUsers *users, Slice name);
 /* Applies the rules to a user, and creates the user if needed. If a rule is invalid, changes nothing, returns false and

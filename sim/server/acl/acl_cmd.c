@@ -58,7 +58,7 @@ void acl_getuser(Request *request)
         reply_null(reply);
         return;
     }
-    bool has_databases = user->version == PROFILE_VALKEY_9_1;
+    bool has_databases = user->version == FAMILY_VALKEY;
     reply_map(reply, 6U + has_databases);
     reply_bulk_text(reply, "flags");
     reply_flags(reply, user);
@@ -91,7 +91,7 @@ static uint32_t tell_members(const Request *request, const char *category, const
     uint32_t count = 0;
     const CommandRow *sub;
     if (!command_sub_any(row, 0)) {
-        CommandRow defined = newer_definition(rules_version(request->env->rules), row);
+        CommandRow defined = newer_definition(rules_family(request->env->rules), row);
         if (!command_in_category(&defined, category)) return 0;
         reply_bulk_text(&request->client->reply, row->name);
         return 1;

@@ -9,7 +9,7 @@
 /* --- commands --- */
 
 /* "config" speaks of "config|get", too; "select|0" of SELECT with this first argument. */
-static bool speaks_of(Profile version, Slice rule, const CommandRow *row, const Slice *argv,
+static bool speaks_of(Family version, Slice rule, const CommandRow *row, const Slice *argv,
                       uint32_t argc)
 {
     uint32_t container = command_container_size(row->name);

@@ -110,7 +110,7 @@ static void tell_commands(Permits *permits, const AclUser *user, Text *out)
 void acl_describe_rules(const AclUser *user, Text *out)
 {
     text_append(out, user->all_commands ? "+@all" : "-@all");
-    if (user->version != PROFILE_REDIS_7_0) {
+    if (user->version != FAMILY_REDIS_7) {
         for (uint32_t i = 0; i < user->rules.count; i++) {
             const AclRule *rule = &user->rules.items[i];
             text_append(out, " %c%.*s", rule->allows ? '+' : '-', (int)rule->name.size,

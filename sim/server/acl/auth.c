@@ -52,7 +52,7 @@ static bool read_users(AclUsers *users, Slice conf, Error *err, Mem *mem)
     return fits;
 }
 
-bool auth_check_users(Slice conf, Profile version, Error *err)
+bool auth_check_users(Slice conf, Family version, Error *err)
 {
     Error why = {{0}};
     AclUsers users = {0};

@@ -37,7 +37,7 @@ static const struct {
     {CF_ALLOW_BUSY, "allow_busy"},
 };
 
-static void reply_flags(Reply *reply, uint32_t flags, Profile version)
+static void reply_flags(Reply *reply, uint32_t flags, Family version)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < ARRAY_LENGTH(flag_words); i++)
@@ -45,7 +45,7 @@ static void reply_flags(Reply *reply, uint32_t flags, Profile version)
     reply_set(reply, count);
     for (uint32_t i = 0; i < ARRAY_LENGTH(flag_words); i++) {
         if (!(flags & flag_words[i].flag)) continue;
-        bool is_renamed = flag_words[i].flag == CF_SKIP_SLOWLOG && version == PROFILE_VALKEY_9_1;
+        bool is_renamed = flag_words[i].flag == CF_SKIP_SLOWLOG && version == FAMILY_VALKEY;
         reply_status(reply, is_renamed ? "skip_commandlog" : flag_words[i].word);
     }
 }
@@ -140,7 +140,7 @@ static void reply_find(Reply *reply, const KeySpec *spec)
     }
 }
 
-static void reply_key_specs(Reply *reply, const CommandRow *row, Profile version)
+static void reply_key_specs(Reply *reply, const CommandRow *row, Family version)
 {
     const KeySpec *spec;
     uint32_t count = 0;
@@ -169,7 +169,7 @@ static void reply_command(const Request *request, const CommandRow *row)
     if (!rule_on(request->env->rules, RULE_REPLIES_CACHED)) price_add(request, PRICE_COMMAND, 1);
     Reply *reply = &request->client->reply;
     uint32_t subs = count_subs(request, row);
-    Profile version = rules_version(request->env->rules);
+    Family version = rules_family(request->env->rules);
     CommandRow defined = newer_definition(version, row);
     reply_array(reply, 10);
     reply_bulk_text(reply, row->name);
@@ -248,7 +248,7 @@ static uint32_t list_row(const Request *request, const CommandRow *row, ListFilt
 {
     uint32_t count = 0;
     const CommandRow *sub;
-    CommandRow defined = newer_definition(rules_version(request->env->rules), row);
+    CommandRow defined = newer_definition(rules_family(request->env->rules), row);
     if (is_in_list(&defined, filter, word)) {
         reply_bulk_text(&request->client->reply, row->name);
         count++;

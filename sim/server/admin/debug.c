@@ -117,7 +117,7 @@ static void debug_drop_packets(Request *request)
     }
     bool exists = kind >= 0 && kind <= MSG_PUBLISHSHARD;
     debug->drop_kind = exists ? (uint8_t)(kind + 1) : 0;
-    debug->drops_all = kind == -2 && rules_version(request->env->rules) == PROFILE_VALKEY_9_1;
+    debug->drops_all = kind == -2 && rules_family(request->env->rules) == FAMILY_VALKEY;
     reply_status(reply, "OK");
 }
 
@@ -125,7 +125,7 @@ static void debug_drop_packets(Request *request)
 static void set_switch(Request *request, bool *is_on)
 {
     int64_t number;
-    if (rules_version(request->env->rules) != PROFILE_VALKEY_9_1) {
+    if (rules_family(request->env->rules) != FAMILY_VALKEY) {
         reply_wrong_form(request);
         return;
     }
@@ -165,7 +165,7 @@ static void debug_clusterlink(Request *request)
 /* Replies with an error in the other versions. */
 static bool require_redis_8(Request *request)
 {
-    if (rules_version(request->env->rules) == PROFILE_REDIS_8_6) return true;
+    if (rules_family(request->env->rules) == FAMILY_REDIS_8) return true;
     reply_wrong_form(request);
     return false;
 }

@@ -10,7 +10,7 @@
 
 static bool is_newer(const Request *request)
 {
-    return rules_version(request->env->rules) != PROFILE_REDIS_7_0;
+    return rules_family(request->env->rules) != FAMILY_REDIS_7;
 }
 
 void info_newer_server(const Request *request, Text *out)
@@ -104,10 +104,10 @@ void info_newer_stats(const Request *request, Text *out)
 
 void info_newer_modules(const Request *request, Text *out)
 {
-    const ServerVersion *version = version_of(request->env->rules);
-    if (!version->module) return;
+    ServerVersion version = version_of(request->env->rules);
+    if (!version.module) return;
     text_append(out, "module:name=%s,ver=1,api=1,filters=0,usedby=[],using=[],options=[%s]\r\n",
-                version->module, version->module_options);
+                version.module, version.module_options);
 }
 
 void info_cluster_info(const Request *request, Text *out)

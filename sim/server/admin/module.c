@@ -6,7 +6,7 @@
 void module_list(Request *request)
 {
     Reply *reply = &request->client->reply;
-    const char *name = version_of(request->env->rules)->module;
+    const char *name = version_of(request->env->rules).module;
     reply_array(reply, name != NULL);
     if (!name) return;
     reply_map(reply, 4);
@@ -15,7 +15,7 @@ void module_list(Request *request)
     reply_bulk_text(reply, "ver");
     reply_integer(reply, 1);
     reply_bulk_text(reply, "path");
-    reply_bulk_text(reply, version_of(request->env->rules)->module_path);
+    reply_bulk_text(reply, version_of(request->env->rules).module_path);
     reply_bulk_text(reply, "args");
     reply_array(reply, 0);
 }

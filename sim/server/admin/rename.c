@@ -16,7 +16,7 @@ static void split(Slice value, Slice *from, Slice *to)
     if (to->size > 0) *to = (Slice){to->chars + 1, to->size - 1};
 }
 
-bool server_check_renames(Slice conf, Profile version, Error *err)
+bool server_check_renames(Slice conf, Family version, Error *err)
 {
     ConfLine line;
     Slice from, to;

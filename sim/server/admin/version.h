@@ -17,6 +17,6 @@ typedef struct ServerVersion {
     const char *module, *module_path, *module_options;
 } ServerVersion;
 
-const ServerVersion *version_of(const Rules *rules);
+ServerVersion version_of(const Rules *rules);
 
 #endif

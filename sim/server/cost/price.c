@@ -5,7 +5,7 @@
 #include "sim/base/hash/xxh3.h"
 #include "sim/config/rule.h"
 
-static const uint32_t prices[][PROFILE_COUNT] = {
+static const uint32_t prices[][FAMILY_COUNT] = {
 #define PRICE(NAME, redis_7_0, redis_8_6, valkey_9_1, what) {redis_7_0, redis_8_6, valkey_9_1},
 #include "sim/server/cost/prices.def"
 #undef PRICE
@@ -14,7 +14,7 @@ static const uint32_t prices[][PROFILE_COUNT] = {
 void price_add(const Request *request, Price price, uint64_t count)
 {
     if (!rule_on(request->env->rules, RULE_REPORTS_TAKE_TIME)) return;
-    request->server->extra_cost += count * prices[price][rules_version(request->env->rules)];
+    request->server->extra_cost += count * prices[price][rules_family(request->env->rules)];
 }
 
 static uint32_t texts_since(const Request *request, ReplyStart start)

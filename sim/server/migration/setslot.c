@@ -26,8 +26,8 @@ static bool may_wait(const Request *request)
 static uint32_t able_replicas(const Server *server, const NodeEnv *env)
 {
     const Repl *repl = server->parts.repl;
-    return rule_on(env->rules, RULE_RDB_OF_VALKEY) ? repl_valkey_replicas(repl)
-                                                   : repl_acked_by(repl, 0);
+    return rules_family(env->rules) == FAMILY_VALKEY ? repl_valkey_replicas(repl, 0)
+                                                     : repl_acked_by(repl, 0);
 }
 
 /* True when the request is answered, or waits. */

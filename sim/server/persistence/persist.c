@@ -226,7 +226,7 @@ static SimSpan wait_for_fsync(Server *server, SimTime now)
     server_log(server,
                "Asynchronous AOF fsync is taking too long (disk is busy?). Writing the AOF buffer "
                "without waiting for fsync to complete, this may slow down %s.",
-               server->parts.node->cfg.version == PROFILE_VALKEY_9_1 ? "the server" : "Redis");
+               server->parts.node->cfg.version == FAMILY_VALKEY ? "the server" : "Redis");
     return persist->fsync_done - now;
 }
 

@@ -31,16 +31,16 @@ static void log_mode(const Host *host, const NodeEnv *env)
 
 static void log_start(const Host *host, const NodeEnv *env)
 {
-    const ServerVersion *version = version_of(env->rules);
-    bool is_oldest = rules_version(env->rules) == PROFILE_REDIS_7_0;
+    ServerVersion version = version_of(env->rules);
+    bool is_oldest = rules_family(env->rules) == FAMILY_REDIS_7;
     bool is_fresh = host->disk.self == NODE_NONE;
     LogLevel level = is_oldest ? LL_WARNING : LL_NOTICE;
     host->log->is_child =
-        rules_version(env->rules) != PROFILE_VALKEY_9_1; /* Redis logs role C at first */
-    SERVER_LOG(env, level, "oO0OoO0OoO0Oo %s is starting oO0OoO0OoO0Oo", version->title);
+        rules_family(env->rules) != FAMILY_VALKEY; /* Redis logs role C at first */
+    SERVER_LOG(env, level, "oO0OoO0OoO0Oo %s is starting oO0OoO0OoO0Oo", version.title);
     SERVER_LOG(env, level,
                "%s version=%s, bits=64, commit=00000000, modified=0, pid=%u, just started",
-               version->title, version->number, host->pid);
+               version.title, version.number, host->pid);
     SERVER_LOG(env, level, "Configuration loaded");
     host->log->is_child = false;
     if (!is_oldest) log_mode(host, env);

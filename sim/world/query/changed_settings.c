@@ -49,7 +49,7 @@ static void add_config(Rows *rows, HostId host, const NodeConfig *config,
 
 /* Adds a directive that differs from its default. A free-text value is omitted: it may be a password, or differ for
  * each node. */
-static void add_directive(Rows *rows, HostId host, uint32_t number, Profile version, Slice value)
+static void add_directive(Rows *rows, HostId host, uint32_t number, Family version, Slice value)
 {
     const Setting *setting = setting_nearest(number, version), *original = setting_at(number);
     uint32_t index;
@@ -63,7 +63,7 @@ static void add_directive(Rows *rows, HostId host, uint32_t number, Profile vers
 static void add_other_directives(Rows *rows, HostId number, const Host *host)
 {
     Slice changed[SETTINGS_MAX] = {{0}}, conf = {text_chars(&host->conf), host->conf.size};
-    Profile version = host->config.version;
+    Family version = host->config.version;
     ConfLine line;
     if (host->server) server_changed_settings(host->server, changed);
     while (conf_next(&conf, &line)) {
@@ -86,7 +86,7 @@ void sim_changed_settings(const Sim *sim, Text *rows)
         if (host->is_client) continue;
         const NodeConfig *config = host->node ? &host->node->cfg : &host->config;
         if (defaults.version != config->version) defaults = config_default_of(config->version);
-        rules_text(profile_name(rules_version(&host->rules)), &host->rules, version);
+        rules_text(rules_release(&host->rules), &host->rules, version);
         add(&found, (HostId)i, "version", slice_of(version));
         add_config(&found, (HostId)i, config, &defaults);
         add_other_directives(&found, (HostId)i, host);

@@ -104,7 +104,8 @@ static void check_losses(const ScriptRun *run, uint32_t number, Totals *totals)
 /* The probes go to a replay, which has no script that a branch would disturb. */
 static void check_run(uint32_t number, Totals *totals)
 {
-    ScriptSetting version = {"version", profile_name((Profile)(number % PROFILE_COUNT))};
+    ScriptSetting version = {"version",
+                             profile_name(profile_of_family((Family)(number % FAMILY_COUNT)))};
     ScriptRun run = script_run_file("tests/cluster/facts/random_run.lua", number, &version, 1);
     if (run.status != SCRIPT_FINISHED) printf("run %u: %s\n", number, run.err.text);
     CU_ASSERT_PTR_NOT_NULL_FATAL(run.script);

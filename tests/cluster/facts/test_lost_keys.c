@@ -160,7 +160,8 @@ static void check_census(Sim *sim, const Keyspace *expected, Totals *totals)
 /* The census is taken in a replay, which has no script that a branch would disturb. */
 static void check_run(uint32_t number, Totals *totals)
 {
-    ScriptSetting version = {"version", profile_name((Profile)(number % PROFILE_COUNT))};
+    ScriptSetting version = {"version",
+                             profile_name(profile_of_family((Family)(number % FAMILY_COUNT)))};
     ScriptRun run = script_run_file("tests/cluster/facts/random_losses.lua", number, &version, 1);
     if (run.status != SCRIPT_FINISHED) printf("run %u: %s\n", number, run.err.text);
     CU_ASSERT_TRUE_FATAL(run.status == SCRIPT_FINISHED);

@@ -7,7 +7,9 @@
  * prints its command. SWEEP_TRACE=FILE keeps the trace of the last seed, for the view.
  *
  * SWEEP_PROFILE=NAME lets the nodes follow the rules of that version. "mixed" is an upgrade that goes forth and back:
- * each start is one of Redis 7.0 or of a newer version, and at the end all nodes get the newer one. */
+ * each start is one of Redis 7.0 or of a newer version, and at the end all nodes get the newer one.
+ * OLDER+NEWER, as in redis-7.2+redis-7.4, is such an upgrade between these two profiles. Without SWEEP_PROFILE, every
+ * profile and every pair of neighbouring releases also gets a tenth of SWEEP_SEEDS. */
 #include "sim/analysis/check/check.h"
 #include "sim/base/rng.h"
 #include "sim/trace/record.h"
@@ -77,14 +79,15 @@ typedef struct Sweep {
     uint32_t rules[64];
     uint32_t rule_count;
     uint64_t seed;
-    const char *profile; /* of all nodes, or MIXED */
+    const char *profile; /* as in SWEEP_PROFILE */
     Rng version_rng;
-    Profile newer; /* of MIXED; real servers of Redis 8 and of Valkey cannot form one cluster */
-    uint64_t are_older; /* hosts as bits */
-    bool is_ending;     /* the upgrade */
-    uint64_t *counts;   /* COUNT_KINDS of them, over all seeds */
-    HostId wiped;       /* the host that loses its disk; HOST_NONE */
-    NodeId lost;        /* the identity it had, once it has lost it; NODE_NONE */
+    bool is_mixed;
+    Profile older, newer; /* real servers of Redis 8 and of Valkey cannot form one cluster */
+    uint64_t are_older;   /* hosts as bits */
+    bool is_ending;       /* the upgrade */
+    uint64_t *counts;     /* COUNT_KINDS of them, over all seeds */
+    HostId wiped;         /* the host that loses its disk; HOST_NONE */
+    NodeId lost;          /* the identity it had, once it has lost it; NODE_NONE */
     uint32_t workloads[CLIENTS];
     uint32_t machines; /* hosts and clients */
 } Sweep;
@@ -128,9 +131,9 @@ static void fault_network(Sweep *sweep)
 /* In a mixed cluster every start may be an upgrade, or the way back. */
 static void draw_version(Sweep *sweep, HostId host)
 {
-    if (strcmp(sweep->profile, MIXED) != 0) return;
+    if (!sweep->is_mixed) return;
     bool is_older = !sweep->is_ending && rng_below(&sweep->version_rng, 2);
-    const char *name = profile_name(is_older ? PROFILE_REDIS_7_0 : sweep->newer);
+    const char *name = profile_name(is_older ? sweep->older : sweep->newer);
     fixture_submit(&sweep->fixture,
                    &(Command){.kind = CMD_RULES, .host = host, .text = slice_of(name)});
     sweep->are_older &= ~(UINT64_C(1) << host);
@@ -357,6 +360,17 @@ static void keep_trace(const Trace *trace)
     bytes_deinit(&bytes);
 }
 
+static void read_profiles(Sweep *sweep)
+{
+    char older[PROFILE_NAME_SIZE];
+    const char *plus = strchr(sweep->profile, '+');
+    sweep->is_mixed = plus || strcmp(sweep->profile, MIXED) == 0;
+    if (sweep->is_mixed && !plus) return;
+    snprintf(older, sizeof(older), "%.*s", (int)strcspn(sweep->profile, "+"), sweep->profile);
+    CU_ASSERT_TRUE_FATAL(profile_find(older, &sweep->older, NULL));
+    if (plus) CU_ASSERT_TRUE_FATAL(profile_find(plus + 1, &sweep->newer, NULL));
+}
+
 /* One seed: create, break, heal, converge; the checkers watch the whole trace. */
 static bool run_seed(const char *profile, uint64_t seed, uint64_t *counts)
 {
@@ -373,10 +387,10 @@ static bool run_seed(const char *profile, uint64_t seed, uint64_t *counts)
     uint32_t timeout_ms = 500 + rng_below(&sweep.rng, 2500);
     FixtureConfig config = fixture_config(seed, primaries, replicas, timeout_ms);
     config.start = rng_below64(&sweep.rng, SIM_SEC);
-    if (strcmp(profile, MIXED) != 0)
-        CU_ASSERT_TRUE_FATAL(rules_profile(profile, &config.sim.rules, NULL));
+    read_profiles(&sweep);
+    config.sim.rules = rules_of_profile(sweep.older);
     sweep.fixture = fixture_open(&config);
-    bool is_mixed = strcmp(profile, MIXED) == 0;
+    bool is_mixed = sweep.is_mixed;
     if (is_mixed) sweep.are_older = (UINT64_C(1) << sweep.fixture.hosts) - 1;
     if (rng_below(&sweep.rng, 3) == 0) sweep.wiped = some_host(&sweep);
     bool ok = fixture_create(&sweep.fixture, CREATE_LIMIT);
@@ -447,12 +461,29 @@ static void so_do_clusters_of_other_versions(void)
             CU_ASSERT_TRUE(run_seed(profiles[i], seed, counts));
 }
 
+/* The release before Valkey's first one is the Redis from which it was forked. */
+static void so_do_all_releases_and_their_neighbours(void)
+{
+    uint64_t counts[COUNT_KINDS] = {0},
+             seeds = (setting("SWEEP_SEEDS", test_depth(20, 200)) + 9) / 10;
+    for (Profile profile = PROFILE_REDIS_7_0 + 1; profile < PROFILE_COUNT; profile++) {
+        char pair[2 * PROFILE_NAME_SIZE];
+        Profile before = profile == PROFILE_VALKEY_7_2 ? PROFILE_REDIS_7_2 : profile - 1;
+        snprintf(pair, sizeof(pair), "%s+%s", profile_name(before), profile_name(profile));
+        for (uint64_t seed = profile * seeds; seed < (profile + 1) * seeds; seed++) {
+            CU_ASSERT_TRUE(run_seed(profile_name(profile), seed, counts));
+            CU_ASSERT_TRUE(run_seed(pair, seed, counts));
+        }
+    }
+}
+
 void test_sweep_suite(void)
 {
     CU_pSuite suite = CU_add_suite("sweep", NULL, NULL);
     CU_add_test(suite, "clusters survive random faults and come together again",
                 clusters_survive_random_faults);
     if (getenv("SWEEP_FIRST") || getenv("SWEEP_PROFILE")) return;
+    CU_ADD_TEST(suite, so_do_all_releases_and_their_neighbours);
     CU_add_test(suite, "seeds that found something pass", seeds_that_found_something_pass);
     CU_add_test(suite, "so do clusters of other versions", so_do_clusters_of_other_versions);
 }

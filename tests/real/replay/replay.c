@@ -235,7 +235,7 @@ static Replay open_by_rules(const Rules *rules)
     config.trace_level = 1;
     config.scripts = redis_script_engine();
     Replay replay = {.sim = sim_create(&config, &err)};
-    build(&replay, rules_version(rules) == PROFILE_VALKEY_9_1);
+    build(&replay, rules_family(rules) == FAMILY_VALKEY);
     return replay;
 }
 

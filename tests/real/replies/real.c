@@ -43,16 +43,15 @@ static const char *program = DEBIAN_PROGRAM;
 
 bool real_choose_profile(const char *profile)
 {
-    static const char *const variables[PROFILE_COUNT] = {
-        [PROFILE_REDIS_8_6] = "REDIS", [PROFILE_VALKEY_9_1] = "VALKEY"};
+    static const char *const variables[FAMILY_COUNT] = {
+        [FAMILY_REDIS_8] = "REDIS", [FAMILY_VALKEY] = "VALKEY"};
     Rules rules;
     Error err = {{0}};
     if (!rules_profile(profile, &rules, &err)) {
         fprintf(stderr, "compare: %s\n", err.text);
         return false;
     }
-    Profile chosen = 0;
-    while (strcmp(profile_name(chosen), profile) != 0) chosen++;
+    Family chosen = rules_family(&rules);
     program = variables[chosen] ? getenv(variables[chosen]) : DEBIAN_PROGRAM;
     if (!variables[chosen] || (program && program[0] == '/' && access(program, X_OK) == 0))
         return true;

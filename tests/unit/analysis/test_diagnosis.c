@@ -17,9 +17,9 @@ void test_diagnosis_suite(void);
 #define SENTENCE_MAX 125 /* characters without markup: three lines of the card */
 
 enum {
-    REDIS_7 = 1 << PROFILE_REDIS_7_0,
-    REDIS = REDIS_7 | 1 << PROFILE_REDIS_8_6,
-    VALKEY = 1 << PROFILE_VALKEY_9_1,
+    REDIS_7 = 1 << FAMILY_REDIS_7,
+    REDIS = REDIS_7 | 1 << FAMILY_REDIS_8,
+    VALKEY = 1 << FAMILY_VALKEY,
     ALL = REDIS | VALKEY
 };
 
@@ -37,10 +37,10 @@ static const State states[] = {
 #undef STATE
 };
 
-static ScriptRun reach(const State *state, Profile profile)
+static ScriptRun reach(const State *state, Family profile)
 {
     Text source = {0};
-    text_append(&source, "profile '%s'\n", profile_name(profile));
+    text_append(&source, "profile '%s'\n", profile_name(profile_of_family(profile)));
     if (state->options) {
         text_append(
             &source,
@@ -77,7 +77,7 @@ static void check_sentence(const Text *text)
     CU_ASSERT_PTR_NULL(strchr(text_chars(text), '{')); /* a placeholder that was not filled in */
 }
 
-static void check(const State *state, Profile profile, const char *source,
+static void check(const State *state, Family profile, const char *source,
                   const Diagnosis *diagnosis, const Sim *sim)
 {
     Text causes = {0};
@@ -87,8 +87,8 @@ static void check(const State *state, Profile profile, const char *source,
     if (!is_right) {
         printf(
             "\n%s, %s: %s\n  got  %s (impact %d, outlook %d)\n  want %s (impact %d, outlook %d)\n",
-            profile_name(profile), source, state->lua, text_chars(&causes), diagnosis->impact,
-            diagnosis->outlook, state->causes, state->impact, state->outlook);
+            profile_name(profile_of_family(profile)), source, state->lua, text_chars(&causes),
+            diagnosis->impact, diagnosis->outlook, state->causes, state->impact, state->outlook);
     }
     CU_ASSERT(is_right);
     text_deinit(&causes);
@@ -109,7 +109,7 @@ static void check_recovery(const State *state, Sim *sim, SimSpan estimate)
     mem_free(NULL, service, sizeof(*service));
 }
 
-static void check_state(const State *state, Profile profile)
+static void check_state(const State *state, Family profile)
 {
     ScriptRun run = reach(state, profile);
     if (!run.script) return;
@@ -123,7 +123,8 @@ static void check_state(const State *state, Profile profile)
     CU_ASSERT_EQUAL(trace_hash(trace), hash);
     check(state, profile, "simulator", &diagnosis, sim);
 
-    if (getenv("DIAGNOSIS_SHOW")) printf("%s: %s\n", profile_name(profile), state->lua);
+    if (getenv("DIAGNOSIS_SHOW"))
+        printf("%s: %s\n", profile_name(profile_of_family(profile)), state->lua);
     check_sentence(&diagnosis.clients);
     for (uint32_t i = 0; i < diagnosis.causes.count; i++)
         check_sentence(&diagnosis.causes.items[i].text);
@@ -142,8 +143,8 @@ static void check_state(const State *state, Profile profile)
 static void each_state_has_its_diagnosis(void)
 {
     for (size_t i = 0; i < ARRAY_LENGTH(states); i++) {
-        for (int profile = 0; profile < PROFILE_COUNT; profile++) {
-            if (states[i].profiles >> profile & 1) check_state(&states[i], (Profile)profile);
+        for (int profile = 0; profile < FAMILY_COUNT; profile++) {
+            if (states[i].profiles >> profile & 1) check_state(&states[i], (Family)profile);
         }
     }
 }
@@ -270,7 +271,7 @@ static void a_trace_is_read_only_up_to_the_moment(void)
         .options = "",
         .lua = "wait '1s' n5:call 'CONFIG SET cluster-replica-no-failover yes' n1:kill() "
                "wait '4s' n5:call 'CONFIG SET cluster-replica-no-failover no' wait '9s'"};
-    ScriptRun run = reach(&state, PROFILE_REDIS_7_0);
+    ScriptRun run = reach(&state, FAMILY_REDIS_7);
     const Trace *trace = sim_trace(script_sim(run.script));
     Diagnosis diagnosis = {0};
 
@@ -305,7 +306,7 @@ static void the_facts_give_the_diagnosis_of_each_moment(void)
                "n6:call 'CONFIG SET cluster-replica-no-failover yes' n2:kill() wait '5s' "
                "n6:restart { ip = '10.9.0.6' } n2:restart() wait '12s' "
                "n3:call 'CLIENT PAUSE 2000 WRITE' wait '3s'"};
-    ScriptRun run = reach(&state, PROFILE_REDIS_7_0);
+    ScriptRun run = reach(&state, FAMILY_REDIS_7);
     const Trace *trace = sim_trace(script_sim(run.script));
     SimConfig config = sim_config_of(trace);
     Sim *sim = sim_create(&config, NULL);
@@ -326,7 +327,7 @@ static void the_facts_give_the_diagnosis_of_each_moment(void)
         diagnose_sim(&want, sim, NULL);
         list_causes(&want, sim, &causes);
         State right = {0, "", state.lua, text_chars(&causes), want.impact, want.outlook};
-        check(&right, PROFILE_REDIS_7_0, "facts", &got, sim);
+        check(&right, FAMILY_REDIS_7, "facts", &got, sim);
         for (uint32_t i = 0; i < got.causes.count; i++) named[got.causes.items[i].kind]++;
         text_deinit(&causes);
     }
@@ -345,7 +346,7 @@ static void lost_keys_are_reported_without_changing_the_outlook(void)
     static const State state = {
         .options = "", .lua = "cluster { primaries = 3, prefix = 'm', formed = true } wait '1s'"};
     const uint64_t first[BITSET_WORDS_HOSTS] = {077};
-    ScriptRun run = reach(&state, PROFILE_REDIS_7_0);
+    ScriptRun run = reach(&state, FAMILY_REDIS_7);
     const Trace *trace = sim_trace(script_sim(run.script));
     Diagnosis diagnosis = {0};
     RunFacts facts;
@@ -372,7 +373,7 @@ static void lost_keys_are_reported_without_changing_the_outlook(void)
 static void the_quorum_lists_who_can_vote(void)
 {
     static const State state = {.options = "", .lua = "n1:kill() n2:kill() wait '5s'"};
-    ScriptRun run = reach(&state, PROFILE_REDIS_7_0);
+    ScriptRun run = reach(&state, FAMILY_REDIS_7);
     Diagnosis diagnosis = {0};
 
     diagnose_sim(&diagnosis, script_sim(run.script), NULL);
@@ -394,7 +395,7 @@ static void one_cluster_of_two_is_chosen_by_its_hosts(void)
         .options = "replicas = 0",
         .lua = "cluster { primaries = 3, prefix = 'm', formed = true }[1]:kill() wait '1s'"};
     const uint64_t first[BITSET_WORDS_HOSTS] = {07}, second[BITSET_WORDS_HOSTS] = {070};
-    ScriptRun run = reach(&state, PROFILE_REDIS_7_0);
+    ScriptRun run = reach(&state, FAMILY_REDIS_7);
     Diagnosis diagnosis = {0};
 
     diagnose_sim(&diagnosis, script_sim(run.script), first);

@@ -158,8 +158,9 @@ static void rules_know_their_profile_and_their_names(void)
     CU_ASSERT_TRUE(rule_on(&rules, RULE_VOTE_SPACING));
     CU_ASSERT_FALSE(rule_on(&rules, RULE_CONNECT_NODELAY));
     CU_ASSERT_FALSE(rules_profile("redis-9", &rules, &err));
-    CU_ASSERT_STRING_EQUAL(
-        err.text, "there is no profile 'redis-9'; known: redis-7.0, redis-8.6, valkey-9.1");
+    CU_ASSERT_PTR_NOT_NULL(
+        strstr(err.text, "there is no profile 'redis-9'; known: redis-7.0, redis-7.2, "));
+    CU_ASSERT_PTR_NOT_NULL(strstr(err.text, ", valkey-9.1"));
 
     CU_ASSERT_TRUE(rules_set(&rules, "vote-spacing", false, &err));
     CU_ASSERT_FALSE(rule_on(&rules, RULE_VOTE_SPACING));
@@ -177,12 +178,12 @@ static void switched_rules_are_written_by_name(void)
     static char text[RULES_TEXT_SIZE];
     Rules rules, read;
     rules_profile("redis-7.0", &rules, NULL);
-    rules_text("redis-7.0", &rules, text);
+    rules_text(PROFILE_REDIS_7_0, &rules, text);
     CU_ASSERT_STRING_EQUAL(text, "redis-7.0");
 
     rule_toggle(&rules, RULE_LIGHT_PUBLISH);
     rule_toggle(&rules, RULE_RANK_DELAY);
-    rules_text("redis-7.0", &rules, text);
+    rules_text(PROFILE_REDIS_7_0, &rules, text);
     CU_ASSERT_STRING_EQUAL(text, "redis-7.0 -rank-delay +light-publish");
     CU_ASSERT_TRUE(rules_of_text(text, &read, NULL) && rules_equal(&read, &rules));
     CU_ASSERT_TRUE(rules_of_text("redis-7.0 ~100000080", &read, NULL) &&
@@ -190,7 +191,7 @@ static void switched_rules_are_written_by_name(void)
 
     rules_profile("valkey-9.1", &rules, NULL);
     for (Rule rule = 0; rule < RULE_COUNT; rule++) rule_toggle(&rules, rule);
-    rules_text("valkey-9.1", &rules, text);
+    rules_text(PROFILE_VALKEY_9_1, &rules, text);
     CU_ASSERT_TRUE(rules_of_text(text, &read, NULL) && rules_equal(&read, &rules));
 }
 
@@ -207,12 +208,12 @@ static void unknown_rules_of_a_trace_are_refused(void)
 static void rules_beyond_the_first_word_are_distinct(void)
 {
     for (uint32_t set = 0; set < RULES_MAX; set++) {
-        Rules rules = {{0}};
+        Rules rules = {0};
         rule_toggle(&rules, (Rule)set);
         uint32_t count = 0;
         for (uint32_t i = 0; i < RULES_MAX; i++) count += rule_on(&rules, (Rule)i);
         CU_ASSERT_TRUE(count == 1 && rule_on(&rules, (Rule)set));
-        CU_ASSERT_FALSE(rules_equal(&rules, &(Rules){{0}}));
+        CU_ASSERT_FALSE(rules_equal(&rules, &(Rules){0}));
     }
 }
 

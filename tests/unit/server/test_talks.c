@@ -175,8 +175,8 @@ static void select_replies(const char *text, const char *profile, Text *out)
 {
     for (const char *line = text; *line; line += strcspn(line, "\n") + 1) {
         const char *kept = line;
-        for (Profile other = 0; other < PROFILE_COUNT; other++) {
-            const char *name = profile_name(other);
+        for (Family other = 0; other < FAMILY_COUNT; other++) {
+            const char *name = profile_name(profile_of_family(other));
             if (strncmp(line, name, strlen(name)) != 0) continue;
             kept = strcmp(name, profile) == 0 ? line + strlen(name) + 1 : NULL;
         }

@@ -107,7 +107,7 @@ static void elements_as_large_as_a_list_node_are_counted(void)
 {
     Keyspace *keys = keyspace_create(NULL);
     static const char element[LIST_NODE_BYTES - 10] = {0};
-    keyspace_set_limits(keys, &(ValueLimits){.version = PROFILE_VALKEY_9_1});
+    keyspace_set_limits(keys, &(ValueLimits){.version = FAMILY_VALKEY});
     Key *key = keyspace_add(keys, slice_of("list"));
     key->value = value_create(NULL, VALUE_LIST);
 

@@ -217,7 +217,7 @@ static void note_settings(const Survey *survey, Remarks *limits)
     remarks_add(limits, "settings",
                 "The diagnosis uses the rules of %s, a node timeout of %s and "
                 "`cluster-require-full-coverage %s`.%s",
-                profile_name(rules_version(&details->rules)),
+                profile_name(rules_release(&details->rules)),
                 duration_text(survey_timeout(survey, 0), DURATION_EXACT).chars,
                 details->config.require_full_coverage ? "yes" : "no",
                 lists->knows_timeout ? ""

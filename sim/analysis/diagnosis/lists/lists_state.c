@@ -120,7 +120,7 @@ static void find_process(Lists *lists, NodeId node, bool has_tolerance)
     HostDetails *details = &input->details[node];
     HostState *host = lists_host(lists, node);
     details->config = twin_node_config(lists->twin, node);
-    rules_profile(profile_name(details->config.version), &details->rules, NULL);
+    details->rules = rules_of_profile(lists->twin->nodes.items[node].profile);
     if (has_tolerance) details->config.require_full_coverage = false;
     host->node_timeout_ms =
         details->config.node_timeout_ms > 0 ? details->config.node_timeout_ms : 1;

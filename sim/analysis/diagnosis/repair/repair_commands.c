@@ -11,7 +11,9 @@
 
 const char *action_program(const DiagnosisInput *input)
 {
-    bool is_valkey = input->lists && rules_version(&input->details[0].rules) == PROFILE_VALKEY_9_1;
+    bool is_valkey =
+        input->lists &&
+        profile_row(rules_release(&input->details[0].rules))->release.product == PRODUCT_VALKEY;
     return is_valkey ? "valkey-cli" : "redis-cli";
 }
 

@@ -208,7 +208,7 @@ static bool may_refuse_setslot(const Proposal *proposal, NodeId primary)
     const HostDetails *details = survey_details(survey, primary);
     Slice version;
     bool is_redis = lists_field(proposal->lists, primary, "redis_version", &version) &&
-                    rules_version(&details->rules) != PROFILE_VALKEY_9_1;
+                    rules_family(&details->rules) != FAMILY_VALKEY;
     if (is_redis) return false;
     for (EACH_REPLICA(replica, survey, primary)) {
         uint64_t silent_s = proposal->lists->nodes[replica].silent_ms / 1000;

@@ -74,7 +74,7 @@ void slot_checks_write_fix(RepairScript *script, const Action *action)
     Slice version;
     for (EACH_NODE(node, &survey->voters))
         may_hide |= !lists_field(survey->input->lists, node, "redis_version", &version) ||
-                    rules_version(&survey_details(survey, node)->rules) == PROFILE_REDIS_8_6;
+                    rules_family(&survey_details(survey, node)->rules) == FAMILY_REDIS_8;
     if (may_hide) text_append(shell_line(shell), "claim_slots");
     begin_coverage_check(script, action);
     text_append(shell_line(shell), "  *'Not all 16384 slots'*) printf 'yes\\nyes\\nyes\\n' |");

@@ -179,8 +179,9 @@ static void list_rules(WhatIf *what_if)
         write(lua, sizeof(lua), "profile { rules = { [\"%s\"] = false } }", rules[i].name);
         add_line(what_if, lua, rules[i].about);
     }
-    for (Profile profile = PROFILE_REDIS_8_6; profile < PROFILE_COUNT; profile++) {
-        write(lua, sizeof(lua), "profile { name = \"%s\" }", profile_name(profile));
+    for (Family family = FAMILY_REDIS_8; family < FAMILY_COUNT; family++) {
+        write(lua, sizeof(lua), "profile { name = \"%s\" }",
+              profile_name(profile_of_family(family)));
         add_line(what_if, lua, "all rules of that version");
     }
 }
