@@ -7,7 +7,7 @@ local admin, operation, session = require "admin.cli", require "admin.operation"
 local format = string.format
 
 local topology = {}
-local ELECTION_TIMEOUT = 120 * duration.SECOND
+local ELECTION_TIMEOUT, LOADING_TIMEOUT = 120 * duration.SECOND, 3600 * duration.SECOND
 
 local function count_fails(text)
   local count, at = 0, 1
@@ -72,6 +72,16 @@ local function count_slots(rows)
   for _, row in pairs(topology.slot_owners(rows)) do row.slots = row.slots + 1 end
 end
 
+-- Waits for a node that loads its data, as a primary does that has given away its last slot and become a replica.
+local function request_nodes(state, node)
+  local text, err, silent
+  session.poll(state, format("%s has loaded its data", node), LOADING_TIMEOUT, function()
+    text, err, silent = session.request(state, node, "CLUSTER NODES")
+    return not (err and err:find "^LOADING")
+  end)
+  return text, err, silent
+end
+
 ---Sends CLUSTER NODES to all nodes, and returns a view of the cluster with a row for each. A row has the fields of the node's own line,
 ---`answers` (it is reachable) and, for a replica, `primary` (the row of its primary).
 ---@param state table
@@ -79,7 +89,7 @@ end
 function topology.inspect(state)
   local rows, of, speaker = {}, {}, nil
   for i, node in ipairs(state.nodes) do
-    local text, err, silent = session.request(state, node, "CLUSTER NODES")
+    local text, err, silent = request_nodes(state, node)
     local row = { node = node, place = i, answers = text ~= nil, refuses = silent and err == resp.failures.refused, text = "\n" .. (text or ""), id = "",
       epoch = 0, slots = 0, ranges = {}, migrating = {}, importing = {}, flags = "", fails = 0 }
     if text then

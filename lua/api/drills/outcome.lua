@@ -6,7 +6,7 @@ local registry = require "hosts.registry"
 local drill, keyslot, narration = require "drill", require "keyslot", require "narration"
 
 local outcome = {}
-local POLL_INTERVAL, OUTAGE_MAX, DURATION_MAX = duration.SECOND // 5, 60 * duration.SECOND, 1800 * duration.SECOND
+local POLL_INTERVAL, OUTAGE_MAX, DURATION_MAX = duration.SECOND // 5, 60 * duration.SECOND, 7200 * duration.SECOND
 local SLOT_COUNT = 16384
 
 -- The hosts are read anew each time, because an operation adds and removes nodes.

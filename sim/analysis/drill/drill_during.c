@@ -134,6 +134,7 @@ static const char *outage_title(const char *cause)
         {"import-blocked", "The target refuses all requests"},
         {"no-replica", "A primary has no replica to take over"},
         {"never-synced", "A replica is not ready to take over"},
+        {"memory-full", "A full node refuses writes"},
         {"too-few-voters", "Too few primaries are left to vote"}};
     for (size_t i = 0; i < ARRAY_LENGTH(titles); i++)
         if (strcmp(titles[i][0], cause) == 0) return titles[i][1];
@@ -153,11 +154,13 @@ void during_what(const Drill *drill, const WeakPlace *place, Text *out)
 {
     const char *fault = place->example.fault, *words = place->words;
     DrillKind kind = drill->faults.items[place->fault].kind;
-    text_append(out, "In %u run%s", place->runs, place->runs == 1 ? ", " : "s. In one of them, ");
-    if (kind == DRILL_UNDISTURBED) text_append(out, "no failure is injected");
-    else if (kind == DRILL_TOOL) text_append(out, "the tool is killed");
-    else text_append(out, "%.*s crashes", (int)strcspn(fault, " "), fault);
-    if (kind != DRILL_UNDISTURBED) text_append(out, " at %.1f s", place->example.at);
+    text_append(out, "In %u run%s", place->runs, place->runs == 1 ? "" : "s");
+    if (kind != DRILL_UNDISTURBED) {
+        text_append(out, place->runs == 1 ? ", " : ". In one of them, ");
+        if (kind == DRILL_TOOL) text_append(out, "the tool is killed");
+        else text_append(out, "%.*s crashes", (int)strcspn(fault, " "), fault);
+        text_append(out, " at %.1f s", place->example.at);
+    } else if (place->faults > 1) text_append(out, ", even without a failure");
     if (place->kind == PLACE_LEFT_OPEN)
         words = "requests for the slot can fail, or miss keys that have moved.";
     text_append(out, ": %s%s", words, words[0] && words[strlen(words) - 1] == '.' ? "" : ".");
