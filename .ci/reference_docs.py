@@ -21,7 +21,8 @@ from pathlib import Path
 REFERENCE = Path("docs/reference")
 ENUMS = Path("sim/trace/enums.h")
 EVENTS = Path("sim/trace/trace_events.def")
-PROFILES = ("redis-7.0", "redis-8.6", "valkey-9.1")  # the columns of rules.def
+RULES = Path("sim/config/rules.def")
+CHECKED = {"FULLY": "Fully", "BY_HISTORIES": "By histories", "FROM_SOURCE": "Only from sources"}
 
 
 @dataclass(frozen=True)
@@ -97,18 +98,43 @@ def forms() -> Iterator[str]:
     )
 
 
+def ranges_of(rule: Row) -> list[tuple[str, str]]:
+    """Returns when a rule holds in Redis and in Valkey, as in ("SINCE", "7.2") or ("NEVER", "")."""
+    found = re.findall(r"(ALWAYS|NEVER|SINCE|BEFORE)(?:\((\d+), (\d+)\))?", rule.arguments)[:2]
+    return [(word, f"{major}.{minor}" if major else "") for word, major, minor in found]
+
+
 def rules() -> Iterator[str]:
-    groups: dict[tuple[str, ...], list[list[str]]] = {}
-    for row in read_rows(Path("sim/config/rules.def").read_text(), "RULE"):
-        switches = row.arguments.split(",")[1:]
-        groups.setdefault(tuple(name for name, on in zip(PROFILES, switches, strict=False) if int(on)), []).append(row.strings)
-    for profiles in sorted(groups, key=lambda names: (-len(names), names)):
-        ordered = sorted(groups[profiles], key=lambda rule: [int(part) for part in rule[1].removeprefix("§").split(".")])
+    groups: dict[tuple[tuple[str, str], ...], list[list[str]]] = {}
+    for row in read_rows(RULES.read_text(), "RULE"):
+        groups.setdefault(tuple(ranges_of(row)), []).append(row.strings)
+    order = ["ALWAYS", "BEFORE", "SINCE", "NEVER"]
+    for ranges in sorted(groups, key=lambda both: [(order.index(word), number) for word, number in both]):
+        ordered = sorted(groups[ranges], key=lambda rule: [int(part) for part in rule[1].removeprefix("§").split(".")])
         for name, _, effect in ordered:
             if not effect:
                 sys.exit(f"the rule {name} has no description")
-        yield f"## On in {', '.join(profiles) or 'no profile'}"
-        yield table(("Rule", "Effect"), ((f"`{name}`", f"{effect} ({protocol_link(section)})") for name, section, effect in ordered))
+        redis, valkey = (f"{word.lower()} {number}".strip() for word, number in ranges)
+        yield f"## Redis {redis}, Valkey {valkey}"
+        yield "\n".join(f"- `{name}`: {effect} ({protocol_link(section)})" for name, section, effect in ordered)
+
+
+def profiles() -> Iterator[str]:
+    ranges = {row.name: ranges_of(row) for row in read_rows(RULES.read_text(), "RULE")}
+
+    def holds(rule: str, product: str, release: list[int]) -> bool:
+        word, number = ranges[rule][product == "VALKEY"]
+        if not number:
+            return word == "ALWAYS"
+        return (release >= [int(part) for part in number.split(".")]) == (word == "SINCE")
+
+    rows = []
+    for row in read_rows(Path("sim/config/profiles.def").read_text(), "PROFILE"):
+        name, product, major, minor, patch, rdb, checked = (cell.strip(' ")') for cell in row.arguments.split(","))
+        families = {"REPLIES_OF_VALKEY": "Valkey 9.1", "REPLIES_OF_REDIS": "Redis 8.6"}
+        family = next((title for rule, title in families.items() if holds(rule, product, [int(major), int(minor)])), "Redis 7.0")
+        rows.append((f"`{name}`", f"{major}.{minor}.{patch}", rdb, family, CHECKED[checked]))
+    yield table(("Profile", "Simulates", "RDB version", "Family", "Checked"), rows)
 
 
 def record_cells(row: Row) -> Sequence[str]:
@@ -173,6 +199,7 @@ def main() -> int:
     program = f"{sys.argv[1]}/slotscope"
     pages = {
         "causes.md": {"causes.def": causes(), "forms.def": forms()},
+        "fidelity.md": {"profiles.def": profiles()},
         "rules.md": {"rules.def": rules()},
         "trace.md": {"trace_events.def": records(), "REASON_VALUES": reasons(), "enums.h": reason_identifiers()},
         "terminal.md": {"help": terminal_help(program)},

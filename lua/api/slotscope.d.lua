@@ -1394,7 +1394,7 @@ function Cluster:info(options) end
 ---@class MoveOptions: PacedOptions
 ---@field pipeline? integer # The keys per MIGRATE (default 10)
 ---@field replace? boolean # With `true`, a key that exists at the target is overwritten.
----@field atomic? boolean # With `true`, the slots move by atomic migration, which needs `redis-8.6` or `valkey-9.1`. It ignores `pipeline`, `pace` and `replace`, and rejects `plan` and `by`.
+---@field atomic? boolean # With `true`, the slots move by atomic migration, which needs `redis-8.4`, `valkey-9.0` or later. It ignores `pipeline`, `pace` and `replace`, and rejects `plan` and `by`.
 ---@field plan? boolean # With `true`, nothing moves, and the result is an estimate, whose duration is normally within 15% of the simulated one.
 
 ---@class MoveResult
@@ -2015,7 +2015,7 @@ function reseed(number) end
 ---@field rules? table<string, boolean> # The [rules](rules.md) of the protocol to enable or disable
 ---@field node? Node # The only node to change
 
----Selects the version that new and existing nodes simulate: `"redis-7.0"`, `"redis-8.6"` or `"valkey-9.1"`. The argument is a name or a
+---Selects the [release](fidelity.md#releases) that new and existing nodes simulate, such as `"valkey-8.1"`. The argument is a name or a
 ---table of options.
 ---
 ---The default is the value of `--profile`, or else `redis-7.0`. To choose a default that `--profile` can override, give `cluster` the

@@ -359,10 +359,8 @@ static bool choose_profile(Script *script, SimConfig *config, Error *err)
 void host_note_patch(Script *script, const char *profile, int line)
 {
     Error note;
-    char summary[PROFILE_NAME_SIZE + 32];
-    if (!profile_is_other_patch(profile, &note)) return;
-    snprintf(summary, sizeof(summary), "%s is not simulated exactly", profile);
-    host_warn(script, line, summary, note.text);
+    if (profile_is_other_patch(profile, &note))
+        host_warn(script, line, note.text, "other patch releases can behave differently");
 }
 
 void host_note_profile(Script *script, const char *profile)

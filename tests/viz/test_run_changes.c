@@ -311,7 +311,7 @@ static void the_setup_starts_the_chosen_cluster(void)
     click_row("Shards", "5");
     click_row("Replicas each", "2");
     click_row("Zones", "3");
-    click_row("Server", "Valkey 9.1");
+    click_row("Valkey", "9.1");
     click_row("Node timeout", "1 s");
 
     click_on(&bench, RUN_SETUP_START, 0);

@@ -13,7 +13,7 @@
 #define CLIENT_COMMENT                                                                             \
     "-- The client and its keys.\n" /* these lines of the scenario end with an empty one */
 #define JOINING_SHARDS 5            /* the most shards whose replicas join one by one */
-#define CHOICES        6U
+#define CHOICES        16U
 #define SMALL_HOSTS    40U /* the script of a larger cluster runs between frames */
 #define PAGE_SHARDS    5U  /* the number of sizes that a page offers, because it has less memory */
 
@@ -30,12 +30,18 @@ static const SetupRow rows[SETUP_ROWS] = {
     {"replicas", "Replicas each", 1, {"0", "1", "2"}, {0}},
     {"zones", "Zones", 0, {"1", "2", "3"}, {"None"}},
     {"profile",
-     "Server",
+     NULL,
      0,
-     {"redis-7.0", "redis-8.6", "valkey-9.1"},
-     {"Redis 7.0", "Redis 8.6", "Valkey 9.1"}},
+     {
+#define PROFILE(NAME, name, ...) name,
+#include "sim/config/profiles.def"
+#undef PROFILE
+     },
+     {0}},
     {"node_timeout", "Node timeout", 1, {"1s", "5s", "15s"}, {"1 s", "5 s", "15 s"}},
     {"start", "Start with", 0, {"cluster", "empty"}, {"A running cluster", "Empty nodes"}}};
+
+_Static_assert(PROFILE_COUNT <= CHOICES, "raise CHOICES");
 
 bool free_play_is_named(const char *scenario)
 {
@@ -80,6 +86,7 @@ static uint32_t choice_of(uint32_t row, const char *value)
 static const char *label_of(uint32_t row, const char *value)
 {
     uint32_t choice = choice_of(row, value);
+    if (row == ROW_SERVER && choice < CHOICES) return profile_row((Profile)choice)->title;
     return choice < CHOICES && rows[row].labels[choice] ? rows[row].labels[choice] : value;
 }
 
@@ -95,10 +102,28 @@ void free_play_read_setup(App *app)
     for (uint32_t row = 0; row < SETUP_ROWS; row++) app->setup[row] = value_of(app, row);
 }
 
+/* Each product has a line with the numbers of its releases. */
+static void add_profiles(const App *app, Content *content)
+{
+    for (Profile profile = 0; profile < PROFILE_COUNT; profile++) {
+        const ProfileRow *row = profile_row(profile);
+        const char *product = product_title(row->release.product);
+        if (profile == 0 || row->release.product != profile_row(profile - 1)->release.product)
+            content_add(content, CONTENT_HEADING, trace_text(product));
+        content_add_switch(content, row->title + strlen(product) + 1, RUN_SETUP_CHOICE,
+                           ROW_SERVER * CHOICES + profile,
+                           profile == choice_of(ROW_SERVER, app->setup[ROW_SERVER]));
+    }
+}
+
 void free_play_add_setup(const App *app, Content *content)
 {
     bool is_page = surface_is_bare(&app->lesson.screen.surface);
     for (uint32_t row = 0; row < SETUP_ROWS; row++) {
+        if (row == ROW_SERVER) {
+            add_profiles(app, content);
+            continue;
+        }
         content_add(content, CONTENT_HEADING, trace_text(rows[row].label));
         for (uint32_t i = 0; i < (is_page ? PAGE_SHARDS : CHOICES) && rows[row].values[i]; i++)
             content_add_switch(content, label_of(row, rows[row].values[i]), RUN_SETUP_CHOICE,

@@ -2,6 +2,7 @@
 #include "viz/cli/sweep/runs.h"
 
 #include "sim/analysis/sweep/line.h"
+#include "sim/config/profile.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/sweep/sweep_folder.h"
 #include "viz/os/pool.h"
@@ -185,6 +186,16 @@ bool runs_play(Runs *runs, Error *err)
     return ok;
 }
 
+static void warn_of_patch(const SweepGroup *group)
+{
+    Error note;
+    for (uint32_t i = 0; i < group->count; i++) {
+        if (strcmp(group->items[i].name, "profile") == 0 &&
+            profile_is_other_patch(group->items[i].value, &note))
+            report_warning(note.text);
+    }
+}
+
 bool runs_open(Runs *runs, bool resume, Error *err)
 {
     if (resume && !runs->folder)
@@ -192,6 +203,9 @@ bool runs_open(Runs *runs, bool resume, Error *err)
     if (runs_count(runs) > RUNS_MAX)
         return error_set(err, "%" PRIu64 " runs are too many; the limit is %u", runs_count(runs),
                          RUNS_MAX);
+    warn_of_patch(&runs->plan.fixed);
+    for (uint32_t i = 0; i < runs->plan.groups.count; i++)
+        warn_of_patch(&runs->plan.groups.items[i]);
     return !runs->folder || open_folder(runs, resume, err);
 }
 

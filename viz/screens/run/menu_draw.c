@@ -11,7 +11,7 @@
 #define WIDTH_MIN    150.0F
 #define LABEL_WIDTH  420.0F
 #define GAP          12.0F
-#define SETUP_WIDTH  620.0F
+#define SETUP_WIDTH  690.0F
 #define SETUP_ROW    50.0F
 #define SETUP_LABELS 160.0F
 
