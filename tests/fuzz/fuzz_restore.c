@@ -155,7 +155,7 @@ static void run_command(const CommandRow *row, Choices *choices, Keyspace *keys,
     uint32_t commands = 0;
     Reply reply = {.protocol = (uint8_t)(2 + choose(choices) % 2)};
     Cmd cmd = {.row = row,
-               .rules = &(Rules){{0}},
+               .rules = &(Rules){.bits = {0}},
                .argv = argv,
                .argc = make_words(row, choices, argv),
                .reply = &reply,
