@@ -111,7 +111,7 @@ static void a_version_that_does_not_exist_is_refused(void)
 static void what_is_no_number_or_rule_is_refused(void)
 {
     script_run_refused("node { profile = 'redis-9' }", "there is no profile 'redis-9'");
-    script_run_refused("cluster { profile = 'valkey' }", "known: redis-7.0, redis-8.6, valkey-9.1");
+    script_run_refused("cluster { profile = 'valkey' }", "known: redis-7.0, redis-7.2, redis-7.4");
     script_run_refused(PAST "c.n1:restart { profile = 'redis' }",
                        "restart: profile: there is no profile");
     script_run_refused("reseed()", "reseed expects an integer from 0 to 4294967295, not nil");

@@ -317,7 +317,7 @@ static void secrets_and_hidden_names_appear_nowhere(void)
 static void an_upgrade_works_only_where_the_real_one_does(void)
 {
     Twin *twin = read_with_nodes("redis_version:7.4.2\n");
-    expect_note(twin, TWIN_ASSUMED, "Redis 7.4 on n1-n4 behaves like the profile redis-8.6");
+    expect_note(twin, TWIN_TAKEN, "Redis 7.4.2 on n1-n4, with the profile redis-7.4");
     expect_run(twin, UPGRADE "expect(not done, 'Valkey refuses the files')");
     expect_run(read_with_nodes("redis_version:7.2.7\n"),
                UPGRADE "expect(done ~= nil, 'it reads them')");
@@ -330,7 +330,7 @@ static void versions_may_be_mixed(void)
         read_with_nodes("10.0.1.1:6379> info\nredis_version:7.4.2\ndb0:keys=9,expires=0\n"
                         "10.0.2.1:6379> info\nredis_version:7.4.2\n"
                         "10.0.2.2:6379> info\n" VALKEY("8.0.1")),
-        "expect(c.n1:version() == 'redis-8.6' and c.n3:version() == 'valkey-9.1', 'profiles')\n"
+        "expect(c.n1:version() == 'redis-7.4' and c.n3:version() == 'valkey-8.0', 'profiles')\n"
         "expect(c.n1:call 'DBSIZE' == 9 and c.n3:call 'DBSIZE' == 0, 'n3 cannot load the keys')");
     Twin *twin = read_with_nodes("dual-channel-replication-enabled yes\n");
     expect_note(twin, TWIN_ASSUMED, "the profile is valkey-9.1, which fits the directives best");
