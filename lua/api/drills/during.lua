@@ -12,7 +12,7 @@ local during = {}
 local UNDISTURBED = "undisturbed"
 local running = {} -- the states of the operations that have begun and not ended
 local before ---@type { time: integer, lost_keys: integer, seed: integer }?
-local took, lost_keys, evicts = 0, 0, false -- of the undisturbed operations that have ended
+local took, lost_keys, fullest, evicts = 0, 0, 0, false -- of the undisturbed operations that have ended
 local failure ---@type string?
 local is_interrupted = false -- the rest of the scenario is skipped
 
@@ -33,6 +33,7 @@ end
 local function report_undisturbed()
   narration.report("operation", failure or "succeeds")
   narration.report("operation took", duration.from_ns(took))
+  narration.report("memory percent", fullest)
   narration.report("evicts", evicts and "yes" or "no")
   moments.each(assert(before).seed, function(part, fault) narration.report("fault " .. part, fault) end)
 end
@@ -79,6 +80,15 @@ end
 
 local function has_evicted() return tables.find(core.damage(), function(row) return row.has_evicted end) ~= nil end
 
+-- Returns how full the fullest primary is.
+local function memory_percent()
+  local most = 0
+  for _, node in ipairs(registry.first_cluster.nodes) do
+    if node:slots() > 0 then most = math.max(most, core.memory_percent(registry.node_hosts[node])) end
+  end
+  return most
+end
+
 ---Attaches the drill to an operation that has just begun, through the callbacks that admin/operation.lua describes.
 ---@param state table
 ---@param fault string
@@ -100,6 +110,7 @@ function during.attach(state, fault, seed)
     if is_observed and not is_interrupted then
       moments.finish(state)
       took, lost_keys, evicts = took + core.now() - start, lost_keys + outcome.lost_keys() - lost_at_start, has_evicted()
+      fullest = memory_percent()
       if failure then scheduler.spawn(conclude_failure) end
     end
     if is_interrupted or failure then core.sleep(duration.MILLISECOND) end -- the task is ended here, before the scenario's next step

@@ -285,6 +285,13 @@ static int l_damage(lua_State *L)
     return 2;
 }
 
+/* core.memory_percent(host): see sim_memory_percent */
+static int l_memory_percent(lua_State *L)
+{
+    lua_pushinteger(L, sim_memory_percent(host_of(L)->sim, host_check_host(L, 1)));
+    return 1;
+}
+
 static void push_reason(lua_State *L, const Cause *cause)
 {
     Text text = {0};
@@ -324,6 +331,7 @@ const luaL_Reg core_drill_functions[] = {{"after", l_after},
                                          {"warm_up", l_warm_up},
                                          {"drilled", l_drilled},
                                          {"damage", l_damage},
+                                         {"memory_percent", l_memory_percent},
                                          {"note_operation", l_note_operation},
                                          {"skip_scenario", l_skip_scenario},
                                          {NULL, NULL}};

@@ -150,6 +150,7 @@ typedef struct DrillFault { /* one failure of a drill, with the results of its r
     DrillExample example; /* the first run that was not survived, or else the first run */
     DrillCounts counts;
     double took;               /* the longest time of the undisturbed operations, in seconds */
+    double memory_percent;     /* of the fullest primary after them; 0 without a limit */
     ARRAY_OF(uint32_t) places; /* indexes of the weak places that explain the failure */
 } DrillFault;
 

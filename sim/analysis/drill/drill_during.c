@@ -119,6 +119,8 @@ void during_add_result(Drill *drill, const SweepLine *line, const cJSON *root)
     fault->counts.evicting += strcmp(json_text(run.reports, "evicts"), "yes") == 0;
     if (outage > fault->longest) fault->longest = outage;
     if (took > fault->took && !has_stopped) fault->took = took;
+    if (reported(&run, "memory percent") > fault->memory_percent)
+        fault->memory_percent = reported(&run, "memory percent");
     fault->impact.is_partial = true; /* the scenario need not have a client */
     row->tried++;
     row->survived += !has_failed;
@@ -189,6 +191,10 @@ void drill_undisturbed_text(const Drill *drill, Text *out)
                 stopped ? "fails" : "succeeds", stopped ? stopped : fault->runs, fault->runs);
     if (stopped == 0) text_append(out, ", and takes at most %.1f s", fault->took);
     text_append(out, ".");
+    if (stopped == 0 && fault->memory_percent > 0)
+        text_append(out, " The fullest primary then uses %.0f%% of its memory limit.",
+                    fault->memory_percent);
+    else if (stopped == 0) text_append(out, " No memory limit is set.");
     if (fault->counts.lost > 0) text_append(out, " It loses data in %u.", fault->counts.lost);
     if (fault->counts.evicting > 0)
         text_append(out, " Nodes reach maxmemory and evict keys in %u.", fault->counts.evicting);

@@ -168,6 +168,15 @@ def fails_undisturbed(folder: Path) -> None:
     check_findings(folder, verdict)
 
 
+def sized_data(folder: Path) -> None:
+    """The drained primary becomes a replica, and loads 50 MB while c:scale goes on."""
+    source = 'local c = cluster { primaries = 4, replicas = 1, maxmemory = "64mb",\n'
+    source += 'keys = { count = 8000, memory = "160MB", overhead = "3MB" } } wait "2s" c:scale { primaries = 3 }'
+    status, verdict, _ = drill(folder, source, "--seeds=1..2", "--faults=undisturbed")
+    percent = parts(verdict)["undisturbed"]["memory_percent"]
+    check(status == 0 and abs(percent - (160 / 3 + 3) / 64 * 100) < 2, f"the scale-in ends at {percent}%")
+
+
 def divided(folder: Path) -> None:
     options = ["--seeds=1..3", "--faults=source,tool"]
     _, whole, _ = drill(folder, CLUSTER + RESHARD, *options, "--jobs=1", "-o", "whole", "--junit", "whole.xml")
@@ -214,6 +223,7 @@ GROUPS: list[Callable[[Path], None]] = [
     moments_cover_all_operations,
     other_operations,
     fails_undisturbed,
+    sized_data,
     divided,
     refusals,
 ]

@@ -209,7 +209,7 @@ static void print_during(const Drill *drill, const SweepPlan *plan, const DrillS
     if (drill->faults.count > 1) print_parts(drill);
     for (uint32_t i = 0; i < drill->places.count; i++) tell_place(drill, plan, subject, i);
     if (drill->places.count > 0)
-        printf("\nReplace view by explain to get the commands that repair such a run.\n");
+        printf("\nReplace view by explain to see the steps of its remedy.\n");
     print_exceptions(drill);
     print_untried(&drill->cluster->untried);
     text_clear(&text);

@@ -74,6 +74,7 @@ static void add_counts(const DrillFault *fault, cJSON *item)
     if (fault->kind != DRILL_UNDISTURBED) return;
     cJSON_AddNumberToObject(item, "evicting_runs", fault->counts.evicting);
     cJSON_AddNumberToObject(item, "longest_operation_s", fault->took);
+    cJSON_AddNumberToObject(item, "memory_percent", fault->memory_percent);
 }
 
 static void add_failure(const DrillReport *report, uint32_t index, cJSON *item)
