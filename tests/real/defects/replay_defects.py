@@ -33,12 +33,18 @@ def run_virtual(scenario: Path, profile: str, options: argparse.Namespace) -> li
         return [Outcome(row["reports"], [] if row["end"] == "held" else [row["why"]]) for row in rows]
 
 
-def run_real(scenario: Path, profile: str, options: argparse.Namespace) -> list[Outcome]:
+def programs_of(profile: str, options: argparse.Namespace) -> tuple[str, str]:
+    """Returns the server of this version, and its command-line client."""
     server, cli = {
         "redis-7.0": (SYSTEM_SERVER, "redis-cli"),
         "redis-8.6": (options.redis, options.redis.with_name("redis-cli")),
         "valkey-9.1": (options.valkey, options.valkey.with_name("valkey-cli")),
     }[profile]
+    return str(server), str(cli)
+
+
+def run_real(scenario: Path, profile: str, options: argparse.Namespace) -> list[Outcome]:
+    server, cli = programs_of(profile, options)
     networks: queue.SimpleQueue[int] = queue.SimpleQueue()
     for number in range(options.jobs):
         networks.put(1 + number)
@@ -47,7 +53,7 @@ def run_real(scenario: Path, profile: str, options: argparse.Namespace) -> list[
         network = networks.get()
         try:
             with tempfile.TemporaryDirectory() as folder:
-                outcome = Trial(str(server), str(cli), Path(folder), network).run(scenario, options.set)
+                outcome = Trial(server, cli, Path(folder), network).run(scenario, options.set)
                 if options.keep and (outcome.failures or any(outcome.reports.values())):
                     Path(folder, "outcome.txt").write_text(f"{outcome}\n")
                     shutil.copytree(folder, options.keep / f"{scenario.stem}.{profile}.{number}", dirs_exist_ok=True)
