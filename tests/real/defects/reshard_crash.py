@@ -3,10 +3,11 @@
 
 The killed node is not restarted. A run can have any combination of these outcomes:
 
-  down  A slot has no running owner, or its owner answers CLUSTERDOWN.
-  lost  A client that follows MOVED and ASK cannot read an initial key, although its slot is not down.
-  gone  One of the lost keys is on no running node. The drill does not count this outcome.
-  open  A running node has a slot marked as migrating or importing.
+  down    A slot has no running owner, or its owner answers CLUSTERDOWN.
+  open    A running node has a slot marked as migrating or importing.
+  hidden  A client that follows MOVED and ASK cannot read an initial key, although its slot is not down.
+          The drill counts such a run under "open", because closing the slot makes the key readable again.
+  lost    One of those keys is on no running node.
 
 The exit status is 1 if a real and a simulated rate differ significantly, by Fisher's exact test.
 The servers run in a network namespace of their own. Redis 7.0 is that of Debian.
@@ -103,11 +104,11 @@ def classify(cluster: Cluster) -> set[str]:
     owners = serving_owners(cluster)
     keys = [key for key in KEYS if slot_of(key) in owners]
     values = send(cluster, owners, "GET", keys)
-    lost = {key for key in keys if values.get(key) != cluster.data[key]}
+    hidden = {key for key in keys if values.get(key) != cluster.data[key]}
     outcomes = {
         "down": len(owners) < SLOTS,
-        "lost": bool(lost),
-        "gone": bool(lost - cluster.held_keys()),
+        "hidden": bool(hidden),
+        "lost": bool(hidden - cluster.held_keys()),
         "open": any(word.startswith("[") for node in cluster.answering() for word in own_slots(node)),
     }
     return {name for name, holds in outcomes.items() if holds}
@@ -256,8 +257,8 @@ def compare(profile: str, options: argparse.Namespace) -> bool:
     threshold = SIGNIFICANCE / (len(options.profile) * len(PARTS) * len(COMPARED_OUTCOMES))
     agrees = True
     for part, real in run_real(profile, options).items():
-        for name in ("down", "lost", "gone", "open"):
-            row = f"{profile:11} {part:7} {name:5} real {real[name]:3} of {real['runs']}"
+        for name in ("down", "open", "hidden", "lost"):
+            row = f"{profile:11} {part:7} {name:6} real {real[name]:3} of {real['runs']}"
             if simulated and name in COMPARED_OUTCOMES:
                 hits, runs = simulated[part][name], simulated[part]["runs"]
                 p_value = fisher_p_value(real[name], real["runs"], hits, runs)
