@@ -100,7 +100,7 @@ def forms() -> Iterator[str]:
 
 def ranges_of(rule: Row) -> list[tuple[str, str]]:
     """Returns when a rule holds in Redis and in Valkey, as in ("SINCE", "7.2") or ("NEVER", "")."""
-    found = re.findall(r"(ALWAYS|NEVER|SINCE|BEFORE)(?:\((\d+), (\d+)\))?", rule.arguments)[:2]
+    found = re.findall(r"(ALWAYS|NEVER|SINCE|BEFORE|ONLY)(?:\((\d+), (\d+)\))?", rule.arguments)[:2]
     return [(word, f"{major}.{minor}" if major else "") for word, major, minor in found]
 
 
@@ -108,7 +108,7 @@ def rules() -> Iterator[str]:
     groups: dict[tuple[tuple[str, str], ...], list[list[str]]] = {}
     for row in read_rows(RULES.read_text(), "RULE"):
         groups.setdefault(tuple(ranges_of(row)), []).append(row.strings)
-    order = ["ALWAYS", "BEFORE", "SINCE", "NEVER"]
+    order = ["ALWAYS", "BEFORE", "SINCE", "ONLY", "NEVER"]
     for ranges in sorted(groups, key=lambda both: [(order.index(word), number) for word, number in both]):
         ordered = sorted(groups[ranges], key=lambda rule: [int(part) for part in rule[1].removeprefix("§").split(".")])
         for name, _, effect in ordered:
@@ -126,7 +126,8 @@ def profiles() -> Iterator[str]:
         word, number = ranges[rule][product == "VALKEY"]
         if not number:
             return word == "ALWAYS"
-        return (release >= [int(part) for part in number.split(".")]) == (word == "SINCE")
+        named = [int(part) for part in number.split(".")]
+        return {"BEFORE": release < named, "ONLY": release == named, "SINCE": release >= named}[word]
 
     rows = []
     for row in read_rows(Path("sim/config/profiles.def").read_text(), "PROFILE"):

@@ -27,7 +27,7 @@ static bool demote_in_shard(Node *self, NodeId sender, NodeId primary, uint64_t 
 {
     const Peer *peer = &self->peers[sender];
     uint64_t latest = peer_shard_epoch(self, primary);
-    if (peer->epoch > latest) latest = peer->epoch;
+    if (peer->epoch > latest && rule_on(env->rules, RULE_STALE_BY_OWN_EPOCH)) latest = peer->epoch;
     if (latest > epoch) {
         LOG_EVENT(env, LOG_STALE_DEMOTION, .node = sender,
                   .numbers = {(int64_t)epoch, (int64_t)latest});
@@ -37,10 +37,8 @@ static bool demote_in_shard(Node *self, NodeId sender, NodeId primary, uint64_t 
         slots_hand_over(self, sender, primary, epoch, env);
         if (primary == self->self) effect_push(env, (Effect){.kind = EFFECT_REPL_STOP});
     }
-    /* Flag the sender as a replica. If its slots were not handed over above, it keeps them until they are claimed. */
-    uint16_t flags = peer->flags & (uint16_t) ~(FLAG_PRIMARY | FLAG_MIGRATE_TO);
-    peer_set_flags(self, sender, flags | FLAG_REPLICA, env);
-    self->before_sleep |= SLEEP_SAVE | SLEEP_STATE | SLEEP_FSYNC;
+    slots_keep_as_replica(self, sender, env);
+    self->before_sleep |= SLEEP_FSYNC;
     return true;
 }
 
@@ -63,7 +61,7 @@ static bool take_replica(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
     if (is_new && rule_on(env->rules, RULE_CHAIN_AT_ONCE)) slots_follow_chain(self, env);
     if (is_new && rule_on(env->rules, RULE_SHARD_BY_HEARTBEAT))
         shard_hear(self, sender, shard_of(self, primary), env);
-    if (!rule_on(env->rules, RULE_VOTER_UPDATES)) slots_on_header(self, sender, msg, env);
+    if (!rule_on(env->rules, RULE_UPDATES_TO_PRIMARIES)) slots_on_header(self, sender, msg, env);
     return true;
 }
 

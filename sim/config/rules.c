@@ -26,9 +26,11 @@ static const RuleRow ROWS[] = {
 #define NEVER                                          0, 0
 #define SINCE(major, minor)                            MINOR_RELEASE(major, minor), UINT16_MAX
 #define BEFORE(major, minor)                           0, MINOR_RELEASE(major, minor)
+#define ONLY(major, minor)                             MINOR_RELEASE(major, minor), MINOR_RELEASE(major, minor) + 1
 #define RULE(NAME, name, redis, valkey, section, what) {name, {{redis}, {valkey}}},
 #include "sim/config/rules.def"
 #undef RULE
+#undef ONLY
 #undef BEFORE
 #undef SINCE
 #undef NEVER

@@ -287,12 +287,17 @@ static uint64_t play(const char *const *steps, const Rules *rules)
     return hash_u64(hash, close_with_hash(&fixture));
 }
 
-/* In the first version that has the rule, as some rules depend on others; in 7.0 if none has it. */
+/* Some rules depend on others, so this returns a profile that has the rule, preferably that of a family. It returns
+ * Redis 7.0 if none has it. */
 static Rules rules_around(Rule rule)
 {
     Rules rules;
     for (Family profile = 0; profile < FAMILY_COUNT; profile++) {
         rules_profile(profile_name(profile_of_family(profile)), &rules, NULL);
+        if (rule_on(&rules, rule)) return rules;
+    }
+    for (Profile profile = 0; profile < PROFILE_COUNT; profile++) {
+        rules = rules_of_profile(profile);
         if (rule_on(&rules, rule)) return rules;
     }
     rules_profile(PROFILE_DEFAULT, &rules, NULL);

@@ -115,7 +115,8 @@ static void become_empty_primary(Node *self, RoleReason reason, NodeEnv *env)
     note->u.ROLE_CHANGED.primary = NODE_NONE;
     note->u.ROLE_CHANGED.reason = reason;
     peer_make_primary(self, self->self, env);
-    if (rule_on(env->rules, RULE_REPLICATE_NO_ONE)) shard_found(self, env);
+    if (reason != ROLE_RESET || rule_on(env->rules, RULE_RESET_LEAVES_SHARD))
+        shard_found(self, env);
     effect_push(env, (Effect){.kind = EFFECT_REPL_STOP});
     effect_push(env, (Effect){.kind = EFFECT_FLUSH});
 }
@@ -179,7 +180,7 @@ static void reset(Node *self, NodeId identity, NodeEnv *env)
     uint64_t all[BITSET_WORDS(SLOT_COUNT)];
     memset(all, 0xFF, sizeof(all));
     if (!node_is_primary(self)) become_empty_primary(self, ROLE_RESET, env);
-    else if (rule_on(env->rules, RULE_REPLICATE_NO_ONE)) shard_found(self, env);
+    else if (rule_on(env->rules, RULE_RESET_LEAVES_SHARD)) shard_found(self, env);
     array_clear(&self->open_slots);
     election_manual_reset(self, env);
     slots_assign_words(self, all, NODE_NONE, env);

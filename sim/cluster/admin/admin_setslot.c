@@ -46,7 +46,7 @@ static bool find_target(AdminCall *call, NodeId *node)
         admin_error(call, "Target node is not a master");
         return false;
     }
-    if (ref == call->self->self && rule_on(call->env->rules, RULE_REPLIES_OF_VALKEY)) {
+    if (ref == call->self->self && rule_on(call->env->rules, RULE_SETSLOT_NOT_TO_SELF)) {
         admin_error(call, "Target node is myself");
         return false;
     }

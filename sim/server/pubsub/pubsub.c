@@ -238,15 +238,16 @@ void pubsub_drop_slot(Server *server, uint16_t slot, NodeEnv *env)
 }
 
 /* clusterDelSlot. In 7.0, a node drops the channels of a slot that its shard's primary loses, unless the node is no
- * longer a replica by then: a promoted replica keeps them. Newer versions drop them at every change of the owner,
- * and when the node starts to replicate a primary that does not own the slot (§13.2). */
+ * longer a replica by then: a promoted replica keeps them. Newer versions drop them at every change of the owner
+ * (§13.1), and later ones when the node starts to replicate a primary that does not own the slot (§13.2). */
 static bool loses_channels(const Node *node, const ShardSlot *before, const Rules *rules)
 {
     NodeId owner = node->owner[before->slot], primary = node_owner_here(node);
     bool has_moved = before->owner != NODE_NONE && owner != before->owner;
     bool has_new_primary = primary != before->primary && primary != node->self;
-    if (rule_on(rules, RULE_SHARD_CHANNELS_DROPPED))
-        return has_moved || (has_new_primary && owner != primary);
+    if (has_new_primary && owner != primary && rule_on(rules, RULE_SHARD_CHANNELS_DROPPED))
+        return true;
+    if (rule_on(rules, RULE_OWNER_DROPS_CHANNELS)) return has_moved;
     bool is_promoted = before->is_replica && primary == node->self;
     return has_moved && before->owner == before->primary && !is_promoted;
 }
