@@ -7,4 +7,7 @@ command -v micromamba >/dev/null 2>&1 || {
     exit 2
 }
 echo "install $1"
-micromamba create --quiet --yes --prefix "$2" --channel conda-forge "$1"
+micromamba create --quiet --yes --prefix "$2" --channel conda-forge "$1" || {
+    echo "slotscope: cannot install $1 from conda-forge; name your own program with $3=/path/to/${1%=*}" >&2
+    exit 2
+}

@@ -67,6 +67,7 @@ void step_record(Step *step, uint32_t took_ms, const Text *replies, const Text *
 Story story_copy(const Story *story, uint32_t without);
 void story_keep_first(Story *story, uint32_t count); /* drops all later steps */
 void story_deinit(Story *story);
+Rules story_rules(const Story *story); /* those of its profile */
 /* Returns the first slot that a primary owns when the story begins. Its range ends where the next primary's begins. */
 uint32_t story_first_slot(const Story *story, uint32_t primary);
 /* Writes the node's initial nodes.conf, with the IDs and addresses in `names`. */

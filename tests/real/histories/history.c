@@ -2,6 +2,7 @@
 #include "tests/real/histories/histories.h"
 
 #include "sim/cluster/shard.h"
+#include "sim/config/rule.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -156,7 +157,9 @@ bool story_read(Story *story, const char *path)
     FILE *file = fopen(path, "r");
     *story = (Story){.seed = 1, .profile = PROFILE_DEFAULT, .primaries = 3, .replicas = 3};
     const char *slash = strrchr(path, '/'), *file_name = slash ? slash + 1 : path;
-    snprintf(story->name, sizeof(story->name), "%.*s", (int)strcspn(file_name, "."), file_name);
+    const char *dot = strrchr(file_name, '.');
+    size_t stem = dot ? (size_t)(dot - file_name) : strlen(file_name);
+    snprintf(story->name, sizeof(story->name), "%.*s", (int)stem, file_name);
     if (!file) {
         fprintf(stderr, "stories: cannot read %s\n", path);
         return false;
@@ -215,15 +218,24 @@ static void append_shard_id(const char *primary_id, Text *out)
     text_append(out, ",,tls-port=0,shard-id=%.*s", NODE_ID_SIZE, shard);
 }
 
+Rules story_rules(const Story *story)
+{
+    Rules rules;
+    bool exists = rules_profile(story->profile, &rules, NULL);
+    SIM_ASSERT(exists);
+    return rules;
+}
+
 void story_nodes_conf(const Story *story, const Names *names, uint32_t node, Text *out)
 {
     uint32_t nodes = story->primaries + story->replicas;
+    Rules rules = story_rules(story);
     for (uint32_t i = 0; i < nodes; i++) {
         bool primary = i < story->primaries;
         uint32_t of = primary ? i : i % story->primaries;
         text_append(out, "%s %s:%s@%s", names->ids[i], names->ips[i], names->ports[i],
                     names->buses[i]);
-        if (strcmp(story->profile, PROFILE_DEFAULT) != 0) append_shard_id(names->ids[of], out);
+        if (rule_on(&rules, RULE_SHARD_ID_SENT)) append_shard_id(names->ids[of], out);
         text_append(out, " %s%s %s 0 0 %u connected", i == node ? "myself," : "",
                     primary ? "master" : "slave", primary ? "-" : names->ids[of], of + 1);
         if (primary && i >= story->empty)

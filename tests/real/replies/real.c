@@ -43,22 +43,21 @@ static const char *program = DEBIAN_PROGRAM;
 
 bool real_choose_profile(const char *profile)
 {
-    static const char *const variables[FAMILY_COUNT] = {
-        [FAMILY_REDIS_8] = "REDIS", [FAMILY_VALKEY] = "VALKEY"};
-    Rules rules;
+    Profile chosen;
     Error err = {{0}};
-    if (!rules_profile(profile, &rules, &err)) {
+    if (!profile_find(profile, &chosen, &err)) {
         fprintf(stderr, "compare: %s\n", err.text);
         return false;
     }
-    Family chosen = rules_family(&rules);
-    program = variables[chosen] ? getenv(variables[chosen]) : DEBIAN_PROGRAM;
-    if (!variables[chosen] || (program && program[0] == '/' && access(program, X_OK) == 0))
-        return true;
-    fprintf(
-        stderr,
-        "compare: %s needs the absolute path of its server in %s; `make servers` installs one\n",
-        profile, variables[chosen]);
+    bool is_debian = chosen == PROFILE_REDIS_7_0;
+    const char *variable =
+        profile_row(chosen)->release.product == PRODUCT_VALKEY ? "VALKEY" : "REDIS";
+    program = is_debian ? DEBIAN_PROGRAM : getenv(variable);
+    if (is_debian || (program && program[0] == '/' && access(program, X_OK) == 0)) return true;
+    fprintf(stderr,
+            "compare: %s needs the absolute path of its server in %s; `make servers PROFILE=%s` "
+            "installs one\n",
+            profile, variable, profile_name(chosen));
     return false;
 }
 

@@ -2,11 +2,12 @@
  * atomically (draw.h). */
 #include "tests/real/histories/real/draw.h"
 
-#include <string.h>
+#include "sim/config/rule.h"
 
-static bool is_valkey(const Guess *guess)
+static bool has_rule(const Guess *guess, Rule rule)
 {
-    return strcmp(guess->story->profile, profile_name(PROFILE_VALKEY_9_1)) == 0;
+    Rules rules = story_rules(guess->story);
+    return rule_on(&rules, rule);
 }
 
 static uint32_t other_primary(Guess *guess, uint32_t node)
@@ -102,7 +103,7 @@ void step_join_again(Guess *guess, Text *out)
 /* A replica moves to an empty primary or leaves its shard, or an empty primary becomes a replica. */
 void step_change_shard(Guess *guess, Text *out)
 {
-    uint32_t way = draw(guess, is_valkey(guess) ? 3 : 2);
+    uint32_t way = draw(guess, has_rule(guess, RULE_REPLICATE_NO_ONE) ? 3 : 2);
     uint32_t node = way == 0 ? small_primary(guess) : with_role(guess, true);
     uint32_t to = way == 0 ? other_primary(guess, node) : draw_target(guess, guess->primary[node]);
     if (way == 2) text_append(out, "%c CLUSTER REPLICATE NO ONE", name(node));
@@ -116,7 +117,7 @@ void step_change_shard(Guess *guess, Text *out)
 
 static void begin_migration(const Guess *guess, const char *slots, char from, char to, Text *out)
 {
-    if (is_valkey(guess))
+    if (has_rule(guess, RULE_ATOMIC_SLOT_MIGRATION))
         text_append(out, "%c CLUSTER MIGRATESLOTS SLOTSRANGE %s NODE @id%c", from, slots, to);
     else text_append(out, "%c CLUSTER MIGRATION IMPORT %s", to, slots);
 }
@@ -124,8 +125,9 @@ static void begin_migration(const Guess *guess, const char *slots, char from, ch
 /* Appends a failover, or a restart or command at `side` (the source or the target), to disturb a running migration. */
 static void disturb(Guess *guess, uint32_t tag, uint32_t side, Text *out)
 {
-    const char *cancel =
-        is_valkey(guess) ? "CLUSTER CANCELSLOTMIGRATIONS" : "CLUSTER MIGRATION CANCEL ALL";
+    const char *cancel = has_rule(guess, RULE_ATOMIC_SLOT_MIGRATION)
+                             ? "CLUSTER CANCELSLOTMIGRATIONS"
+                             : "CLUSTER MIGRATION CANCEL ALL";
     uint32_t way = draw(guess, 8);
     if (way == 0) {
         text_append(out, "%c CLUSTER FAILOVER%s", name(with_role(guess, true)),
@@ -144,10 +146,10 @@ static void disturb(Guess *guess, uint32_t tag, uint32_t side, Text *out)
     }
 }
 
-/* Appends an atomic slot migration. Redis 7.0 has none, and moves a slot with MIGRATE instead. */
+/* Appends an atomic slot migration. A release that has none moves a slot with MIGRATE instead. */
 void step_migrate(Guess *guess, Text *out)
 {
-    if (strcmp(guess->story->profile, PROFILE_DEFAULT) == 0) {
+    if (!has_rule(guess, RULE_ATOMIC_SLOT_MIGRATION) && !has_rule(guess, RULE_SLOT_IMPORT)) {
         step_give_slot(guess, out);
         return;
     }
