@@ -2,12 +2,14 @@
 """Runs scenarios on virtual nodes and on real servers, and prints in how many runs each `report` was not 0.
 
 A scenario reports whether a defect occurred, and then expects its repair to work. The exit status is 1 if an expectation failed.
-The servers run in a network namespace of their own. Redis 7.0 is that of Debian.
+The servers run in a network namespace of their own. Redis 7.0 is that of Debian. For any other profile, the operand `redis` or
+`valkey` is the server, and its own command line tool must be in the same folder.
 """
 
 import argparse
 import json
 import queue
+import re
 import shutil
 import subprocess
 import sys
@@ -35,12 +37,25 @@ def run_virtual(scenario: Path, profile: str, options: argparse.Namespace) -> li
 
 def programs_of(profile: str, options: argparse.Namespace) -> tuple[str, str]:
     """Returns the server of this version, and its command-line client."""
-    server, cli = {
-        "redis-7.0": (SYSTEM_SERVER, "redis-cli"),
-        "redis-8.6": (options.redis, options.redis.with_name("redis-cli")),
-        "valkey-9.1": (options.valkey, options.valkey.with_name("valkey-cli")),
-    }[profile]
-    return str(server), str(cli)
+    if profile.split(".")[:2] == ["redis-7", "0"]:
+        return str(SYSTEM_SERVER), "redis-cli"
+    if profile.startswith("valkey"):
+        return str(options.valkey), str(options.valkey.with_name("valkey-cli"))
+    return str(options.redis), str(options.redis.with_name("redis-cli"))
+
+
+def check_programs(profile: str, options: argparse.Namespace) -> None:
+    """Exits if a program is missing, or if a profile that has no default server would be compared with another release."""
+    server, cli = programs_of(profile, options)
+    variable = "VALKEY" if profile.startswith("valkey") else "REDIS"
+    advice = f"name the server of {profile}, as in make compare-defects PROFILE={profile} {variable}=PROGRAM"
+    for program in (server, cli):
+        if not shutil.which(program):
+            sys.exit(f"there is no program {program}; {advice}")
+    banner = subprocess.run([server, "--version"], capture_output=True, text=True, check=False).stdout
+    found = re.search(r" v=(\d+\.\d+)\.", banner)
+    if profile not in PROFILES and (not found or found[1].split(".") != profile.partition("-")[2].split(".")[:2]):
+        sys.exit(f"{server} is {f'release {found[1]}' if found else 'not a server'}; {advice}")
 
 
 def run_real(scenario: Path, profile: str, options: argparse.Namespace) -> list[Outcome]:
@@ -85,7 +100,7 @@ def main() -> int:
     parser.add_argument("--seeds", type=int, default=200, help="simulated runs of each scenario and version")
     parser.add_argument("--trials", type=int, default=20, help="real runs of each scenario and version")
     parser.add_argument("--jobs", type=int, default=10, help="real clusters at once")
-    parser.add_argument("--profile", action="append", choices=PROFILES, help="only this version; can be repeated")
+    parser.add_argument("--profile", action="append", help=f"any profile, instead of {', '.join(PROFILES)}; can be repeated")
     parser.add_argument("--set", action="append", default=[], metavar="NAME=VALUE", help="a setting of the scenarios")
     parser.add_argument("--keep", type=Path, help="a folder for the servers' files after a defect or a failure")
     for operand in ("slotscope", "redis", "valkey"):
@@ -94,11 +109,14 @@ def main() -> int:
     options = parser.parse_args()
     if min(options.seeds, options.trials, options.jobs) < 1 or options.jobs > 255:
         parser.error("--seeds, --trials and --jobs must be at least 1, and --jobs at most 255")
-    for path in (options.slotscope, options.redis, options.valkey, *options.scenarios):
+    for path in (options.slotscope, *options.scenarios):
         if not path.is_file():
             parser.error(f"there is no file {path}")
+    profiles = options.profile or PROFILES
+    for profile in profiles:
+        check_programs(profile, options)
     enter_namespace()
-    results = [compare(scenario, profile, options) for scenario in options.scenarios for profile in options.profile or PROFILES]
+    results = [compare(scenario, profile, options) for scenario in options.scenarios for profile in profiles]
     return 0 if all(results) else 1
 
 
