@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
-"""Plays stories on real servers of three versions, on loopback.
+"""Plays stories on real servers of several versions, on loopback.
 
-    tests/real/versions/real.py [--record] [--port PORT] --redis-8.6 PROGRAM --valkey-9.1 PROGRAM STORY...
+    tests/real/versions/real.py [--record] [--port PORT] --redis-8.6 PROGRAM --valkey-9.1 PROGRAM
+        [--server PROFILE=PROGRAM]... STORY...
 
 It shows where the servers do not do what the story says; --record writes what they did into the
 story. Redis 7.0 is the one of Debian. virtual.lua explains the format, and plays the same stories on
-virtual nodes.
+virtual nodes. A story is skipped if it needs a server that was not named.
 """
 
 import argparse
@@ -222,6 +223,10 @@ class Cluster:
         elif word == "remove":
             (named[0].folder / "dump.rdb").unlink(missing_ok=True)
             shutil.rmtree(named[0].folder / "appendonlydir", ignore_errors=True)
+        elif word == "wipe":
+            shutil.rmtree(named[0].folder)
+            named[0].folder.mkdir()
+            named[0].logged = 0
         elif word == "write":
             self.writer = Writer([server.port for server in self.servers.values()])
             self.writer.start()
@@ -231,6 +236,9 @@ class Cluster:
             return [self.show(server) for server in named or self.servers.values()]
         elif word == "knows":
             return [str(str(named[0].ask("CLUSTER", "NODES")).count("\n"))]
+        elif word == "shards":
+            shards = named[0].ask("CLUSTER", "SHARDS")
+            return [str(len(shards) if isinstance(shards, list) else shards)]
         elif word == "info":
             return [" ".join(named[0].info().get(field, "nil") for field in rest[1:])]
         elif word == "log":
@@ -266,9 +274,11 @@ def main() -> int:
     parser.add_argument("--port", type=int, default=21300, help="the first of six")
     parser.add_argument("--redis-8.6", dest="redis", required=True)
     parser.add_argument("--valkey-9.1", dest="valkey", required=True)
+    parser.add_argument("--server", action="append", default=[], metavar="PROFILE=PROGRAM", help="another release")
     parser.add_argument("stories", nargs="+", type=Path)
     options = parser.parse_args()
     programs = {"redis-7.0": "redis-check-rdb", "redis-8.6": options.redis, "valkey-9.1": options.valkey}
+    programs.update(server.partition("=")[::2] for server in options.server)
     for version, program in programs.items():
         found = shutil.which(program)
         if not found:
@@ -276,8 +286,12 @@ def main() -> int:
         programs[version] = str(Path(found).absolute())
     different = 0
     for story in options.stories:
-        print(story.stem, flush=True)
-        recorded = story.read_text().splitlines()
+        text = story.read_text()
+        missing = sorted(set(re.findall(r"^(?:create|start \S+) (\S+)", text, re.MULTILINE)) - set(programs))
+        print(story.stem + (f": skipped without a server for {', '.join(missing)}" if missing else ""), flush=True)
+        if missing:
+            continue
+        recorded = text.splitlines()
         played = play(recorded, programs, options.port)
         for line in difflib.unified_diff(recorded, played, "recorded", "now", lineterm=""):
             print(line)

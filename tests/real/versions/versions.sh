@@ -1,5 +1,5 @@
 #!/bin/sh
-# Upgrades, the way back, and what differs: virtual nodes do what real servers of three versions did in tests/real/versions/cases.
+# Upgrades, the way back, and what differs: virtual nodes do what real servers did in tests/real/versions/cases.
 #   tests/real/versions/versions.sh BUILD
 set -u
 here=$PWD/tests/real/versions

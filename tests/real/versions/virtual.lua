@@ -3,9 +3,10 @@
 -- A story has a step a line. There are six nodes, and n4, n5, n6 are the replicas of n1, n2, n3. Each shard has 100 keys.
 --   create VERSION [DIRECTIVE VALUE ...]
 --   stop N    kill N    start N VERSION    its process: SHUTDOWN, kill -9, a start with the files that are there
---   remove N                               its dump.rdb and its append-only file
+--   remove N    wipe N                     its dump.rdb and its append-only file; all its files
 --   write    written                       a client writes new keys; what it has seen. Its keys are deleted afterwards
 --   knows N    info N FIELD ...            how many nodes it knows; these fields of INFO
+--   shards N                               how many shards it lists
 --   call N WORD ... [; WORD ...]           the replies on one connection. @n2 is the ID of n2, and :n2 its address and port
 --   show [N ...]                           role, keys and open slots
 --   log N                                  what it has logged about RDB formats since the last look
@@ -49,6 +50,7 @@ end
 function steps.wait(seconds) wait(seconds .. "s") end
 function steps.kill(name) c[name]:kill() end
 function steps.remove(name) c[name]:delete_data() end
+function steps.wipe(name) c[name]:wipe() end
 
 function steps.stop(name)
   c[name]:call "SHUTDOWN"
@@ -100,6 +102,7 @@ function steps.log(name)
 end
 
 function steps.knows(name) return { tostring(select(2, c[name]:nodes():gsub("%x+ %S+@", ""))) } end
+function steps.shards(name) return { tostring(#c[name]:call "CLUSTER SHARDS") } end
 
 function steps.info(name, ...)
   local text, values = c[name]:call "INFO", {}
