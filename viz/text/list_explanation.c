@@ -86,12 +86,13 @@ static void add_collection(const Collection *collection, DiagnosisText *layout)
     diagnosis_text_add_commands(layout, "    ", &collection->commands);
 }
 
-/* Adds the parts of the input that were not read, and the options that print more. */
+/* Adds any doubt about the release, the parts of the input that were not read, and the options that print more. */
 static void add_brief_end(const ListDiagnosis *lists, bool has_scripts, DiagnosisText *layout)
 {
     const DiagnosisLine prose = {.kind = DIAGNOSIS_PROSE, .margin = "  "};
     for (uint32_t i = 0; i < lists->limits.count; i++) {
-        if (strcmp(lists->limits.items[i].id, "unused") == 0)
+        const char *id = lists->limits.items[i].id;
+        if (strcmp(id, "release") == 0 || strcmp(id, "unused") == 0)
             add_line(layout, prose, text_chars(&lists->limits.items[i].text));
     }
     text_append(add_line(layout, prose, "Add "), "%s`--details` for assumptions.",

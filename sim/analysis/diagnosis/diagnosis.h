@@ -19,7 +19,7 @@ typedef enum CauseKind {
 
 typedef enum DefectKind {
     DEFECT_NONE,
-#define DEFECT(NAME, id, affected) DEFECT_##NAME,
+#define DEFECT(NAME, ...) DEFECT_##NAME,
 #include "sim/analysis/diagnosis/causes/defects.def"
 #undef DEFECT
     DEFECT_KIND_COUNT

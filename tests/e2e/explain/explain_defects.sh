@@ -163,12 +163,12 @@ END
 tail -n 1 check.txt >message.txt
 for file in open.txt check.txt message.txt; do
     warns_once $file
-    for versions in redis_version:8.6.2 redis_version:7.2.4 valkey_version:8.0.1 'redis_version:7.0.15 redis_version:8.6.2'; do
+    for versions in redis_version:8.6.2 redis_version:7.2.4 redis_version:8.2.1 redis_version:9.0.0 valkey_version:8.1.1 'redis_version:7.0.15 redis_version:8.6.2'; do
         echo "$versions" | tr ' ' '\n' >info.txt
         warns_once $file info.txt
     done
-    for version in 6.2.14 7.0.15; do
-        echo redis_version:$version >info.txt
+    for versions in redis_version:6.2.14 redis_version:7.0.15 redis_version:7.4.7 'redis_version:7.2.4 valkey_version:8.0.1'; do
+        echo "$versions" | tr ' ' '\n' >info.txt
         wants 1 explain $file info.txt
         lacks 'cluster fix'
     done
@@ -176,7 +176,25 @@ done
 sed -e '1s/0-8000.*/0-8000 [5-<-'"$(id b)"']/' -e '1s/ 1 connected/ 7 connected/' open.txt >stale.txt
 echo valkey_version:9.1.0 >>stale.txt
 warns_once stale.txt
-says stale-open-slot
+says 'stale-open-slot. of Valkey 8.0 to 9.1'
+lacks 'does not show the version'
+
+# The default output says once if the pasted release has no profile, or if its real server was never run.
+doubts() {
+    printf '%s\n' "$1" >info.txt
+    wants 1 explain open.txt info.txt info.txt
+    holds "$1: not $2 remarks: $(cat out)" test "$(tr -s ' \n' ' ' <out | grep -o 'known defects may differ' | wc -l)" = "$2"
+}
+doubts redis_version:8.2.1 1
+says 'Redis 8.2 has the profile redis-8.2, which was never compared with a real server'
+doubts redis_version:7.1.0 1
+says 'Redis 7.1 has no profile. The nearest is redis-7.0, so'
+doubts valkey_version:8.2.0 1
+says 'Valkey 8.2 has no profile. The nearest is valkey-8.1, so'
+doubts redis_version:8.5.0 1
+says 'The nearest is redis-8.4, which was never compared'
+doubts redis_version:7.4.2 0
+doubts valkey_version:7.2.7 0
 
 # The scenario of each defect reports its damage, which it finds by commands.
 for file in "$root"/scenarios/defects/*.lua; do
@@ -218,9 +236,20 @@ remains() {
     diagnoses "none $4" older.txt
     lacks defect
 }
+# suspects ID FIELDS OTHER_FIELDS: the defect is named for lists.txt with each of the first versions, and with none of the others.
+suspects() {
+    for field in $2 $3; do
+        sed "\$s/.*/$field/" lists.txt >release.txt
+        "$program" explain release.txt >out
+        says 'the cluster'
+        case " $2 " in *" $field "*) says "consistent with the known defect .$1" ;; *) lacks "$1" ;; esac
+    done
+}
 remains sub-replica redis-8.6 redis_version:8.6.2 replica-disconnected 'CLUSTER REPLICATE'
+suspects sub-replica 'redis_version:7.2.8 redis_version:8.0.2' 'redis_version:7.2.6 valkey_version:8.1.1'
 remains stale-open-slot valkey-9.1 valkey_version:9.1.0 open-slot 'SETSLOT 0 STABLE'
 remains slot-on-replica redis-8.6 redis_version:8.6.2 wrong-owner 'CLUSTER DELSLOTS'
+suspects slot-on-replica 'redis_version:7.4.7 valkey_version:9.0.3' 'redis_version:7.2.4 valkey_version:7.2.7'
 for id in stale-role unelected-primary; do
     unrepaired $id redis-8.6 redis_version:8.6.2
     diagnoses 'none replica-disconnected' state.lua --profile redis-8.6 --seed "$seed"
@@ -272,4 +301,5 @@ says 'consistent with the known defect .lowered-epoch'
 "$program" explain older.txt >out
 says 'at epoch'
 lacks defect
+suspects lowered-epoch 'redis_version:8.8.0 redis_version:8.10.0' 'redis_version:7.2.6 valkey_version:9.1.0'
 verdict "known defects"

@@ -7,10 +7,24 @@
 
 #include <inttypes.h>
 
+#define ANY_PATCH UINT32_MAX
+
+/* The releases of one product that have a defect. There are none if first.major is 0. */
+typedef struct ReleaseRange {
+    Release first, last;
+} ReleaseRange;
+
 static const struct {
-    const char *id, *affected;
+    const char *id, *subject;
+    ReleaseRange ranges[PRODUCT_COUNT];
 } defects[DEFECT_KIND_COUNT] = {
-#define DEFECT(NAME, id, affected) [DEFECT_##NAME] = {id, affected},
+/* clang-format off */
+#define MINOR(a, b)        {.major = (a), .minor = (b), .patch = ANY_PATCH}
+#define PATCH(a, b, c)     {.major = (a), .minor = (b), .patch = (c)}
+#define RANGE(first, last) {first, last}
+#define NO_RELEASE         {.first.major = 0}
+#define DEFECT(NAME, id, redis, valkey, subject) [DEFECT_##NAME] = {id, subject, {redis, valkey}},
+/* clang-format on */
 #include "sim/analysis/diagnosis/causes/defects.def"
 #undef DEFECT
 };
@@ -21,9 +35,44 @@ const char *defect_id(DefectKind defect)
     return defects[defect].id;
 }
 
+/* Compares the numbers of two releases, as strcmp does. ANY_PATCH in `bound` equals every patch number. */
+static int compare_releases(Release release, Release bound)
+{
+    if (release.major != bound.major) return release.major < bound.major ? -1 : 1;
+    if (release.minor != bound.minor) return release.minor < bound.minor ? -1 : 1;
+    if (bound.patch == ANY_PATCH || release.patch == bound.patch) return 0;
+    return release.patch < bound.patch ? -1 : 1;
+}
+
+bool defect_affects(DefectKind defect, Release release)
+{
+    const ReleaseRange *range = &defects[defect].ranges[release.product];
+    Release nearest = profile_row(profile_nearest(release))->release;
+    if (compare_releases(release, (Release)MINOR(nearest.major, nearest.minor)) > 0)
+        release = nearest;
+    return range->first.major > 0 && compare_releases(release, range->first) >= 0 &&
+           compare_releases(release, range->last) <= 0;
+}
+
+static void append_release(const char *before, Release release, Text *out)
+{
+    text_append(out, "%s %u.%u", before, release.major, release.minor);
+    if (release.patch != ANY_PATCH) text_append(out, ".%u", release.patch);
+}
+
 void defect_append_name(DefectKind defect, Text *out)
 {
-    text_append(out, "the known defect `%s` of %s", defect_id(defect), defects[defect].affected);
+    const char *subject = defects[defect].subject, *separator = "";
+    text_append(out, "the known defect `%s` of %s", defect_id(defect), subject ? subject : "");
+    for (Product product = 0; !subject && product < PRODUCT_COUNT; product++) {
+        const ReleaseRange *range = &defects[defect].ranges[product];
+        if (range->first.major == 0) continue;
+        text_append(out, "%s", separator);
+        append_release(product_title(product), range->first, out);
+        if (compare_releases(range->last, range->first) != 0)
+            append_release(" to", range->last, out);
+        separator = " and ";
+    }
 }
 
 TraceState defect_state_at(const DefectScan *scan, uint64_t seq)

@@ -4,6 +4,7 @@
 #define DIAGNOSIS_DEFECTS_H
 
 #include "sim/analysis/diagnosis/diagnosis.h"
+#include "sim/config/profile.h"
 
 #define DEFECTS_PAGE "docs/reference/known-defects.md"
 
@@ -30,6 +31,8 @@ struct DiagnosisInput;
 bool defect_list_replica_slots(const struct DiagnosisInput *input, HostId observer, NodeId replica,
                                uint64_t *slots);
 
+/* Returns whether the release has the defect. A release without a profile counts as the latest earlier profile. */
+bool defect_affects(DefectKind defect, Release release);
 /* Appends a phrase such as "the known defect `lost-slot` of Redis 7.0.13 to 7.2.3". */
 void defect_append_name(DefectKind defect, Text *out);
 

@@ -8,8 +8,6 @@
 #include "sim/base/text/scan.h"
 #include "sim/config/rule.h"
 
-#define RELEASE(major, minor, patch) (((major)*1000 + (minor)) * 1000 + (patch))
-
 /* Blames the cause on a server defect, in a sentence that starts with `opening`. Returns that text, to be extended. */
 static Text *name_defect(Cause *cause, const char *opening, DefectKind defect)
 {
@@ -42,36 +40,18 @@ static void name_event(History *history, Cause *cause, DefectKind defect, HostId
     }
 }
 
-/* Adds "This is consistent with" and the defect's name to the cause. `release` is the server version, 0 if unknown. */
-static Text *name_suspect(Cause *cause, DefectKind defect, uint32_t release)
+/* Adds "This is consistent with" and the defect's name to the cause. */
+static Text *name_suspect(Cause *cause, DefectKind defect, Release release)
 {
     Text *text = name_defect(cause, "This is consistent with", defect);
-    if (release == 0) text_append(text, "The input does not show the version. ");
+    if (release.major == 0) text_append(text, "The input does not show the version. ");
     return text;
 }
 
-/* Returns a version as a number (7.2.4 is 7002004), or 0 if the text is not a version. */
-static uint32_t parse_release(Slice text)
+/* Returns whether the release has the defect, or is unknown. */
+static bool may_affect(DefectKind defect, Release release)
 {
-    uint32_t release = 0;
-    for (int part = 0; part < 3; part++) {
-        int64_t number;
-        uint32_t end = scan_over(text, 0, SCAN_DIGITS);
-        if (end > 3 || !slice_integer((Slice){text.chars, end}, &number)) return 0;
-        release = release * 1000 + (uint32_t)number;
-        text = scan_from(text, end + 1);
-    }
-    return release;
-}
-
-/* Returns the node's redis_version as a number, else the first version in the input, else 0. */
-static uint32_t reported_release(const Lists *lists, NodeId node)
-{
-    Slice text;
-    bool is_known = lists_field(lists, node, "redis_version", &text);
-    for (uint32_t i = 0; !is_known && i < lists->twin->views.count; i++)
-        is_known = twin_view_field(&lists->twin->views.items[i], "redis_version", &text);
-    return is_known ? parse_release(text) : 0;
+    return release.major == 0 || defect_affects(defect, release);
 }
 
 /* Guesses whether the node won a failover: it then has slots, and an epoch of at least the number of primaries. */
@@ -99,8 +79,7 @@ static bool list_released(const Survey *survey, NodeId node, uint64_t *slots)
 static void find_lost_slot_in_lists(const Survey *survey, Cause *cause, NodeId node,
                                     const uint64_t *slots)
 {
-    uint32_t release = reported_release(survey->input->lists, node);
-    if (release > 0 && (release < RELEASE(7, 0, 13) || release > RELEASE(7, 2, 3))) return;
+    Release release = lists_release(survey->input->lists, node);
     if (!may_have_been_promoted(survey, node) || survey->nodes[node].first_replica == NODE_NONE)
         return;
     text_append(
@@ -110,11 +89,20 @@ static void find_lost_slot_in_lists(const Survey *survey, Cause *cause, NodeId n
         NAME(survey, node), words_slots(slots).chars);
 }
 
+/* A pasted release decides rather than its profile, because Redis 7.2 was fixed in a patch release. */
+static bool can_lose_slot(const Survey *survey, NodeId node)
+{
+    Release pasted =
+        survey->input->lists ? lists_release(survey->input->lists, node) : (Release){0};
+    if (pasted.major > 0) return defect_affects(DEFECT_LOST_SLOT, pasted);
+    return !rule_on(&survey_details(survey, node)->rules, RULE_ASSIGNING_CLEARS_BIT);
+}
+
 static void find_lost_slot(const Survey *survey, History *history, Cause *cause)
 {
     for (EACH_NODE(node, &survey->members)) {
         if (!survey->nodes[node].is_primary || cause->defect != DEFECT_NONE ||
-            rule_on(&survey_details(survey, node)->rules, RULE_ASSIGNING_CLEARS_BIT))
+            !can_lose_slot(survey, node))
             continue;
         uint64_t slots[SLOT_WORDS] = {0};
         if (!list_released(survey, node, slots)) continue;
@@ -156,17 +144,19 @@ static bool find_unsafe_fix(const Survey *survey, Cause *cause)
     return true;
 }
 
-/* Returns whether the input shows a version, and none but Redis 7.0 or older, which do not broadcast a new epoch. Redis
- * 7.2 does not count: it has not been tested, and Valkey reports 7.2.4 as its redis_version. */
+/* Returns whether the input shows a release, and only ones that are known to keep the keys. A release that was never
+ * run does not count. Nor does Redis 7.2.4, because every Valkey reports that as its redis_version. */
 static bool has_only_safe_versions(const Twin *twin)
 {
     bool has_version = false;
     for (EACH_VIEW(view, twin)) {
-        Slice text;
-        if (twin_view_field(view, "valkey_version", &text)) return false;
-        if (!twin_view_field(view, "redis_version", &text)) continue;
-        uint32_t release = parse_release(text);
-        if (release == 0 || release >= RELEASE(7, 1, 0)) return false;
+        Release release = lists_view_release(view);
+        if (release.major == 0) continue;
+        bool may_be_valkey = release.product == PRODUCT_REDIS && release.major == 7 &&
+                             release.minor == 2 && release.patch == 4;
+        if (may_be_valkey || defect_affects(DEFECT_FIX_DELETES_KEYS, release) ||
+            profile_row(profile_nearest(release))->checked == CHECKED_FROM_SOURCE)
+            return false;
         has_version = true;
     }
     return has_version;
@@ -205,7 +195,7 @@ static void find_stale_mark(const Survey *survey, History *history, Cause *cause
             continue;
         if (!lists) name_event(history, cause, DEFECT_STALE_OPEN_SLOT, host, slots);
         else if (lists->nodes[node].own && may_have_been_promoted(survey, node))
-            text_append(name_suspect(cause, DEFECT_STALE_OPEN_SLOT, reported_release(lists, node)),
+            text_append(name_suspect(cause, DEFECT_STALE_OPEN_SLOT, lists_release(lists, node)),
                         "%s would have missed the end of this migration as a replica, during a "
                         "full synchronization, or applied a failed SETSLOT.",
                         NAME(survey, node));
@@ -214,8 +204,7 @@ static void find_stale_mark(const Survey *survey, History *history, Cause *cause
 
 /* --- sub-replica and stale-role: a replica follows its demoted primary --- */
 
-/* Names the defect that left a replica following another replica. For node lists it is suspected only in Redis 7.2.8 to
- * 8.8, which also rules out Valkey, whose redis_version is 7.2.4. */
+/* Names the defect that left a replica following another replica. */
 static void find_sub_replica(const Survey *survey, History *history, Cause *cause)
 {
     const Lists *lists = survey->input->lists;
@@ -228,9 +217,8 @@ static void find_sub_replica(const Survey *survey, History *history, Cause *caus
         return;
     }
     NodeId top = survey->nodes[middle].primary;
-    uint32_t release = reported_release(lists, node);
-    if (release > 0 && (release < RELEASE(7, 2, 8) || release >= RELEASE(8, 9, 0))) return;
-    if (!may_have_been_promoted(survey, top)) return;
+    Release release = lists_release(lists, node);
+    if (!may_affect(DEFECT_SUB_REPLICA, release) || !may_have_been_promoted(survey, top)) return;
     text_append(name_suspect(cause, DEFECT_SUB_REPLICA, release),
                 "%s would have heard of the promotion of %s from its old primary first.",
                 NAME(survey, node), NAME(survey, top));
@@ -255,9 +243,8 @@ static void find_slot_on_replica(const Survey *survey, History *history, Cause *
         name_event(history, cause, DEFECT_SLOT_ON_REPLICA, host, NULL);
         return;
     }
-    uint32_t release =
-        reported_release(survey->input->lists, input_host(survey->input, host)->node);
-    if (release > 0 && release < RELEASE(7, 2, 4)) return;
+    Release release = lists_release(survey->input->lists, input_host(survey->input, host)->node);
+    if (!may_affect(DEFECT_SLOT_ON_REPLICA, release)) return;
     for (EACH_NODE(replica, &survey->members)) {
         uint64_t slots[SLOT_WORDS];
         if (!defect_list_replica_slots(survey->input, host, replica, slots)) continue;
@@ -292,8 +279,8 @@ void defect_add_hidden_cause(Diagnosis *out, const DefectEvent *event, const Tra
 
 void lists_append_lowered_epoch(const Lists *lists, NodeId node, Text *out)
 {
-    uint32_t release = reported_release(lists, node);
-    if (release < RELEASE(8, 6, 0) || release >= RELEASE(8, 7, 0) || !lists->nodes[node].own)
+    if (!defect_affects(DEFECT_LOWERED_EPOCH, lists_release(lists, node)) ||
+        !lists->nodes[node].own)
         return;
     Belief own = lists_own_belief(lists, node);
     if (own.slots == SLOTS_EMPTY || own.epoch >= lists_newest(lists, node)->belief.epoch) return;

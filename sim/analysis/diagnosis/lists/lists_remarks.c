@@ -210,6 +210,32 @@ static void note_causes(const Diagnosis *diagnosis, Remarks *limits)
                     "a removed node at that address, and needs `CLUSTER FORGET`.");
 }
 
+static bool is_same_minor(Release a, Release b)
+{
+    return a.product == b.product && a.major == b.major && a.minor == b.minor;
+}
+
+/* Adds one remark for each minor release in the input that has no profile, or whose real server was never run. */
+static void note_releases(const Twin *twin, Remarks *limits)
+{
+    for (EACH_VIEW(view, twin)) {
+        Release release = lists_view_release(view);
+        const ProfileRow *row = profile_row(profile_nearest(release));
+        bool has_profile = is_same_minor(release, row->release),
+             was_run = row->checked != CHECKED_FROM_SOURCE;
+        bool is_settled = release.major == 0 || (has_profile && was_run);
+        for (const TwinView *earlier = twin->views.items; earlier < view && !is_settled; earlier++)
+            is_settled = is_same_minor(lists_view_release(earlier), release);
+        if (is_settled) continue;
+        Text *text = remarks_add(limits, "release", "%s %u.%u ", product_title(release.product),
+                                 release.major, release.minor);
+        if (has_profile) text_append(text, "has the profile %s", row->name);
+        else text_append(text, "has no profile. The nearest is %s", row->name);
+        text_append(text, "%s, so its behaviour and its known defects may differ.",
+                    was_run ? "" : ", which was never compared with a real server");
+    }
+}
+
 static void note_settings(const Survey *survey, Remarks *limits)
 {
     const Lists *lists = survey->input->lists;
@@ -263,6 +289,7 @@ void lists_find_remarks(const Survey *survey)
     note_causes(&out->diagnosis, &out->limits);
     note_time_span(survey, &out->limits);
     note_sources(survey, &out->limits);
+    note_releases(survey->input->lists->twin, &out->limits);
     note_settings(survey, &out->limits);
     note_unused(survey->input->lists, &out->limits);
 }

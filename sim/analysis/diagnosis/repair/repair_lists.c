@@ -4,6 +4,7 @@
  * differ in their Approach, and are ranked by the number of keys that they could lose. */
 #include "sim/analysis/diagnosis/repair/repair_overwrites.h"
 #include "sim/analysis/diagnosis/repair/repair_proposal.h"
+#include "sim/config/rule.h"
 
 #define GOSSIP_WAIT_MS 3000 /* time for a node that was met to complete its handshakes */
 #define OFFERS_MOST    4
@@ -207,9 +208,9 @@ static bool may_refuse_setslot(const Proposal *proposal, NodeId primary)
     const Survey *survey = proposal->survey;
     const HostDetails *details = survey_details(survey, primary);
     Slice version;
-    bool is_redis = lists_field(proposal->lists, primary, "redis_version", &version) &&
-                    rules_family(&details->rules) != FAMILY_VALKEY;
-    if (is_redis) return false;
+    bool is_local = lists_field(proposal->lists, primary, "redis_version", &version) &&
+                    !rule_on(&details->rules, RULE_SETSLOT_REPLICATED);
+    if (is_local) return false;
     for (EACH_REPLICA(replica, survey, primary)) {
         uint64_t silent_s = proposal->lists->nodes[replica].silent_ms / 1000;
         if (shard_copy_may_be_frozen(survey, replica) && silent_s > 0 &&

@@ -1,6 +1,7 @@
 /* repair_slot_checks.c -- This file writes the checks of a repair script around the commands that assign slots. */
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/analysis/diagnosis/repair/repair_script.h"
+#include "sim/config/rule.h"
 
 /* Returns whether the node may be a primary when the script runs: a replica may have replaced its primary by then. */
 static bool may_be_primary(const RepairScript *script, NodeId node)
@@ -64,7 +65,7 @@ void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy)
     }
 }
 
-/* Redis 8.6 hides keys in slots that it does not own, so `fix` would give those slots to a random primary. The script
+/* Newer Redis hides keys in slots that it does not own, so `fix` would give those slots to a random primary. The script
  * assigns them first. If that covers all slots, it skips `fix`, which would fail until every node knows the owners. */
 void slot_checks_write_fix(RepairScript *script, const Action *action)
 {
@@ -74,7 +75,7 @@ void slot_checks_write_fix(RepairScript *script, const Action *action)
     Slice version;
     for (EACH_NODE(node, &survey->voters))
         may_hide |= !lists_field(survey->input->lists, node, "redis_version", &version) ||
-                    rules_family(&survey_details(survey, node)->rules) == FAMILY_REDIS_8;
+                    rule_on(&survey_details(survey, node)->rules, RULE_FOREIGN_KEYS_HIDDEN);
     if (may_hide) text_append(shell_line(shell), "claim_slots");
     begin_coverage_check(script, action);
     text_append(shell_line(shell), "  *'Not all 16384 slots'*) printf 'yes\\nyes\\nyes\\n' |");
