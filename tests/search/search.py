@@ -88,7 +88,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", type=Path, help="the program slotscope")
     parser.add_argument("output", type=Path, help="gets a folder for each profile, which replaces an earlier one")
-    parser.add_argument("--profile", choices=PROFILES, help="default: all")
+    parser.add_argument("--profile", help=f"any profile; default: {', '.join(PROFILES)}")
     parser.add_argument("--count", type=int, default=20000, help="histories for each profile; two for each seed")
     parser.add_argument("--seed", type=int, default=1, help="the first seed")
     parser.add_argument("--shrink", type=int, default=800, help="runs for reducing one history of each group")

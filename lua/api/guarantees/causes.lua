@@ -6,6 +6,18 @@ local registry = require "hosts.registry"
 
 local causes = {}
 
+---@param node Node
+---@param rule string
+---@return boolean
+local function has_rule(node, rule) return core.has_rule(registry.node_hosts[node], rule) end
+
+---Returns whether the node concludes from the heartbeat of a demoted primary that a failover has happened in that shard.
+---@param node Node
+---@return boolean
+local function infers_failovers(node)
+  return has_rule(node, "demoted-hands-over") or has_rule(node, "demotion-names-primary") or has_rule(node, "stale-demotion-dropped")
+end
+
 ---@param defect table an occurrence that the diagnosis has found
 ---@param violation table
 ---@param past table
@@ -46,7 +58,7 @@ end
 local function of_open_slot(violation, past)
   local node = past.nodes[violation.node]
   if past.is_interrupted then return "interrupted-migration" end
-  if node.loaded and node.opened == node.loaded and violation.node:version() == "redis-7.0" then return "reopened-slot" end
+  if node.loaded and node.opened == node.loaded and not has_rule(violation.node, "stray-keys-deleted") then return "reopened-slot" end
   if node.inherits_mark then return reversal(past, node.shard) or past.has_partial_setslot and "partial-setslot" or nil end
 end
 
@@ -56,7 +68,7 @@ end
 local function of_slot_map(violation, past)
   local node, other = violation.node, violation.other
   if past.is_interrupted and node:nodes():find("[" .. violation.slot .. "-<", 1, true) then return "import-blocked" end
-  if other and node:version() ~= "redis-7.0" and not node:sees(other).primary then return "slot-on-replica" end
+  if other and infers_failovers(node) and not node:sees(other).primary then return "slot-on-replica" end
 end
 
 ---@param past table
@@ -104,7 +116,7 @@ end
 local BY_SYMPTOM = { open = of_open_slot, unassigned = of_slot_map, ["wrong-owner"] = of_slot_map, ["misplaced-key"] = of_misplaced_key,
   ["lost-key"] = of_lost_key, chain = of_chain, disagreement = of_disagreement }
 
----Returns the cause of a violated invariant, or nil. The only known one is a defect of Redis 8.6, in which a node overwrites its own epoch with that
+---Returns the cause of a violated invariant, or nil. The only known one is the defect lowered-epoch, in which a node overwrites its own epoch with that
 ---in the heartbeat of a new replica.
 ---@param violation table
 ---@param past table
@@ -113,7 +125,8 @@ local function of_invariant(violation, past)
   local record = core.record(violation.seq)
   if record.type ~= "PEER_EPOCH" or record.hosts.peer ~= record.host then return nil end
   local node = registry.by_host[record.host]
-  if node:version() == "redis-8.6" and past.nodes[node].followed[record.spans.time] then return "lowered-epoch" end
+  local takes_stale_epoch = infers_failovers(node) and not has_rule(node, "stale-demotion-dropped")
+  if takes_stale_epoch and past.nodes[node].followed[record.spans.time] then return "lowered-epoch" end
 end
 
 ---@param violation table

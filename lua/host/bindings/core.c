@@ -266,6 +266,18 @@ static int l_version(lua_State *L)
     return 1;
 }
 
+/* core.has_rule(host, name) -> whether that rule of rules.def is on for the node */
+static int l_has_rule(lua_State *L)
+{
+    const Rules *rules = sim_host_rules(host_of(L)->sim, host_check_host(L, 1));
+    const char *name = luaL_checkstring(L, 2);
+    Rule rule = 0;
+    while (rule < RULE_COUNT && strcmp(rule_name(rule), name) != 0) rule++;
+    luaL_argcheck(L, rule < RULE_COUNT, 2, "no such rule");
+    lua_pushboolean(L, rule_on(rules, rule));
+    return 1;
+}
+
 /* core.atomic_way(from, to) -> how these nodes can move slots at once: "source" begins, as with Valkey, or "target",
  * as with Redis; nil: they cannot */
 static int l_atomic_way(lua_State *L)
@@ -576,6 +588,7 @@ const luaL_Reg core_functions[] = {
     {"slot_cost", l_slot_cost},
     {"atomic_way", l_atomic_way},
     {"version", l_version},
+    {"has_rule", l_has_rule},
     {"way", l_way},
     {"setting", l_setting},
     {"reseed", l_reseed},

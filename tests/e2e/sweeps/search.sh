@@ -46,9 +46,10 @@ finds stale-open-slot valkey-9.1 2 'c.n2:call "CONFIG SET rdb-key-save-delay 100
     for _, replica in ipairs(of_n2) do replica:restart { delete_data = true } end
     wait "500ms" c.n2:setslot(0, "node", c.n2) wait "12s" of_n2[1]:failover()'
 finds stale-claim redis-8.6 4 "c.n1:kill() wait '5s' $reshard c:move_slot(16383, of_n1[1]) wait '1s' c.n1:restart()"
-finds lowered-epoch redis-8.6 2 'for _, node in ipairs(c.nodes) do node:call "CONFIG SET cluster-node-timeout 15000" end
+bump='for _, node in ipairs(c.nodes) do node:call "CONFIG SET cluster-node-timeout 15000" end
     cut(c.n1, of_n1[1]) of_n1[1]:failover { force = true } wait_until(function() return c.n1:primary() end, "15s")
     c.n2:call "CLUSTER BUMPEPOCH" wait "200ms" of_n1[1]:call "CLUSTER BUMPEPOCH" heal() wait "10s"'
+for profile in redis-8.6 redis-8.8; do finds lowered-epoch $profile 2 "$bump"; done
 
 finds unexplained-lost-key redis-7.0 2 'c:call "DEL {b}1"'
 finds "interrupted-migration unexplained-lost-key" redis-7.0 2 "$interrupt c:call 'DEL {b}1'"
