@@ -36,6 +36,11 @@ local function accepts_size(state, arguments, replicas)
   return true
 end
 
+-- The tools of releases up to 7.2 take no single address. The tool has the node's release, unless it is valkey-cli and the node runs Redis.
+local function needs_two_addresses(state, node)
+  return node:version():find(state.is_valkey and "^valkey%-7%.2$" or "%-7%.[02]$") ~= nil
+end
+
 local function propose(state, replicas)
   local ips = tables.map(state.members, function(member) return (core.ip(registry.node_hosts[member.node])) end)
   local draft, draft_affinity, plan, affinity = core.plan_steps(ips, replicas)
@@ -57,9 +62,7 @@ function tool_nodes.create(state, arguments)
   for i, address in ipairs(arguments.operands) do
     local node = consoles.node_at(state, address, "Invalid address format: " .. address)
     if tables.index_of(nodes, node) then console.decline("%s is listed twice; list each node once.", address) end
-    if #arguments.operands == 1 and registry.is_node(node) and not state.is_valkey and node:version() == "redis-7.0" then
-      console.reject(consoles.WRONG_COUNT)
-    end
+    if #arguments.operands == 1 and registry.is_node(node) and needs_two_addresses(state, node) then console.reject(consoles.WRONG_COUNT) end
     if i == 1 then console.announce(node) end
     nodes[i], state.members[i] = node, membership.load_empty(state, node)
   end
