@@ -6,11 +6,13 @@ suite=known_defects
 root=$PWD
 . tests/e2e/wants.sh
 
-# occurs_in VERSIONS SCENARIO SEEDS OPTIONS...
+profiles="redis-7.0 redis-8.6 valkey-9.1"
+
+# occurs_in VERSIONS SCENARIO SEEDS OPTIONS...: among $profiles.
 occurs_in() {
     versions=$1 name=$2 seeds=$3 found=
     shift 3
-    for profile in redis-7.0 redis-8.6 valkey-9.1; do
+    for profile in $profiles; do
         rm -rf results
         wants 0 sweep "$name" --profile "$profile" --seeds "1..$seeds" --jobs 1 -o results "$@"
         if grep -q '"reports":{[^}]*:[1-9]' results/results.jsonl; then found="$found ${profile#*-}"; fi
@@ -51,4 +53,23 @@ occurs_in "8.6" lowered-epoch 3
 occurs_in "7.0 8.6" stale-role 20
 occurs_in "8.6" slot-on-replica 6
 occurs_in "8.6" unelected-primary 2
+
+# The other releases that were run. A defect that fewer than a fifth of their simulated runs show is not tested.
+profiles="redis-7.2 redis-7.4 redis-8.0 redis-8.8"
+occurs_in "" lost-slot 2 --set staged=true
+occurs_in "" emptied-replica 2
+for name in stale-vote stale-claim abandoned-slot stale-role; do occurs_in "7.2 7.4 8.0 8.8" $name 6; done
+for name in fix-deletes-keys late-takeover "$root/tests/real/defects/foreign-keys-deleted.lua"; do occurs_in "8.8" "$name" 2; done
+for name in dropped-import stale-open-slot unsynced-promotion; do occurs_in "" $name 2; done
+profiles=redis-8.8
+for name in sub-replica lowered-epoch slot-on-replica unelected-primary; do occurs_in "8.8" $name 12; done
+profiles="valkey-7.2 valkey-8.0 valkey-8.1 valkey-9.0"
+occurs_in "" lost-slot 2 --set staged=true
+for name in stale-claim emptied-replica late-takeover sub-replica; do occurs_in "" $name 3; done
+occurs_in "7.2 8.0 8.1 9.0" abandoned-slot 2
+occurs_in "7.2 9.0" stale-vote 3
+occurs_in "7.2" stale-role 20
+for name in stale-open-slot unsynced-promotion "$root/tests/real/defects/slot-on-replica-setslot.lua"; do occurs_in "8.0 8.1 9.0" "$name" 3; done
+occurs_in "8.1 9.0" fix-deletes-keys 2
+for name in dropped-import "$root/tests/real/defects/slot-on-replica-missed.lua"; do occurs_in "9.0" "$name" 2; done
 verdict "the known defects of the servers"
