@@ -20,18 +20,23 @@ bool rdb_version_reads(uint8_t own, uint32_t version)
     return version <= own;
 }
 
-uint8_t rdb_version_for(uint8_t own, uint8_t replica)
+uint8_t rdb_version_for(const Rules *primary, uint8_t replica)
 {
-    return own == RDB_VERSION_VALKEY && replica != own ? RDB_VERSION_COMMON : own;
+    uint8_t own = rdb_version_of(primary);
+    bool adapts = own == RDB_VERSION_VALKEY && rule_on(primary, RULE_RDB_FOR_OLDER);
+    return adapts && replica != own ? RDB_VERSION_COMMON : own;
 }
 
 /* A file of Valkey 9 does not begin with the word REDIS. */
-const char *rdb_version_complaint(uint8_t version)
+const char *rdb_version_complaint(const Rules *rules, uint8_t version)
 {
     static const char *const complaints[] = {
         "Can't handle RDB format version 11", "Can't handle RDB format version 12",
         "Can't handle RDB format version 13", "Can't handle RDB format version 14"};
-    if (version == RDB_VERSION_VALKEY) return "Wrong signature trying to load DB from file";
+    if (version == RDB_VERSION_VALKEY)
+        return rule_on(rules, RULE_VALKEY_MAGIC_KNOWN)
+                   ? "Can't handle RDB format version 80"
+                   : "Wrong signature trying to load DB from file";
     SIM_ASSERT(version >= RDB_VERSION_COMMON && version <= RDB_VERSION_NEWEST);
     return complaints[version - RDB_VERSION_COMMON];
 }

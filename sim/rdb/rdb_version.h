@@ -18,9 +18,9 @@
 /* Returns the RDB version that a server with these rules writes. */
 uint8_t rdb_version_of(const Rules *rules);
 bool rdb_version_reads(uint8_t own, uint32_t version);
-/* Returns the RDB version that a primary sends to a replica. Only Valkey adapts it to the replica's version. */
-uint8_t rdb_version_for(uint8_t own, uint8_t replica);
+/* Returns the RDB version that a primary sends to a replica. Since 9.1, Valkey adapts it to the replica's version. */
+uint8_t rdb_version_for(const Rules *primary, uint8_t replica);
 /* Returns the message that a server logs about an RDB version that it cannot read. */
-const char *rdb_version_complaint(uint8_t version);
+const char *rdb_version_complaint(const Rules *rules, uint8_t version);
 
 #endif

@@ -239,8 +239,20 @@ void follow_attach_anew(Repl *repl, NodeEnv *env)
     primary_disconnect_all(repl, env);
 }
 
-/* A copy of a later version (protocol.md §13.7). Redis has deleted its keys before it finds that out; Valkey looks
- * first. The replica asks for the next copy in its next tick: as often as a real primary can make one. */
+static const char *load_failure(const Rules *rules)
+{
+    static const char *const lines[FAMILY_COUNT] = {
+        [FAMILY_REDIS_7] =
+            "Failed trying to load the MASTER synchronization DB from disk: Invalid argument",
+        [FAMILY_REDIS_8] =
+            "Failed trying to load the MASTER synchronization DB from disk, check server logs.",
+        [FAMILY_VALKEY] =
+            "Failed trying to load the PRIMARY synchronization DB from disk, check server logs."};
+    return lines[rules_family(rules)];
+}
+
+/* A copy of a later version (protocol.md §13.7). Redis has deleted its keys before it finds that out; Valkey 9
+ * looks first. The replica asks for the next copy in its next tick: as often as a real primary can make one. */
 static void refuse_copy(Repl *repl, NodeEnv *env)
 {
     bool is_valkey = rdb_version_of(env->rules) == RDB_VERSION_VALKEY;
@@ -251,13 +263,8 @@ static void refuse_copy(Repl *repl, NodeEnv *env)
         repl->is_replaced |= !repl->was_copy_refused;
     }
     if (!repl->was_copy_refused) {
-        log_line(rdb_version_complaint(repl->sync_version), env);
-        log_line(
-            is_valkey
-                ? "Failed trying to load the PRIMARY synchronization DB from disk, check server "
-                  "logs."
-                : "Failed trying to load the MASTER synchronization DB from disk: Invalid argument",
-            env);
+        log_line(rdb_version_complaint(env->rules, repl->sync_version), env);
+        log_line(load_failure(env->rules), env);
         effect_note(env, TRACE_COPY_REFUSED)->u.COPY_REFUSED = (TraceCOPY_REFUSED){
             .primary = repl->primary, .version = repl->sync_version, .emptied = is_emptied};
     }

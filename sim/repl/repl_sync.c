@@ -67,7 +67,7 @@ static void set_up(Repl *repl, Attached *attached, AttachPhase phase, uint64_t o
                      .offset = offset,
                      .database = repl->database,
                      .client = attached->client,
-                     .version = rdb_version_for(rdb_version_of(env->rules), attached->version)};
+                     .version = rdb_version_for(env->rules, attached->version)};
     repl_send(repl, attached->link, reply, env);
 }
 

@@ -26,8 +26,8 @@ static bool is_newer(Release a, Release b)
 static bool can_follow(Release replica, Release primary)
 {
     uint8_t own = profile_row(profile_nearest(replica))->rdb_version;
-    return rdb_version_reads(
-        own, rdb_version_for(profile_row(profile_nearest(primary))->rdb_version, own));
+    Rules rules = rules_of_profile(profile_nearest(primary));
+    return rdb_version_reads(own, rdb_version_for(&rules, own));
 }
 
 /* --- what the input says --- */
@@ -182,6 +182,7 @@ static void check_replicas(Twin *twin, const Release *versions)
         TwinNode *node = &twin->nodes.items[i];
         if (node->follows == TWIN_NO_NODE || twin_is_dead(node)) continue;
         node->cannot_sync = versions[i].product == PRODUCT_VALKEY &&
+                            versions[node->follows].product == PRODUCT_REDIS &&
                             !can_follow(versions[i], versions[node->follows]);
         if (node->cannot_sync) bitset_add(empty.bits, i);
     }

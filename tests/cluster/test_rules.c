@@ -256,6 +256,13 @@ static uint64_t play_step(Fixture *fixture, uint32_t *connections, const char *s
     } else if (step[1] == '|') {
         uint64_t others = strtoull(rest, NULL, 8);
         fixture_fault(fixture, 1u << host, others, (NetRule){.cut = true});
+    } else if (step[1] == '-') {
+        Rules rules = *sim_host_rules(fixture->sim, host);
+        char text[RULES_TEXT_SIZE];
+        CU_ASSERT_TRUE(rules_set(&rules, rest, false, NULL));
+        rules_text((Profile)rules.profile, &rules, text);
+        fixture_submit(fixture,
+                       &(Command){.kind = CMD_RULES, .host = host, .text = slice_of(text)});
     } else if (step[1] == '!') {
         if (strcmp(rest, "kill") == 0) fixture_kill(fixture, host, false);
         else fixture_command(fixture, strcmp(rest, "wipe") == 0 ? CMD_WIPE : CMD_START, host);

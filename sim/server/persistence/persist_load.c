@@ -206,7 +206,8 @@ Slice persist_startup_image(const Server *server, const NodeEnv *env)
 /* protocol.md §13.7 */
 static void refuse_file(Server *server, const NodeEnv *env)
 {
-    server_log(server, SERVER_WARNING "%s", rdb_version_complaint(unreadable_version(server, env)));
+    server_log(server, SERVER_WARNING "%s",
+               rdb_version_complaint(env->rules, unreadable_version(server, env)));
     if (!server->parts.node->cfg.appendonly)
         server_log(server, SERVER_WARNING "Fatal error loading the DB%s. Exiting.",
                    rdb_version_of(env->rules) == RDB_VERSION ? ": Invalid argument"

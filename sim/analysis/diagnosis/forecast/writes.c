@@ -33,8 +33,7 @@ SyncProblem survey_sync_problem(const Survey *survey, NodeId replica, NodeId pri
         return SYNC_OLD_ADDRESS;
     if (own->server.masterauth != other->server.password) return SYNC_PASSWORD;
     uint8_t version = rdb_version_of(&own->rules);
-    if (!rdb_version_reads(version, rdb_version_for(rdb_version_of(&other->rules), version)))
-        return SYNC_VERSION;
+    if (!rdb_version_reads(version, rdb_version_for(&other->rules, version))) return SYNC_VERSION;
     return state->disk_full ? SYNC_DISK : SYNC_WORKS;
 }
 
