@@ -22,7 +22,7 @@ REFERENCE = Path("docs/reference")
 ENUMS = Path("sim/trace/enums.h")
 EVENTS = Path("sim/trace/trace_events.def")
 RULES = Path("sim/config/rules.def")
-CHECKED = {"FULLY": "Fully", "BY_HISTORIES": "By histories", "FROM_SOURCE": "Only from sources"}
+CHECKED = {"FULLY": "Fully", "BY_HISTORIES": "By histories", "FROM_SOURCE": "Only from release notes"}
 
 
 @dataclass(frozen=True)

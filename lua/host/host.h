@@ -339,7 +339,7 @@ bool host_result_flag(lua_State *L, const char *field);
 const char *host_after(const Script *script, After after);
 /* Ends the script's event handlers and coroutines, except for the coroutines that the user started. */
 void host_end_script(Script *script);
-/* Skips the rest of the scenario. The running task and the user's go on, and the others only finish their operations. */
+/* Skips the rest of the scenario. The running task and the user's go on; the others only finish their operations. */
 void host_skip_scenario(Script *script);
 /* Returns the text after a leading position such as "x.lua:3: " in an error message, and sets *line from it. */
 const char *host_after_place(const Script *script, const char *text, int *line);

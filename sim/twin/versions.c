@@ -41,9 +41,8 @@ static uint32_t take_number(Slice *text)
     return fits ? (uint32_t)number : 0;
 }
 
-/* Returns the release from INFO, with the major number 0 if it is unknown. valkey_version is tried first, because
- * Valkey also reports a redis_version. */
-static Release version_of(const TwinView *view)
+/* valkey_version is tried first, because Valkey also reports a redis_version. */
+Release twin_view_release(const TwinView *view)
 {
     Slice text;
     bool is_valkey = twin_view_field(view, "valkey_version", &text);
@@ -115,7 +114,7 @@ static Release collect(Twin *twin, Release *versions)
     Release stray = {0};
     for (uint32_t i = 0; i < twin->views.count; i++) {
         const TwinView *view = &twin->views.items[i];
-        Release version = version_of(view);
+        Release version = twin_view_release(view);
         note_products(twin, view);
         if (version.major == 0) continue;
         if (view->node != TWIN_NO_NODE) {

@@ -6,6 +6,7 @@
 #ifndef TWIN_VIEW_H
 #define TWIN_VIEW_H
 
+#include "sim/config/profile.h"
 #include "sim/twin/twin.h"
 
 /* Where a node list comes from. Only CLUSTER NODES and nodes.conf have epochs and link states. */
@@ -67,6 +68,8 @@ TwinRow *twin_view_add(TwinView *view, const TwinNode *node, Slice address);
 void twin_row_slots(const TwinView *view, const TwinRow *row, uint64_t *slots);
 /* The value of a field of INFO or CLUSTER INFO, such as "cluster_state"; false if the view has none. */
 bool twin_view_field(const TwinView *view, const char *name, Slice *value);
+/* Returns the release that the view's INFO shows. Its major number is 0 if there is none. */
+Release twin_view_release(const TwinView *view);
 /* Returns a field of INFO or CLUSTER INFO as a number, or -1 if the view does not have it. */
 int64_t twin_view_number(const TwinView *view, const char *name);
 /* Parses an address such as "10.0.0.1:6379@16379" into the address fields of `node`. Returns false if it is invalid. */

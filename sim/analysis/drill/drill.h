@@ -111,7 +111,7 @@ bool drill_has_shared_machine(const DrillCluster *cluster);
 /* Adds a note to cluster->untried for each of these kinds that does not apply to the cluster, with the reason. */
 void drill_note_inapplicable(DrillCluster *cluster, uint32_t kinds);
 
-/* Returns whether `line` is the result of an undisturbed run. It is not if the scenario has read the setting `fault`. */
+/* Returns whether `line` is the result of an undisturbed run. It is not if the scenario reads the setting `fault`. */
 bool drill_line_is_undisturbed(const char *line);
 /* Appends the setting `fault` that the undisturbed run in `line` has chosen for a part; false if it has none. */
 bool drill_chosen_fault(const char *line, const char *part, Text *out);

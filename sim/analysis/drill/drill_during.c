@@ -1,4 +1,4 @@
-/* drill_during.c -- see drill_during.h. Runs with the same outcome and cause are one finding, whichever nodes crashed. */
+/* drill_during.c -- see drill_during.h. Runs with the same outcome and cause are one finding, for any crashed node. */
 #include "sim/analysis/drill/drill_during.h"
 
 #include "sim/analysis/export/json.h"

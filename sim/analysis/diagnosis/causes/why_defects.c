@@ -150,7 +150,7 @@ static bool has_only_safe_versions(const Twin *twin)
 {
     bool has_version = false;
     for (EACH_VIEW(view, twin)) {
-        Release release = lists_view_release(view);
+        Release release = twin_view_release(view);
         if (release.major == 0) continue;
         bool may_be_valkey = release.product == PRODUCT_REDIS && release.major == 7 &&
                              release.minor == 2 && release.patch == 4;

@@ -1,6 +1,5 @@
 /* lists.c -- This file chooses one pasted node list for each node that printed any, and reads its rows as beliefs. */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
-#include "sim/base/text/scan.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -299,32 +298,11 @@ bool lists_field(const Lists *lists, NodeId node, const char *name, Slice *value
     return false;
 }
 
-static uint32_t take_number(Slice *text)
-{
-    int64_t number = 0;
-    uint32_t end = scan_over(*text, 0, SCAN_DIGITS);
-    bool fits = end <= 3 && slice_integer((Slice){text->chars, end}, &number);
-    *text = scan_from(*text, end + 1);
-    return fits ? (uint32_t)number : 0;
-}
-
-Release lists_view_release(const TwinView *view)
-{
-    Slice text;
-    bool is_valkey = twin_view_field(view, "valkey_version", &text);
-    Release release = {.product = is_valkey ? PRODUCT_VALKEY : PRODUCT_REDIS};
-    if (!is_valkey && !twin_view_field(view, "redis_version", &text)) return release;
-    release.major = take_number(&text);
-    release.minor = take_number(&text);
-    release.patch = take_number(&text);
-    return release;
-}
-
 Release lists_release(const Lists *lists, NodeId node)
 {
     Release found = {0};
     for (EACH_VIEW(view, lists->twin)) {
-        Release release = lists_view_release(view);
+        Release release = twin_view_release(view);
         if (release.major > 0 && (found.major == 0 || is_about(lists, view, node))) found = release;
     }
     return found;

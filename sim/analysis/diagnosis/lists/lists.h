@@ -81,8 +81,6 @@ bool lists_have_newer(const Lists *lists, const TwinView *view);
 bool lists_field(const Lists *lists, NodeId node, const char *name, Slice *value);
 bool lists_field_is(const Lists *lists, NodeId node, const char *name, const char *value);
 bool lists_number(const Lists *lists, NodeId node, const char *name, int64_t *number);
-/* Returns the release that a view's INFO shows. Its major number is 0 if there is none. */
-Release lists_view_release(const TwinView *view);
 /* Returns the node's release, else the first one in the input. Its major number is 0 if there is none. */
 Release lists_release(const Lists *lists, NodeId node);
 /* Gets the number of keys that the node reports in all its databases. Returns false if the input does not show it. */

@@ -219,13 +219,13 @@ static bool is_same_minor(Release a, Release b)
 static void note_releases(const Twin *twin, Remarks *limits)
 {
     for (EACH_VIEW(view, twin)) {
-        Release release = lists_view_release(view);
+        Release release = twin_view_release(view);
         const ProfileRow *row = profile_row(profile_nearest(release));
         bool has_profile = is_same_minor(release, row->release),
              was_run = row->checked != CHECKED_FROM_SOURCE;
         bool is_settled = release.major == 0 || (has_profile && was_run);
         for (const TwinView *earlier = twin->views.items; earlier < view && !is_settled; earlier++)
-            is_settled = is_same_minor(lists_view_release(earlier), release);
+            is_settled = is_same_minor(twin_view_release(earlier), release);
         if (is_settled) continue;
         Text *text = remarks_add(limits, "release", "%s %u.%u ", product_title(release.product),
                                  release.major, release.minor);
