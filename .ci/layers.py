@@ -64,7 +64,7 @@ def words(path: Path) -> list[str]:
 
 
 def is_native(path: Path) -> bool:
-    return path.suffix == ".c" and path.parent != Path("viz/web")
+    return path.suffix == ".c" and path.parent not in (Path("viz/web"), Path("viz/node"))
 
 
 def check_includes(layers: Layers) -> Iterator[str]:

@@ -1,6 +1,6 @@
 #!/bin/sh
 # `make dist`: gathers the files of a release in a folder, with their checksums.
-#   .packaging/dist.sh BUILD STATIC FOLDER      BUILD has the .deb, STATIC the static program and its notices
+#   .packaging/dist.sh BUILD STATIC FOLDER      BUILD has the programs and the .deb, STATIC the static program and its notices
 set -eu
 umask 022
 out=$1
@@ -32,6 +32,13 @@ pack "$name" "$name-linux-$(uname -m)"
 cp -R build/site "$work/$name-site"
 pack "$name-site" "$name-site"
 
+mkdir "$work/$name-slides"
+for lesson in scenarios/lessons/*.lua; do
+    SOURCE_DATE_EPOCH=$epoch "$out/slotscope" render "$lesson" -o "$work/$name-slides/$(basename "$lesson" .lua).pdf" >/dev/null
+done
+pack "$name-slides" "$name-slides"
+
+cp "build/node/$name.0.tgz" "$folder/"
 cp "$out/slotscope_${version}_$(dpkg --print-architecture).deb" "$folder/"
 
 (cd "$folder" && sha256sum -- * >"$work/SHA256SUMS")

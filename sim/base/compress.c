@@ -1,7 +1,7 @@
 /* compress.c -- This file compresses and expands the blocks of a trace with libzstd (compress.h). */
 #include "sim/base/compress.h"
 
-#ifdef __EMSCRIPTEN__
+#if defined(__EMSCRIPTEN__) && !defined(SLOTSCOPE_NPM)
 
 bool compress_append(ByteWriter *out, const void *bytes, size_t size)
 {

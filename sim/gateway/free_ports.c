@@ -12,10 +12,6 @@
 #include <unistd.h>
 #include <uv.h>
 
-/* Ports are chosen from a range of 10000, so that no node's port is the bus port (port + 10000) of another. */
-#define PORT_FIRST 32768u
-#define PORT_COUNT 10000u
-
 /* A port is reserved by a bound socket that does not listen. On BSD systems, such a TCP socket would discard connection
  * attempts, which a dead node must refuse. So only Linux uses TCP for it, and other systems use UDP. */
 #ifdef __linux__
@@ -31,7 +27,7 @@ typedef struct Reservation {
 
 struct FreePorts {
     uint32_t ip;
-    uint32_t next; /* the next port to try, as an offset from PORT_FIRST */
+    uint32_t next; /* the next port to try, as an offset from FREE_PORT_FIRST */
     ARRAY_OF(Reservation) reserved;
 };
 
@@ -39,7 +35,7 @@ FreePorts *free_ports_create(uint32_t ip)
 {
     FreePorts *ports = mem_alloc(NULL, sizeof(*ports));
     ports->ip = ip;
-    ports->next = (uint32_t)((uv_hrtime() / 1000 + (uint64_t)getpid() * 997) % PORT_COUNT);
+    ports->next = (uint32_t)((uv_hrtime() / 1000 + (uint64_t)getpid() * 997) % FREE_PORT_COUNT);
     return ports;
 }
 
@@ -79,14 +75,15 @@ static int reserve(uint32_t ip, uint16_t port)
 static bool reserve_next(FreePorts *ports, Error *err)
 {
     int result = -EADDRINUSE;
-    for (uint32_t tries = 0; tries < PORT_COUNT && result == -EADDRINUSE; tries++) {
-        uint16_t port = (uint16_t)(PORT_FIRST + ports->next++ % PORT_COUNT);
+    for (uint32_t tries = 0; tries < FREE_PORT_COUNT && result == -EADDRINUSE; tries++) {
+        uint16_t port = (uint16_t)(FREE_PORT_FIRST + ports->next++ % FREE_PORT_COUNT);
         result = reserve(ports->ip, port);
         if (result >= 0) array_push(NULL, &ports->reserved, ((Reservation){result, port}));
     }
     IpText ip = ip_v4_text(ports->ip);
-    return result >= 0 || error_set(err, "no port of %s from %u to %u can be opened: %s", ip.chars,
-                                    PORT_FIRST, PORT_FIRST + PORT_COUNT - 1, strerror(-result));
+    return result >= 0 ||
+           error_set(err, "no port of %s from %u to %u can be opened: %s", ip.chars,
+                     FREE_PORT_FIRST, FREE_PORT_FIRST + FREE_PORT_COUNT - 1, strerror(-result));
 }
 
 uint16_t free_ports_get(FreePorts *ports, uint32_t number, Error *err)

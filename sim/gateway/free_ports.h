@@ -11,6 +11,10 @@
 
 #include <stdint.h>
 
+/* Ports are chosen from a range of 10000, so that no node's port is the bus port (port + 10000) of another. */
+#define FREE_PORT_FIRST 32768U
+#define FREE_PORT_COUNT 10000U
+
 typedef struct FreePorts FreePorts; /* the ports reserved for the nodes; opaque */
 
 /* Creates an empty set of port reservations. `ip` is the address on which the nodes will listen. */

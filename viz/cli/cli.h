@@ -19,8 +19,9 @@ enum { EXIT_FINE = 0, EXIT_NOT_HELD = 1, EXIT_BAD_INPUT = 2, EXIT_INTERRUPTED = 
 
 /* Warns of each output whose name has the ending of another format. */
 void cli_warn_of_output_names(const CommandLine *line);
-/* Returns whether slotscope-view is beside this program; the static program lacks it. */
-bool cli_has_view(void);
+/* How `view` shows a run. The static program lacks slotscope-view, and the npm package opens a browser. */
+typedef enum ViewKind { VIEW_MISSING, VIEW_WINDOW, VIEW_BROWSER } ViewKind;
+ViewKind cli_view_kind(void);
 /* Replaces this process with slotscope-view, for the same command line. Returns only on failure. */
 int cli_start_view(const CommandLine *line);
 /* Prints "slotscope: ..." to standard error; returns EXIT_BAD_INPUT. */

@@ -17,14 +17,14 @@ static void print_next_step(const char *program, const char *path)
     Text name = {0}, file = {0};
     quote_shell_path(&name, program);
     quote_shell_path(&file, path);
-    if (cli_has_view())
-        report_print(
-            stdout,
-            "\nOpen it in a window, then edit it. The window runs it again when you save:\n"
-            "  %s view %s\n",
-            text_chars(&name), text_chars(&file));
+    ViewKind view = cli_view_kind();
+    if (view != VIEW_MISSING)
+        report_print(stdout, "\nOpen it in a %s when you save:\n  %s view %s\n",
+                     view == VIEW_WINDOW ? "window, then edit it. The window runs it again"
+                                         : "browser, then edit it. The page is written again",
+                     text_chars(&name), text_chars(&file));
     report_print(stdout, "%s:\n  %s run %s\n",
-                 cli_has_view() ? "Or print the run as text" : "\nEdit it, and run it",
+                 view != VIEW_MISSING ? "Or print the run as text" : "\nEdit it, and run it",
                  text_chars(&name), text_chars(&file));
     text_deinit(&name);
     text_deinit(&file);

@@ -15,13 +15,13 @@ static void append_view_path(Text *program)
     text_append(program, "slotscope-view");
 }
 
-bool cli_has_view(void)
+ViewKind cli_view_kind(void)
 {
     Text program = {0};
     append_view_path(&program);
     bool exists = access(text_chars(&program), X_OK) == 0;
     text_deinit(&program);
-    return exists;
+    return exists ? VIEW_WINDOW : VIEW_MISSING;
 }
 
 int cli_start_view(const CommandLine *line)

@@ -6,7 +6,12 @@
 #include <signal.h>
 
 /* The signal that asked the program to stop; 0 if none has. */
+#ifdef SLOTSCOPE_NPM /* nothing can interrupt WebAssembly, so each use asks the host (viz/node/host.h) */
+volatile sig_atomic_t *interrupt_poll(void);
+#define interrupt_signal (*interrupt_poll())
+#else
 extern volatile sig_atomic_t interrupt_signal;
+#endif
 
 /* Makes SIGINT, SIGTERM and SIGHUP remove the temporary files of open outputs before they end the program. Signals that
  * are ignored or already handled are left alone. */

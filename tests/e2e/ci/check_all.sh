@@ -10,7 +10,7 @@ unset COMMIT
 
 mkdir -p project/.ci && cd project && cp "$root/.ci/check-all.sh" .ci || exit 1
 cat >Makefile <<END
-format-check lint test test-web test-browsers fidelity broken-clusters test-compilers asan:
+format-check lint test test-web test-browsers test-npm test-wine fidelity broken-clusters test-compilers asan:
 	@echo "\$@:\$\$(cat version)\$(ONLY)" >>"$work/calls"
 	@[ ! -e "$work/\$@.hook" ] || sh "$work/\$@.hook"
 END
@@ -34,7 +34,7 @@ echo uncommitted >version
 echo 'exit 1' >../fidelity.hook
 # An edit and a second call during the run do not disturb it.
 echo "cd '$PWD' && echo edited >version && ! .ci/check-all.sh" >../lint.hook
-runs 1 'format-check:1 lint:1 test:1 test:1 test-web:1 test-browsers:1 fidelity:1 broken-clusters:1 test-compilers:1 asan:1'
+runs 1 'format-check:1 lint:1 test:1 test:1 test-web:1 test-browsers:1 test-npm:1 test-wine:1 fidelity:1 broken-clusters:1 test-compilers:1 asan:1'
 holds "a second call is not refused" grep -q 'another check-all is running' ../out
 holds "the failed part is not named" grep -q 'failed: fidelity$' ../out
 runs 1 'fidelity:1'
@@ -45,7 +45,7 @@ commit 2
 export ONLY=selection
 runs 0 'fidelity:2 asan:2' asan fidelity
 holds "two parts count as a complete pass" grep -q 'still open: lint hot' ../out
-runs 0 'format-check:2 lint:2 test:2 test:2 test-web:2 test-browsers:2 broken-clusters:2 test-compilers:2'
+runs 0 'format-check:2 lint:2 test:2 test:2 test-web:2 test-browsers:2 test-npm:2 test-wine:2 broken-clusters:2 test-compilers:2'
 runs 0 ''
 holds "the complete pass is not reported" grep -q 'passed all parts' ../out
 
