@@ -21,7 +21,7 @@ struct Document {
     cairo_surface_t *surface;
     cairo_t *cairo;
     ByteWriter bytes;
-    bool is_pdf;
+    bool is_pdf, has_page;
     Text description; /* of an SVG; a PDF has one line for each figure */
 };
 
@@ -89,9 +89,11 @@ void document_add_page(Document *document, const DrawList *list, Color backgroun
     PageTags tags = {document->cairo, painter_metrics(document->painter),
                      .background = background | 0xFF,
                      .has_figure = description[0] && list->figure_first < list->figure_end};
+    /* The last page stays open for document_save: in cairo 1.18, a tag after its end would begin a blank page. */
+    if (document->has_page) cairo_show_page(document->cairo);
+    document->has_page = true;
     painter_paint_vector(document->painter, list, background, document->cairo,
                          document->is_pdf ? &tags : NULL);
-    cairo_show_page(document->cairo);
     if (!document->is_pdf) text_append(&document->description, "%s", description);
     else if (tags.has_figure) {
         char *line = g_strdelimit(g_strdup(description), "\n", ' ');
