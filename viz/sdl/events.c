@@ -5,7 +5,8 @@
 
 #include <math.h>
 
-#define DRAG_PX 4.0f
+#define DRAG_PX      4.0f
+#define CONTROL_KEYS (KMOD_CTRL | KMOD_GUI) /* KMOD_GUI is Cmd on a Mac */
 
 typedef struct KeyRow {
     SDL_Keycode code;
@@ -66,7 +67,7 @@ static uint32_t key_of(SDL_Keycode code)
 static uint32_t modifiers_of(uint32_t held)
 {
     return ((held & KMOD_SHIFT) != 0 ? MODIFIER_SHIFT : 0u) |
-           ((held & KMOD_CTRL) != 0 ? MODIFIER_CTRL : 0u) |
+           ((held & CONTROL_KEYS) != 0 ? MODIFIER_CTRL : 0u) |
            ((held & KMOD_ALT) != 0 ? MODIFIER_ALT : 0u);
 }
 
@@ -150,7 +151,7 @@ static bool on_wheel(const SDL_MouseWheelEvent *event, Input *input)
  * one. */
 static bool is_command(uint32_t held)
 {
-    return (held & KMOD_CTRL) != 0 && (held & (KMOD_RALT | KMOD_MODE)) == 0;
+    return (held & CONTROL_KEYS) != 0 && (held & (KMOD_RALT | KMOD_MODE)) == 0;
 }
 
 /* What a key types depends on the keyboard: `[` is AltGr and 8 on a German one. So a key that types

@@ -99,6 +99,10 @@ prints "Dragged slots" '(reshard|move).*n7'
 click 250 27 && click 430 82 && click 779 431
 xdotool key shift+Tab sleep 0.3 key shift+Tab sleep 0.3 key k
 prints "A setup of five shards" 'n10:kill'
+# SDL reports Super as it does Cmd on a Mac.
+xdotool key super+z
+has_undone() { tail -n 1 log | grep -q undone; }
+holds "Cmd+Z does not undo" eventually has_undone
 xdotool key ctrl+q
 holds "Ctrl+Q does not quit" eventually has_ended
 

@@ -99,6 +99,10 @@ async function checkGestures(tab: Tab): Promise<void> {
   await page.mouse.up();
   await canHeal(page, true);
   await undoCut(page, () => page.keyboard.press("Control+z"));
+  await drag(page, await lineAfterFirstShard(page));
+  await page.mouse.up();
+  await canHeal(page, true);
+  await undoCut(page, () => page.keyboard.press("Meta+z"));
 
   // A loop that begins and ends on the button of a node does not open its menu.
   const [n3, n6] = [await centerOf(page, "n3"), await centerOf(page, "n6")];

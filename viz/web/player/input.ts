@@ -50,8 +50,9 @@ function send(slotscope: Slotscope, kind: Kind, key: number, modifiers: number, 
 export function sendKey(slotscope: Slotscope, event: KeyboardEvent): boolean {
   const special = keys.get(event.key),
     hasAltGraph = event.getModifierState("AltGraph"),
-    hasControl = event.ctrlKey && !hasAltGraph;
-  if (event.isComposing || ofBrowser.has(event.key) || event.metaKey || (event.altKey && !hasAltGraph)) return false;
+    hasControl = (event.ctrlKey || event.metaKey) && !hasAltGraph;
+  if (event.isComposing || ofBrowser.has(event.key) || (event.altKey && !hasAltGraph)) return false;
+  if (event.metaKey && slotscope._page_is_typing()) return false; // the C code would also take the browser's Cmd+R
   if (special === undefined && [...event.key].length !== 1) return false;
   // On a keyboard without Latin letters, a shortcut is the letter at the same place of a US keyboard.
   const latin = /^(?![a-z])[\p{L}\p{M}]$/iu.test(event.key) ? /^Key([A-Z])$/.exec(event.code)?.[1] : undefined,
@@ -165,5 +166,5 @@ export class Pointer {
 }
 
 function modifiersOf(event: KeyboardEvent | MouseEvent): number {
-  return (event.shiftKey ? 1 : 0) | (event.ctrlKey ? 2 : 0) | (event.altKey ? 4 : 0);
+  return (event.shiftKey ? 1 : 0) | (event.ctrlKey || event.metaKey ? 2 : 0) | (event.altKey ? 4 : 0);
 }
