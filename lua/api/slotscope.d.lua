@@ -2348,7 +2348,7 @@ beat "It lists `3` primaries."
 ---then shows two recordings side by side, each with room for about three actors.
 ---
 ---Both are made in the same run, so restore the cluster before you begin the second. If `right` is a title instead of a recording, that
----side animates the following steps.
+---side animates the following steps. Otherwise a phone opens at `left`, unless the step quotes only the title of `right`.
 ---
 ---```lua
 ---figure { "cluster", c.n1 }

@@ -51,6 +51,14 @@ void check_shapes(Checker *checker, const Diagram *still);
 /* These compare a still with what its sentence names, and with the trace. The model must be at the still's moment. */
 void check_marks(Checker *checker, const Diagram *still, TraceText sentence);
 void check_facts(Checker *checker, const Diagram *still, FigureKind kind);
+bool has_word(const char *text, const char *word); /* also matches the word with a plural s */
+/* Checks that a narrow still draws each node, key, message and network cut that its sentence names and `wide` draws. */
+void check_subject(Checker *checker, const Diagram *still, const Diagram *wide, TraceText sentence);
+/* Checks that a narrow comparison does not hide the half that its sentence names. `switched` shows the other half. */
+void check_open_half(Checker *checker, const Diagram *still, const Diagram *switched,
+                     TraceText sentence);
+/* Checks that no label of a sequence figure stands between other lanes than its arrow. */
+void check_label_places(Checker *checker, const Diagram *still);
 /* Compares each sentence of a still's description with the trace, and requires one for each message that is drawn. */
 void check_description(Checker *checker, const Diagram *still, FigureKind kind);
 

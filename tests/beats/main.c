@@ -120,10 +120,11 @@ static void check_panels(Checker *checker, const MotionSource *source, const Dia
 {
     Model *model = source->model;
     Moment now = {model->state.seq, model->time};
+    const Beat *beat = &source->beats->items[checker->app->lesson.screen.motion.shot.beat];
     uint32_t split = still->objects.count - 1;
     while (strcmp(still->objects.items[split].name, PANEL_OBJECT) != 0) split--;
     for (uint32_t side = 0; side < 2; side++) {
-        if (panels_is_folded(source, pair, side)) continue;
+        if (panels_is_folded(source, pair, beat_text(model->trace, beat), side)) continue;
         Diagram panel = *still;
         Moment moment = pair[side].is_live ? now : pair[side].end;
         if (!panels_find_folded(still)) {
@@ -164,6 +165,8 @@ static void check_still(Checker *checker, const MotionSource *source, const Diag
         check_panels(checker, source, still, pair);
         return;
     }
+    if (record.u.FIGURE.kind == FIGURE_SEQUENCE && checker->area != AREA_SCREEN)
+        check_label_places(checker, still);
     check_facts(checker, still, record.u.FIGURE.kind);
     check_description(checker, still, record.u.FIGURE.kind);
 }
@@ -201,19 +204,27 @@ void check_figure(Checker *checker, bool with_motion)
     checker->model = source->model;
     checker->index = source->index;
     check_still(checker, source, &screen->motion.to);
-    MotionSource switched = *source;
+    Shot shot = screen->motion.shot;
+    Moment moment = shot.is_open ? beat->begin : beat->end;
+    TraceText sentence = beat_text(source->model->trace, beat);
+    MotionSource switched = *source, widened = *source;
     switched.shows_other_branch = true;
-    Diagram other = {0};
-    bool is_folded = panels_find_folded(&screen->motion.to) != NULL;
-    if (is_folded) {
-        Shot shot = screen->motion.shot;
-        motion_still(&other, &switched, shot, shot.is_open ? beat->begin : beat->end);
+    widened.area = FIGURE_AREA;
+    Diagram other = {0}, wide = {0};
+    const Diagram *whole = &screen->motion.to;
+    if (panels_find_folded(whole)) {
+        motion_still(&other, &switched, shot, moment);
         check_still(checker, &switched, &other);
-        append_objects(&other, &screen->motion.to); /* the sentence is about both branches */
+        check_open_half(checker, whole, &other, sentence);
+        append_objects(&other, whole); /* the sentence can be about both branches */
+        whole = &other;
     }
-    if (!beat->question || screen->motion.shot.is_open)
-        check_marks(checker, is_folded ? &other : &screen->motion.to,
-                    beat_text(source->model->trace, beat));
+    if (!beat->question || shot.is_open) check_marks(checker, whole, sentence);
+    if (checker->area != AREA_SCREEN) {
+        motion_still(&wide, &widened, shot, moment);
+        check_subject(checker, whole, &wide, sentence);
+    }
+    diagram_deinit(&wide);
     diagram_deinit(&other);
     if (with_motion) check_motion(checker, source);
 }

@@ -45,8 +45,7 @@ static void check_mark(Checker *checker, const Diagram *still, char mark, const 
     else if (!object->in_focus) report(checker, "the text marks %s, which is out of focus", word);
 }
 
-/* Also matches the word with a plural s. */
-static bool has_word(const char *text, const char *word)
+bool has_word(const char *text, const char *word)
 {
     for (const char *at = strstr(text, word); at; at = strstr(at + 1, word)) {
         const char *end = at + strlen(word);

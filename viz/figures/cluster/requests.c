@@ -392,13 +392,24 @@ static Plan choose_plan(Cluster *self, uint32_t side, Conversation *conversation
     return best;
 }
 
+/* Returns the request to draw if only one fits: the latest one, or in a narrow figure the latest whose command the
+ * beat's sentence names. */
+static uint32_t choose_single(const Cluster *self, const Conversation *conversation)
+{
+    for (uint32_t i = conversation->sent; figure_is_narrow(self->input) && i-- > 0;) {
+        FigureText command = figure_text(request_word(conversation->exchanges[i].command, 0));
+        if (figure_names(self->input, command.chars)) return i;
+    }
+    return conversation->sent - 1;
+}
+
 static void show_requests(const Cluster *self, Side *side, const Conversation *conversation,
                           Plan plan)
 {
     bool is_together = plan.is_together && conversation->count <= CLUSTER_SHOWN_MAX;
     uint32_t count = is_together ? conversation->count : 1;
-    make_requests(self, conversation, is_together ? 0 : conversation->sent - 1, count, plan,
-                  side->requests);
+    make_requests(self, conversation, is_together ? 0 : choose_single(self, conversation), count,
+                  plan, side->requests);
     side->request_count = is_together ? conversation->sent : 1;
     for (uint32_t i = 0; i < count && side->pill_rows > 0; i++)
         side->requests[i].width = fminf(side->requests[i].width, side->rect.w - 2 * PILL_MARGIN);

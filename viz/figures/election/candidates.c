@@ -189,19 +189,27 @@ static void draw_message(const Race *self, const Candidate *candidate, uint32_t 
     }
 }
 
-/* Draws the value that a candidate has stored for the key in the figure's option `key`. */
-static void draw_copy(const Race *self, HostId host, Point left)
+/* Draws the value that a candidate has stored for the key in the figure's option `key`, without the key's name if
+ * room is short. Returns false if there is no value. */
+static bool draw_copy(const Race *self, HostId host, Point left)
 {
     const FigureInput *input = self->input;
     TraceText name;
     if (!figure_option(input, "key", 0, &name) || figure_node_look(input->model, host).is_down)
-        return;
+        return false;
     TraceRecord copy = form_last_value(input, name, host, input->model->state.seq);
-    if (!copy.seq) return;
+    if (!copy.seq) return false;
     FigureText key = figure_text(name), value = figure_text(copy.u.KEY_CHANGED.value);
-    diagram_key(self->diagram,
-                (KeyLook){host, key.chars, NULL, value.chars, KEY_SHOWN, .size = TEXT_SIZE_LABEL},
-                (Rect){left.x, left.y - KEY_HEIGHT / 2, COPY_WIDTH, KEY_HEIGHT});
+    KeyLook look = {host, key.chars, NULL, value.chars, KEY_SHOWN, .size = TEXT_SIZE_LABEL};
+    float width = fminf(COPY_WIDTH, rect_right(input->area) - left.x);
+    if (width < COPY_WIDTH) {
+        look.label = value.chars;
+        look.value = NULL;
+    }
+    DiagramObject *card = diagram_key(self->diagram, look,
+                                      (Rect){left.x, left.y - KEY_HEIGHT / 2, width, KEY_HEIGHT});
+    snprintf(card->value, sizeof(card->value), "%s", value.chars);
+    return true;
 }
 
 static void describe_candidate(const Race *self, const Candidate *candidate, bool has_won)
@@ -246,7 +254,9 @@ static void draw_candidate(const Race *self, const Candidate *candidate)
                             "%.2f s", (double)delay.u.ELECTION_DELAYED.delay / SIM_SEC);
 
     if (figure_is_narrow(self->input)) {
-        if (candidate->election.seq)
+        /* There is room for the votes or for the key. The votes matter more while the election is open. */
+        bool is_open = candidate->election.seq && !has_won;
+        if ((is_open || !draw_copy(self, candidate->host, right)) && candidate->election.seq)
             diagram_label(diagram, right, bold, "%u vote%s", candidate->votes,
                           candidate->votes == 1 ? "" : "s");
     } else if (self->leader) {

@@ -76,11 +76,16 @@ static bool moves_keys_back(const MigrationScene *scene)
 static void draw_across(const MigrationScene *scene, Side from, float y, PillLook look)
 {
     Rect middle = scene->layout.middle;
-    Point ends[] = {{middle.x, y}, {rect_right(middle), y}};
+    Point ends[] = {{middle.x, y}, {rect_right(middle), y}}, at = {rect_center(middle).x, y};
+    if (scene->layout.is_portrait) {
+        at = (Point){rect_right(middle) - 56, scene->layout.guest_y};
+        ends[0] = (Point){at.x, middle.y + 2};
+        ends[1] = (Point){at.x, rect_bottom(middle) - 2};
+    }
     look.align = ALIGN_CENTER;
     diagram_arrow(scene->diagram, look.message, (Point[]){ends[from], ends[from == SIDE_SOURCE]}, 2,
                   (ArrowStyle){.is_dashed = look.kind == PILL_ASK});
-    diagram_pill(scene->diagram, look, (Point){rect_center(middle).x, y});
+    diagram_pill(scene->diagram, look, at);
     migration_describe_across(scene, from, look,
                               look.kind == PILL_REPLY ? "as the new owner" : "during that MIGRATE");
 }
@@ -287,9 +292,11 @@ void migration_draw_path(const MigrationScene *scene)
         migration_draw_stream(scene);
         return;
     }
-    bool has_room = is_free && scene->layout.has_guest && !scene->layout.is_portrait;
-    bool has_message =
-        draw_transfer(scene) || (has_room && (draw_refused_return(scene) || draw_claim(scene)));
+    bool has_room = is_free && scene->layout.has_guest, is_portrait = scene->layout.is_portrait;
+    bool is_quiet = traffic->requests.count == 0 && traffic->commands.count == 0;
+    bool has_message = draw_transfer(scene) ||
+                       (has_room && !is_portrait && draw_refused_return(scene)) ||
+                       (has_room && (!is_portrait || is_quiet) && draw_claim(scene));
     if (!has_message) draw_way(scene);
     draw_counts(scene);
     if (migration_side(migration, migration->owner) == SIDE_COUNT) draw_other_owner(scene);

@@ -16,9 +16,26 @@
 #define FOLDED_HEIGHT  44.0F
 #define GAP            6.0F
 
-bool panels_is_folded(const MotionSource *source, const LessonBranch pair[2], uint32_t side)
+/* Returns whether the sentence quotes the title, whose number at the end may be missing, as in "After WAIT 1". */
+static bool quotes(TraceText sentence, TraceText title)
 {
-    bool shows_second = pair[1].is_live != source->shows_other_branch;
+    while (title.size > 0 && strchr(" 0123456789", title.chars[title.size - 1])) title.size--;
+    for (uint32_t at = 0; title.size > 0 && at + title.size <= sentence.size; at++) {
+        if (memcmp(sentence.chars + at, title.chars, title.size) == 0) return true;
+    }
+    return false;
+}
+
+/* A narrow area opens at the branch that the beat animates, or else at the one whose title the sentence quotes. */
+static bool opens_second(const LessonBranch pair[2], TraceText sentence)
+{
+    return pair[1].is_live || (quotes(sentence, pair[1].title) && !quotes(sentence, pair[0].title));
+}
+
+bool panels_is_folded(const MotionSource *source, const LessonBranch pair[2], TraceText sentence,
+                      uint32_t side)
+{
+    bool shows_second = opens_second(pair, sentence) != source->shows_other_branch;
     return figure_is_narrow(&(FigureInput){.area = source->area}) && shows_second != (side == 1);
 }
 
@@ -153,7 +170,7 @@ void panels_draw(Diagram *diagram, const MotionSource *source, const FigureInput
     ShardPalette palette = figure_palette(&input, source->theme);
     diagram_begin(diagram, source->metrics, &palette);
     for (uint32_t side = 0; side < 2; side++) {
-        bool is_folded = panels_is_folded(source, pair, side);
+        bool is_folded = panels_is_folded(source, pair, beat->sentence, side);
         Rect place = place_of(beat, side, is_folded);
         if (is_folded) {
             draw_folded(diagram, place, pair[side].title);

@@ -11,7 +11,8 @@
 /* Replaces the diagram with both branches' panels. `beat` is the current beat's input. The model keeps its moment. */
 void panels_draw(Diagram *diagram, const MotionSource *source, const FigureInput *beat,
                  const LessonBranch pair[2]);
-bool panels_is_folded(const MotionSource *source, const LessonBranch pair[2], uint32_t side);
+bool panels_is_folded(const MotionSource *source, const LessonBranch pair[2], TraceText sentence,
+                      uint32_t side);
 /* Returns the button that stands for the hidden branch in a narrow area, or NULL. Its `value` is the branch's title. */
 const DiagramObject *panels_find_folded(const Diagram *still);
 

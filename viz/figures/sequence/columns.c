@@ -32,7 +32,7 @@ static float wanted_breadth(const Sequence *self, const Track *track)
     if (is_crowded) return 44;
     if (figure_lists(self->input, "show", "writes"))
         return self->track_count > 2 && figure_is_portrait(self->input) ? 110 : 160;
-    if (!figure_is_portrait(self->input)) return 130;
+    if (!figure_is_portrait(self->input)) return self->track_count > 3 ? 84 : 130;
     bool has_neighbour = (track > self->tracks && !track[-1].is_client) ||
                          (track + 1 < self->tracks + self->track_count && !track[1].is_client);
     return has_neighbour && track->key.size > 0 ? 70 : 82; /* leave room for replication arrows */

@@ -98,7 +98,7 @@ static bool pills_fit_columns(const Sequence *self)
     return true;
 }
 
-static bool fits(Sequence *self, Moment start, Detail detail)
+static bool fits_axis(Sequence *self, Moment start, Detail detail)
 {
     self->start = start;
     self->detail = detail;
@@ -106,8 +106,12 @@ static bool fits(Sequence *self, Moment start, Detail detail)
     bool is_few = self->call_count <= CALLS_MAX;
     for (uint32_t i = 0; i < self->track_count; i++)
         is_few = is_few && self->tracks[i].values.count <= 1 + CHANGES_MAX;
-    if (self->has_columns && !pills_fit_columns(self)) return false;
     return (is_few || detail == DETAIL_BULK) && sequence_scale(self);
+}
+
+static bool fits(Sequence *self, Moment start, Detail detail)
+{
+    return fits_axis(self, start, detail) && (!self->has_columns || pills_fit_columns(self));
 }
 
 /* Chooses how fully messages are labelled, and where the time axis starts. If room is short, it drops the messages of
@@ -136,8 +140,17 @@ static void choose_detail(Sequence *self)
                 return;
             if (has_earlier && fits(self, beat, detail) && self->call_count > 0) return;
         }
+        if (fits_axis(self, scene, DETAIL_FULL))
+            return; /* requests that lose their last words are better than none */
     }
     fits(self, scene, DETAIL_BULK);
+}
+
+static void lay_out(Sequence *self, Rect area)
+{
+    if (self->has_columns) sequence_place_columns(self, area);
+    else place_rows(self, area);
+    choose_detail(self);
 }
 
 static void release(Sequence *self)
@@ -190,11 +203,16 @@ void sequence_figure_draw(Diagram *diagram, const FigureInput *input)
                          "A timeline shows the events in order.");
     choose_tracks(&self);
     if (figure_lists(input, "show", "pair")) add_second_key(&self);
-    if (self.has_columns) sequence_place_columns(&self, area);
-    else place_rows(&self, area);
     sequence_read_roles(&self);
     self.span = figure_span(input);
-    choose_detail(&self);
+    lay_out(&self, area);
+    if (!self.has_columns && self.detail == DETAIL_BULK && figure_is_narrow(input)) {
+        /* The option "rows" must not cost the labels of the messages. */
+        self.has_columns = true;
+        lay_out(&self, area);
+        self.has_columns = self.detail != DETAIL_BULK && self.call_count > 0;
+        if (!self.has_columns) lay_out(&self, area);
+    }
     uint32_t upto;
     if (figure_number(input, "upto", SIGNALS_MAX, &upto)) sequence_stop_at_signal(&self, upto);
 

@@ -74,6 +74,7 @@ static void draw_partial_cut(const Sequence *self, Transfer flight, Point left, 
     TextStyle style = {.color = diagram->colors.text2};
     if (self->has_columns) sequence_note(self, left, right, style, text);
     else sequence_label(self, (Point){right.x + 10, right.y}, style, text);
+    self->notes->items[self->notes->count - 1].is_of_link = true;
 }
 
 Point sequence_draw_flight(const Sequence *self, Transfer flight, Point from, Point to,
@@ -268,7 +269,12 @@ static PillLook compact_pill(const Sequence *self, const Call *call, char *text)
         look.text = text;
     }
     look.align = ALIGN_CENTER;
-    if (self->has_columns) look.width = sequence_pill_room(self, call);
+    if (!self->has_columns) return look;
+    float room = sequence_pill_room(self, call);
+    const char *arrow = strstr(text, "\xE2\x86\x92 ");
+    if (arrow && diagram_pill_width(self->diagram, look) > room)
+        look.text = strchr(arrow, ' ') + 1; /* only the reply */
+    look.width = room;
     return look;
 }
 
@@ -526,6 +532,26 @@ void sequence_draw_lag(const Sequence *self)
     }
 }
 
+/* A narrow figure can omit the earlier message that a cut between nodes has stopped. It then draws the cut alone. */
+static void draw_standing_cut(const Sequence *self)
+{
+    const Diagram *diagram = self->diagram;
+    for (uint32_t i = 0; i < diagram->objects.count; i++) {
+        if (diagram->objects.items[i].kind == OBJECT_PARTITION) return;
+    }
+    Instant start = instant_of(self->start.seq, self->start.time);
+    for (uint32_t to = 1; to < self->track_count; to++) {
+        for (uint32_t from = 0; from < to; from++) {
+            const Fault *cut = sequence_cut(self, from, to, start);
+            if (!cut || self->tracks[from].is_client || self->tracks[to].is_client) continue;
+            Point left = {sequence_x(self, start),
+                          sequence_stop_y(self, cut, from, to) + WALL_HEIGHT / 2};
+            Transfer flight = {from, to, start, INSTANT_NEVER, {0}, false};
+            draw_partial_cut(self, flight, left, end_of_hold(self, flight, cut));
+        }
+    }
+}
+
 void sequence_draw_messages(const Sequence *self)
 {
     for (uint32_t i = 0; i < self->links.count; i++) {
@@ -537,6 +563,7 @@ void sequence_draw_messages(const Sequence *self)
     for (uint32_t i = 0; i < self->call_count; i++) {
         if (sequence_has_passed(self, self->calls[i].sent)) draw_call_arrows(self, &self->calls[i]);
     }
+    if (self->has_columns && self->signal_count == 0) draw_standing_cut(self);
     for (uint32_t i = 0; i < self->call_count; i++) {
         if (sequence_has_passed(self, self->calls[i].sent)) draw_call_labels(self, &self->calls[i]);
         if (figure_lists(self->input, "show", "instants")) draw_instant(self, &self->calls[i]);

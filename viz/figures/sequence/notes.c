@@ -11,14 +11,18 @@
 #include <stdio.h>
 #include <string.h>
 
-#define STEP  4.0f   /* distance between the positions that are tried for a label */
-#define REACH 240.0f /* how far above and below its arrow or line a label may be placed */
+#define STEP      4.0f   /* distance between the positions that are tried for a label */
+#define REACH     240.0f /* how far above and below its arrow or line a label may be placed */
+#define ARROW_END 40.0f  /* a label must reach beyond this much of its arrow's end */
 
 /* Penalties for a label's position. They are added to its distance from what it labels, and so are in px. */
 #define COST_LINE_BREAK 8.0f
 #define COST_BACKGROUND 30.0f /* penalty for a label that covers a lane or other background */
+#define COST_BAND       90.0f /* between vertical lanes, there is often no room beside the bands */
 #define COST_ARROW      200.0f
 #define COST_LABEL      2000.0f
+#define COST_PER_PX_ASIDE                                                                          \
+    8.0f /* beside its arrow, a label seems to belong to other vertical lanes */
 
 typedef struct Obstacle {
     Point from, to; /* the ends of a line, or opposite corners of a box */
@@ -49,8 +53,10 @@ void sequence_label(const Sequence *self, Point at, TextStyle style, const char 
 }
 
 static void add_item(const Diagram *diagram, const DiagramObject *object, const DrawItem *item,
-                     Obstacles *obstacles)
+                     float band_cost, Obstacles *obstacles)
 {
+    bool is_band = object->host != HOST_NONE && item->kind != DRAW_TEXT &&
+                   (object->kind == OBJECT_KEY || object->kind == OBJECT_SHAPE);
     bool is_background = object->kind == OBJECT_PARTITION || strcmp(object->name, "lane") == 0 ||
                          strcmp(object->name, "waiting") == 0;
     Rect box = diagram_item_bounds(&diagram->list, item, diagram->metrics);
@@ -58,7 +64,9 @@ static void add_item(const Diagram *diagram, const DiagramObject *object, const 
         Obstacle solid = {{box.x, box.y},
                           {rect_right(box), rect_bottom(box)},
                           false,
-                          is_background ? COST_BACKGROUND : COST_LABEL};
+                          is_background ? COST_BACKGROUND
+                          : is_band     ? band_cost
+                                        : COST_LABEL};
         array_push(NULL, obstacles, solid);
         return;
     }
@@ -70,14 +78,14 @@ static void add_item(const Diagram *diagram, const DiagramObject *object, const 
     }
 }
 
-static void find_obstacles(const Diagram *diagram, Obstacles *obstacles)
+static void find_obstacles(const Diagram *diagram, float band_cost, Obstacles *obstacles)
 {
     array_clear(obstacles);
     for (uint32_t i = 0; i < diagram->objects.count; i++) {
         const DiagramObject *object = &diagram->objects.items[i];
         uint32_t end = i + 1 < diagram->objects.count ? object[1].first : diagram->list.items.count;
         for (uint32_t k = object->first; k < end && strcmp(object->name, "period") != 0; k++)
-            add_item(diagram, object, &diagram->list.items.items[k], obstacles);
+            add_item(diagram, object, &diagram->list.items.items[k], band_cost, obstacles);
     }
 }
 
@@ -111,6 +119,14 @@ static void find_in_row(const Obstacles *all, Rect row, Obstacles *found)
     }
 }
 
+/* Returns the penalty for a label that is not above or below its arrow, when time runs downwards. */
+static float aside_cost(const Note *note, Rect box)
+{
+    float half = fmaxf(fabsf(note->from.x - note->to.x) / 2 - ARROW_END, 0);
+    float away = fabsf(rect_center(box).x - (note->from.x + note->to.x) / 2) - half - box.w / 2;
+    return note->is_of_link ? COST_PER_PX_ASIDE * fmaxf(away, 0) : 0;
+}
+
 static void try_places(const Sequence *self, const Note *note, const Obstacles *obstacles,
                        const Paragraph *text, Spot *best)
 {
@@ -125,10 +141,11 @@ static void try_places(const Sequence *self, const Note *note, const Obstacles *
         find_in_row(obstacles, (Rect){plot.x, box.y, plot.w + 1, box.h}, &in_row);
         for (uint32_t column = 0; 2 + STEP * (float)column + box.w <= plot.w; column++) {
             box.x = plot.x + 2 + STEP * (float)column;
-            float cost = COST_LINE_BREAK * (float)text->count +
-                         fmaxf(clearance(box, note->from, note->to), 0) +
-                         point_distance(rect_center(box), middle) / 4 +
-                         (self->has_columns ? 0 : fabsf(rect_center(box).y - middle.y));
+            float cost =
+                COST_LINE_BREAK * (float)text->count +
+                fmaxf(clearance(box, note->from, note->to), 0) +
+                point_distance(rect_center(box), middle) / 4 +
+                (self->has_columns ? aside_cost(note, box) : fabsf(rect_center(box).y - middle.y));
             if (cost >= best->cost) continue;
             float covering = covering_cost(&in_row, box);
             if (cost + covering < best->cost)
@@ -186,8 +203,10 @@ void sequence_draw_notes(const Sequence *self)
 {
     Obstacles obstacles = {0};
     for (uint32_t i = self->notes->count; i-- > 0;) {
-        find_obstacles(self->diagram, &obstacles);
-        draw_note(self, &self->notes->items[i], &obstacles);
+        const Note *note = &self->notes->items[i];
+        find_obstacles(self->diagram,
+                       self->has_columns && note->is_of_link ? COST_BAND : COST_LABEL, &obstacles);
+        draw_note(self, note, &obstacles);
     }
     array_deinit(NULL, &obstacles);
 }

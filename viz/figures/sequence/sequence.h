@@ -138,6 +138,8 @@ typedef struct Note {
     char text[OBJECT_TEXT_SIZE];
     PillLook pill;  /* if pill.text is set, the label is drawn in a rounded box, like a message */
     bool has_place; /* the label goes at the point `from`, if that place is free */
+    bool
+        is_of_link; /* it belongs between two lanes, and covers vertical ones rather than leave that place */
 } Note;
 
 typedef ARRAY_OF(Note) Notes;

@@ -313,6 +313,7 @@ void sequence_draw_signals(const Sequence *self)
             sequence_cut(self, flight.from, flight.to, flight.sent))
             from.x = to.x; /* the message has waited at the network cut */
         sequence_note(self, from, to, (TextStyle){0}, signal->text);
+        self->notes->items[self->notes->count - 1].is_of_link = true;
         self->notes->items[self->notes->count - 1].pill =
             (PillLook){.message = sequence_message(flight.sent, flight.to),
                        .kind = signal->kind,
