@@ -311,8 +311,27 @@ const measure = (frame: Frame) =>
     };
   });
 
+/** A laptop's browser shows both halves of a comparison, and a phone shows the one that the sentence is about. */
+async function checkComparison(setup: Setup): Promise<void> {
+  const laptops = [
+    { width: 1280, height: 600 },
+    { width: 1366, height: 650 },
+    { width: 1536, height: 730 },
+    { width: 1600, height: 770 },
+  ];
+  for (const options of [...laptops.map((viewport) => ({ viewport })), PHONE]) {
+    const tab = await Tab.create(setup, options);
+    await tab.load(`file://${setup.build}/site/24-guarantees.html#beat=13`);
+    await shows(tab.page, ".unseen", 'One outcome is "Raft"');
+    const description = await tab.page.locator(".unseen", { hasText: "One outcome" }).textContent();
+    assert.equal(description!.includes("hidden behind a button"), options === PHONE, JSON.stringify(options));
+    await tab.close();
+  }
+}
+
 /** In every step, a run fills a small frame, a phone and a projector, and its controls stay where they are. */
 export async function testShapes(setup: Setup): Promise<void> {
+  await checkComparison(setup);
   for (const [width, height] of [
     [640, 400],
     [390, 664],

@@ -7,7 +7,7 @@ const HEADER = 48;
 const TEXT_BELOW = 150;
 const COLUMN = 290;
 const FIGURE_SHARE = 0.64; // of the width, beside the text
-const WIDE_PREFERENCE = 1.15; // the narrow figure is preferred to the wide one only if larger by this factor
+const LEGIBLE_SCALE = 0.65; // the smallest text of a figure then has 13 px, as on a small phone
 const PORTRAIT_PREFERENCE = 1.08; // the narrow figure is preferred to the portrait one if larger by this factor
 const PORTRAIT_GAIN = 1.25; // the portrait figure has smaller nodes and labels than the wide one, by up to this factor
 const STAGE_GAIN = 0.6; // per 100% of zoom; the figure of a run sizes its nodes by its width
@@ -24,7 +24,8 @@ export function chooseLayout(slotscope: Slotscope, width: number, height: number
   const beside = scaleToFit(narrow, Math.min(width - COLUMN, width * FIGURE_SHARE), height - HEADER);
   const above = scaleToFit(narrow, width, height - HEADER - TEXT_BELOW);
   if (isLong) return height > width * 0.85 ? ["upright", Shape.Narrow] : ["beside", Shape.Narrow];
-  if (Math.max(beside, above) <= scaleToFit(wide, width, height - HEADER - TEXT_BELOW) * WIDE_PREFERENCE)
+  // The wide figure has the most labels, so it is shown whenever it is legible.
+  if (scaleToFit(wide, width, height - HEADER - TEXT_BELOW) >= Math.min(LEGIBLE_SCALE, Math.max(beside, above)))
     return ["below", Shape.Wide];
   return [above > beside ? "below" : "beside", Shape.Narrow];
 }
