@@ -237,12 +237,13 @@ int render_slides(App *app, const Options *given)
 
 /* --- a course --- */
 
-/* Free play has no slides. The first lesson draws the title page, with the title of the course. */
+/* Free play and the assignment have no slides. The first lesson draws the title page, with the title of the course. */
 static bool add_entry(Slides *slides, const CourseFile *course, uint32_t index)
 {
     const Options *options = slides->options;
     const char *path = text_chars(&course->scenarios.items[index].path);
     const CourseScenario *scenario = &course->scenarios.items[index];
+    if (scenario->is_assignment) return true;
     if (scenario->is_shipped && free_play_is_named(text_chars(&scenario->name))) return true;
     App *app = slides->app = app_create(path, &options->app, &slides->err);
     bool ok = app && course_entry_select(app, course, index, &slides->err);
@@ -275,7 +276,8 @@ int render_course(const Options *options)
     for (uint32_t i = 0; ok && i < course.scenarios.count; i++) ok = add_entry(&slides, &course, i);
     ok = ok &&
          (slides.page_count > 0 ||
-          error_set(&slides.err, "%s lists only free play, which has no slides", options->file));
+          error_set(&slides.err, "%s lists only free play or the assignment, which have no slides",
+                    options->file));
     int status = finish(&slides, ok, course.syllabus.title);
     course_file_deinit(&course);
     text_deinit(&path);

@@ -65,7 +65,10 @@ static bool print_entry(const CourseFile *course, uint32_t index, uint64_t seed,
                course_file_find_part(course, index, trace, &part, err));
     if (ok && is_lesson) print_part(trace, &part, printer);
     if (!is_lesson)
-        text_append(&printer->out, "\nThis part needs a window: slotscope view %s\n",
+        text_append(&printer->out,
+                    scenario->is_assignment
+                        ? "\nThis part tests your program: slotscope serve %s -- PROGRAM\n"
+                        : "\nThis part needs a window: slotscope view %s\n",
                     text_chars(scenario->is_shipped ? &scenario->name : &scenario->path));
     script_destroy(script);
     return ok;

@@ -1,6 +1,7 @@
 /* course_file.c -- loads a course file and the scenarios that it lists; see course_file.h. */
 #include "viz/os/course_file.h"
 
+#include "lua/syntax/beats.h"
 #include "lua/syntax/compiles.h"
 #include "lua/syntax/source_text.h"
 #include "viz/os/files.h"
@@ -72,6 +73,8 @@ static bool load(CourseScenario *scenario, const char *course, const char *writt
     if (!found || !file_read_scenario(path, &scenario->source, err)) return false;
     text_append_bytes(&scenario->name, file, (uint32_t)stem_size(file));
     scenario->is_shipped = !is_beside || scenario_origin(path) != SCENARIO_OWN;
+    scenario->is_assignment = beats_has_asks(
+        (Slice){(const char *)scenario->source.bytes, (uint32_t)scenario->source.size});
     return true;
 }
 

@@ -11,9 +11,10 @@
 
 typedef struct CourseScenario {
     Text path;
-    Text name;         /* the file name without .lua; only the parts of one lesson share it */
-    ByteWriter source; /* the text of the scenario's Lua file */
-    bool is_shipped;   /* the scenario comes with the program, or is an unchanged copy of one */
+    Text name;          /* the file name without .lua; only the parts of one lesson share it */
+    ByteWriter source;  /* the text of the scenario's Lua file */
+    bool is_shipped;    /* the scenario comes with the program, or is an unchanged copy of one */
+    bool is_assignment; /* it tests a student's program, so only `serve` can play it */
 } CourseScenario;
 
 typedef struct CourseFile {

@@ -124,4 +124,21 @@ holds "a removed lesson stays" test ! -e site/04-hash-slots.html
 holds "an edited page was changed" cmp before/big-key.html site/big-key.html
 has site/CNAME mine
 
+# The programming assignment is published as its task page. It has no points and no slides.
+echo '{"pages":{"client-assignment":{"only":"course","files":["starter.py"]}}}' >$player/manual/pages.json
+echo starter >$player/manual/starter.py
+printf 'client\n4\n' >class/course.txt
+wants 0 site class/course.txt -o task
+holds "the task page or the starter is missing" test -f task/client-assignment.html -a -f task/starter.py
+holds "the assignment is played in a page, or has points" test ! -e task/client.html -a "$(grep -c client err)" = 0
+has task/index.html 'class="continue" href="client-assignment.html"'
+wants 0 run class/course.txt
+has out "slotscope serve client -- PROGRAM"
+mkdir handed-in
+"$program" grade handed-in --course class/course.txt >out 2>err
+has out "04-hash-slots.lua: maximum 8"
+holds "the assignment is graded as a lesson" test "$(grep -c client out)" = 0
+echo 'ask "PING"' >class/changed.lua
+mistake 'changed.lua' ":1: changed tests a program"
+
 verdict "the site of a course file"

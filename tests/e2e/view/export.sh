@@ -37,6 +37,9 @@ lacks all "Details|^Next|^Skip|Show me|Try again|Play with this"
 holds "a font is not embedded" test "$(pdffonts slides.pdf | awk 'NR > 2 { print $(NF - 4) }' | sort -u)" = yes
 holds "a slide has a bitmap" test "$(pdfimages -list slides.pdf | wc -l)" -eq 2
 
+printf 'short.lua\nclient\n' >with-assignment.txt
+wants 0 render with-assignment.txt -o with-assignment.pdf
+
 wants 0 render short.lua --size 1280x720 -o short.PDF
 has_pages short.PDF 5
 pdfinfo short.PDF >about

@@ -56,5 +56,21 @@ export async function testOwnCourse(setup: Setup): Promise<void> {
   build();
   await tab.load(`file://${site}/teil.html`);
   await page.locator(".sentence", { hasText: "Größe zählt." }).waitFor();
+
+  // The programming assignment is a task page with a starter, and does not count as a lesson.
+  assert.deepEqual(filesWith(site, /client-assignment/), []);
+  writeFileSync(course, "# Kurs\ngröße.lua\nclient\n");
+  build();
+  assert.ok(!readdirSync(site).includes("client.html"));
+  await tab.load(`file://${site}/größe.html`);
+  await page.keyboard.press("ArrowRight");
+  await page.locator(".end nav .next").click();
+  const starter = await page.getByRole("link", { name: "starter" }).getAttribute("href");
+  assert.match(readFileSync(join(site, starter!), "utf8"), /SLOTSCOPE_NODES/);
+  await page.getByRole("link", { name: "All lessons" }).click();
+  await page.locator(".count", { hasText: "1 of 1 done" }).waitFor();
+  await tab.picture("course-with-assignment");
+  await page.locator(".course a", { hasText: "Write a cluster client" }).click();
+  await page.getByRole("heading", { name: "The five stages" }).waitFor();
   await tab.close();
 }

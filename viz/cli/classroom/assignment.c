@@ -67,6 +67,7 @@ static bool add_course(Assignment *assignment, const char *path, Error *err)
     bool ok = course_file_read(&course, path, err);
     for (uint32_t i = 0; ok && i < course.scenarios.count; i++) {
         const CourseScenario *each = &course.scenarios.items[i];
+        if (each->is_assignment) continue;
         uint32_t first = 0;
         while (!course_file_is_same_lesson(&course, first, i)) first++;
         ok =

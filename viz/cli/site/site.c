@@ -173,7 +173,8 @@ static SiteRun run_of_entry(const CourseFile *course, uint32_t index)
     return (SiteRun){.name = text_chars(&scenario->name),
                      .course = course,
                      .entry = index,
-                     .is_shipped = scenario->is_shipped};
+                     .is_shipped = scenario->is_shipped,
+                     .is_assignment = scenario->is_assignment};
 }
 
 static bool add_entry(Site *site, SiteRun run, Error *err)
@@ -193,6 +194,12 @@ static bool add_course_entry(Site *site, uint32_t index, Error *err)
     uint32_t number = 1;
     for (uint32_t i = 0; i < index; i++) number += course_file_is_same_lesson(course, index, i);
     run.is_later_part = number > 1;
+    if (run.is_assignment && (!run.is_shipped || site_run_plays_part(&run)))
+        return error_set(err,
+                         "%s tests a program, which a page cannot do; list only `client`, to "
+                         "publish the task page and the starter",
+                         run.name);
+    if (run.is_assignment) text_append(&run.page, SITE_TASK_PAGE);
     if (!run.is_shipped && !run.is_later_part &&
         !(check_name(site, run.name, err) &&
           check_lesson(&course->scenarios.items[index], &run, err)))
@@ -219,7 +226,8 @@ static bool add_course(Site *site, Error *err)
                              course->syllabus.entries.items[i].line, problem.text);
         SiteRun *run = &site->runs.items[i];
         bool counts = site_run_plays_part(run) || (run->is_shipped && is_cheap_to_count(course));
-        if (counts && !run->is_later_part && !count_entry(run, err)) return false;
+        if (counts && !run->is_later_part && !run->is_assignment && !count_entry(run, err))
+            return false;
     }
     return true;
 }
@@ -364,6 +372,7 @@ static bool add_files(Site *site, Error *err)
     ok = ok && site_add_manual(site, err);
     for (uint32_t i = 0; ok && i < site->runs.count; i++) {
         const char *name = site->runs.items[i].name;
+        if (site->runs.items[i].is_assignment) continue; /* its page is part of the manual */
         /* A later entry of the course can have published a guide with this name. */
         if (site_publishes(site, name)) return check_name(site, name, err);
         link_guide(site, &site->runs.items[i]);
@@ -403,7 +412,7 @@ static void print_points(const Site *site)
     bool is_complete = true;
     for (uint32_t i = 0; i < site->course.scenarios.count; i++) {
         const SiteRun *run = &site->runs.items[i];
-        if (run->is_later_part) continue;
+        if (run->is_later_part || run->is_assignment) continue;
         if (run->is_counted)
             report_print(stderr, "%s: %u point%s\n", run->name, run->points,
                          run->points == 1 ? "" : "s");

@@ -15,7 +15,10 @@ typedef struct SiteFile {
 
 typedef ARRAY_OF(SiteFile) SiteFiles;
 
-/* A page that plays a scenario. */
+#define SITE_TASK_PAGE                                                                             \
+    "client-assignment" /* the page of the manual that states the programming assignment */
+
+/* A page that plays a scenario, or the task page of the assignment. */
 typedef struct SiteRun {
     const char *name;         /* the scenario's file name, without .lua */
     Text page;                /* the page's file name, without .html */
@@ -24,7 +27,7 @@ typedef struct SiteRun {
     bool is_later_part; /* an earlier entry has a part of the same lesson, and all of its points */
     Text title;
     cJSON *json;
-    bool is_shipped, is_lab, has_credentials;
+    bool is_shipped, is_lab, is_assignment, has_credentials;
     bool is_counted; /* the scenario's maximum score, `points`, is known */
     uint32_t points;
     uint64_t questions; /* a hash of the scenario's questions */

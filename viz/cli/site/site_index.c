@@ -37,7 +37,7 @@ static void append_tile(Text *out, const Site *site, uint32_t index)
     text_append(out, "<li><a");
     html_append_href(out, text_chars(&run->page));
     if (site_run_plays_part(run)) html_append_attribute(out, "data-part", text_chars(&run->page));
-    html_append_attribute(out, "data-name", run->name);
+    if (!run->is_assignment) html_append_attribute(out, "data-name", run->name);
     if (run->is_counted)
         text_append(out, " data-questions=\"%016llx\"", (unsigned long long)run->questions);
     if (number > 0) text_append(out, " data-number=\"%u\"", number);
@@ -107,7 +107,7 @@ static void append_heading(Text *out, const Site *site, const char *title)
     html_append_text(out, title);
     text_append(out, "</span></%s>\n<p class=\"count\"></p>\n</header>\n<a class=\"continue\"",
                 tag);
-    html_append_href(out, site->runs.items[0].name);
+    html_append_href(out, text_chars(&site->runs.items[0].page));
     text_append(out, "><span>Start:</span> ");
     append_title(out, site, &site->runs.items[0]);
     text_append(out, "</a>\n");
@@ -123,7 +123,7 @@ static void append_links(Text *out, const Site *site)
         {"free-play.html", "Free play", false, true},
         {"playground.html", "Write a scenario", false, true},
         {"#incidents", "Incidents", true, false},
-        {"client-assignment.html", "Programming assignment", true, false},
+        {SITE_TASK_PAGE ".html", "Programming assignment", true, false},
         {"exam.html", "Exam", true, false},
         {"guide.html", "Guide", true, false},
     };

@@ -52,6 +52,8 @@ bool site_publishes(const Site *site, const char *page)
     const char *only = site_string(json, "only"), *scenario = site_string(json, "guideOf");
     if (strcmp(only, "answers") == 0) return site->has_answers;
     if (site->is_standard) return true;
+    if (strcmp(json->string, SITE_TASK_PAGE) == 0)
+        return site_find_run(site, SITE_TASK_PAGE) != NULL;
     if (*scenario != '\0') return site->has_answers && plays_shipped(site, scenario);
     return *only == '\0';
 }

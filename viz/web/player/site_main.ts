@@ -18,7 +18,8 @@ interface Lesson extends Entry {
 }
 
 const progress = new Progress();
-const links = [...document.querySelectorAll<HTMLAnchorElement>(".course a")];
+// The link to the programming assignment has no name, because the site cannot know when that is done.
+const links = [...document.querySelectorAll<HTMLAnchorElement>(".course a[data-name]")];
 const part = (selector: string): HTMLElement => document.querySelector(selector)!;
 
 function readLesson(link: HTMLAnchorElement): Lesson {
