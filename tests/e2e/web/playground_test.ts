@@ -1,7 +1,7 @@
 // playground_test.ts -- the playground: errors, kept edits, links and twins; and runs without beats on a phone.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { basename, join } from "node:path";
@@ -202,6 +202,45 @@ export async function testPlayground(setup: Setup): Promise<void> {
   await tab.close();
   server.close();
   await checkKeyAfterClosing(setup);
+  await checkOpenFile(setup);
+}
+
+/** A chosen or dropped script replaces the text and runs, and the text that it replaces is kept. */
+async function checkOpenFile(setup: Setup): Promise<void> {
+  const tab = await Tab.create(setup),
+    { page } = tab,
+    editor = page.locator(".cm-content");
+  const choose = async (name: string, buffer: Buffer): Promise<void> => {
+    await page.getByLabel("Menu").first().click();
+    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page, "Open a script")]);
+    await chooser.setFiles({ name, mimeType: "text/plain", buffer });
+  };
+  await tab.load(`file://${setup.build}/site/playground.html`);
+  await choose("windows.lua", Buffer.from('\ufeffsay "Zo\u00eb chose it."\r\nwait "1s"', "utf16le"));
+  await shows(page, ".pane .sentence", "Zo\u00eb chose it.");
+  await shows(page, ".status", "windows.lua");
+  await choose("run.trace", Buffer.from([1, 0, 2]));
+  await shows(page, ".message", "run.trace is not a text file");
+  await choose("large.lua", Buffer.alloc((1 << 20) + 1, " "));
+  await shows(page, ".message", "large.lua is larger than 1 MiB");
+
+  const dropped = join(setup.pages, "dropped.lua"),
+    script = 'say "It was dropped." wait "1s"',
+    { x, y } = (await editor.boundingBox())!,
+    devTools = await page.context().newCDPSession(page);
+  writeFileSync(dropped, script);
+  for (const type of ["dragEnter", "dragOver", "drop"] as const) {
+    const data = { items: [], files: [dropped], dragOperationsMask: 1 };
+    await devTools.send("Input.dispatchDragEvent", { type, x: x + 30, y: y + 10, data });
+  }
+  await shows(page, ".pane .sentence", "It was dropped.");
+  assert.equal(await editor.innerText(), script);
+  await page.getByLabel("Menu").first().click();
+  await tab.picture("open-a-script");
+  await page.getByText("Examples", { exact: true }).click();
+  await press(page, "windows.lua");
+  await shows(page, ".cm-content", "chose it");
+  await tab.close();
 }
 
 /** The lesson takes a key that arrives after the editor has closed, and before the next frame. */

@@ -18,7 +18,7 @@ export interface Address {
 /** The beat of #beat=last, as in viz/web/lesson.c. */
 export const BEAT_LAST = 1_000_000;
 const TIME_MAX = 48 * 86400; // seconds in the longest possible run
-const SCRIPT_BYTES_MAX = 1 << 20; // must equal SOURCE_MAX in lua/host/host.h
+export const SCRIPT_BYTES_MAX = 1 << 20; // must equal SOURCE_MAX in lua/host/host.h
 
 export function readSeed(text: string): bigint | null {
   return /^\d{1,20}$/.test(text) && BigInt(text) < 2n ** 64n ? BigInt(text) : null;

@@ -62,3 +62,20 @@ export async function copyText(text: string): Promise<boolean> {
     return false;
   }
 }
+
+/** Creates a button that lets the user choose a file. */
+export function fileButton(label: string, use: (file: File) => Promise<void>): HTMLButtonElement {
+  const picker = Object.assign(element("input", ""), { type: "file", hidden: true });
+  picker.addEventListener("change", async () => {
+    const file = picker.files?.[0];
+    try {
+      if (file) await use(file);
+    } finally {
+      picker.value = ""; // so that the same file can be chosen again
+    }
+  });
+  return button(label, () => {
+    document.body.append(picker); // Safari on iOS reports no change of a detached input
+    picker.click();
+  });
+}

@@ -1,11 +1,12 @@
 // playground.ts -- the editor beside a view of its run. The player puts that view into `pane`.
 import { type Address, readSeed, setAddress, unpackText } from "./address";
 import { DiagnosisTab } from "./diagnosis";
-import { button, element, setText } from "./dom";
+import { button, element, fileButton, setText } from "./dom";
 import { download } from "./download";
 import { type Draft, Drafts, newDraft } from "./drafts";
 import type { Editor, ScriptError } from "./editor";
 import { isSameRun, type Run, readScriptFacts } from "./module";
+import { acceptDroppedScripts, readScript } from "./open_script";
 import { PlaygroundBar } from "./playground_bar";
 import { savePage } from "./save";
 import { fileNameOf, titleOf } from "./script_name";
@@ -76,7 +77,9 @@ export class Playground {
     const saveScript = button("Download the script", () =>
       download(fileNameOf(this.shown, session.original), this.shown.text, "text/x-lua"),
     );
-    this.bar = new PlaygroundBar({ run, scripts: () => this.scriptRows() }, tools, [saveScript, ...more]);
+    const openScript = fileButton("Open a script", (file) => this.openFile(file));
+    acceptDroppedScripts(this.root, (file) => void this.openFile(file));
+    this.bar = new PlaygroundBar({ run, scripts: () => this.scriptRows() }, tools, [openScript, saveScript, ...more]);
     this.editor = new window.SlotscopeEditor({
       run,
       edited: () => this.keep({ ...this.shown, text: this.editor.text, isEdited: true }),
@@ -191,6 +194,12 @@ export class Playground {
     this.load(draft);
     this.keep(draft);
     this.run(1);
+  }
+
+  private async openFile(file: File): Promise<void> {
+    const result = await readScript(file);
+    if ("problem" in result) this.owner.announce(result.problem);
+    else this.choose({ ...newDraft({ name: file.name, text: result.text, seed: "1", settings: {} }), isEdited: true });
   }
 
   /** Saves a draft. If the URL names a script, seed, setting or time, it is reset, so a reload opens the draft. */

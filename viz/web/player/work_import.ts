@@ -1,5 +1,5 @@
 // work_import.ts -- "Continue from a file": merges a hand-in file into the stored work, and deletes nothing.
-import { button, element } from "./dom";
+import { fileButton } from "./dom";
 import { keepStudent, keepWork, readStudent, readWork } from "./student";
 import {
   byPoints,
@@ -132,22 +132,13 @@ function importHandIn({ student, records }: HandIn, targets: ImportTarget[], nam
 
 /** Creates the button that imports a hand-in file. `prepare` returns the scenarios, just before storage is read. */
 export function importButton(prepare: () => ImportTarget[], report: (result: ImportResult) => void): HTMLButtonElement {
-  const picker = Object.assign(element("input", ""), { type: "file", hidden: true });
-  picker.addEventListener("change", async () => {
-    const file = picker.files?.[0];
-    if (!file) return;
+  return fileButton("Continue from a file", async (file) => {
     try {
       const handIn = await readHandIn(file);
       report(importHandIn(handIn, prepare(), file.name));
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;
       report({ message: error.message, hasFailed: true, hasChanged: false });
-    } finally {
-      picker.value = ""; // so that the same file can be chosen again
     }
-  });
-  return button("Continue from a file", () => {
-    document.body.append(picker); // Safari on iOS reports no change of a detached input
-    picker.click();
   });
 }
