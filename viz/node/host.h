@@ -77,8 +77,8 @@ void js_end(int id, NodeEnd how);
 void js_launch(const char *const *words, uint32_t count, const char *const *variables,
                uint32_t variable_count, bool is_piped);
 int js_command_status(void); /* as launch_poll gives it, or -1 while the command runs */
-bool js_command_has_failed(void);
-bool js_end_command(void); /* returns whether any of its processes was left */
+int js_command_error(void);  /* the errno with which it could not be started, or 0 */
+bool js_end_command(void);   /* returns whether any of its processes was left */
 
 /* --- called by the host --- */
 

@@ -12,6 +12,7 @@ struct Launch {
     LaunchStreams streams;
     ARRAY_OF(Text) variables; /* names and values in turn */
     bool has_started;
+    int failure; /* the status of a command that could not be started, once that is reported */
 };
 
 Launch *launch_prepare(const char *const *words, uint32_t count, LaunchStreams streams, Error *err)
@@ -65,13 +66,16 @@ void launch_read(Launch *launch, Text *output, uint32_t most)
 
 bool launch_has_failed(Launch *launch)
 {
-    return launch->has_started && js_command_has_failed();
+    if (launch->has_started && launch->failure == 0 && js_command_error() != 0)
+        launch->failure = launch_report_failure(launch->words[0], js_command_error());
+    return launch->failure != 0;
 }
 
 bool launch_poll(Launch *launch, int *status)
 {
     js_receive(0);
     int ended = launch->has_started ? js_command_status() : -1;
+    if (launch_has_failed(launch)) ended = launch->failure;
     *status = ended < 0 ? 0 : ended;
     return ended >= 0;
 }

@@ -1,7 +1,6 @@
 /* launch.c -- see launch.h. It uses fork, because uv_spawn cannot create a process group within the session. */
 #include "viz/os/launch.h"
 
-#include "sim/base/text/redact.h"
 #include "viz/os/interrupt.h"
 #include "viz/os/process_tree.h"
 #include "viz/os/progress.h"
@@ -125,19 +124,9 @@ static _Noreturn void become_command(const Launch *launch, const char *const *wo
     char **arguments = mem_alloc(NULL, (count + 1) * sizeof(*arguments));
     memcpy(arguments, words, count * sizeof(*arguments));
     execvp(words[0], arguments);
-    int reason = errno;
-    bool is_missing = reason == ENOENT || reason == ENOTDIR;
-    Slice name = slice_of(words[0]);
-    Text shown = {0};
-    redact_argument(&shown, &name, 0);
-    if (is_missing)
-        report_print(stderr, "slotscope: command \"%s\" was not found%s\n", text_chars(&shown),
-                     strchr(words[0], ' ') ? "; give its words separately, or use sh -c" : "");
-    else
-        report_print(stderr, "slotscope: command \"%s\" cannot be executed: %s\n",
-                     text_chars(&shown), strerror(reason));
+    int status = launch_report_failure(words[0], errno);
     while (launch->failure >= 0 && write(launch->failure, "", 1) < 0 && errno == EINTR) continue;
-    _exit(is_missing ? LAUNCH_NOT_FOUND : LAUNCH_NOT_EXECUTABLE);
+    _exit(status);
 }
 
 static void close_pipes(Launch *launch)

@@ -38,6 +38,9 @@ void launch_read(Launch *launch, Text *output,
  * can also exit with 126 or 127 itself. */
 bool launch_has_failed(Launch *launch);
 
+/* Prints why `program` could not be started, without any password, and returns the status. `reason` is an errno. */
+int launch_report_failure(const char *program, int reason);
+
 /* Returns true if the command has ended; call it regularly. *status is then as in a shell: the exit status, 126 (cannot
  * be executed), 127 (not found), or 128 plus the number of the signal. */
 bool launch_poll(Launch *launch, int *status);

@@ -31,7 +31,7 @@ export type Notice =
   | { kind: "input"; id: number; input: Uint8Array | number }
   | { kind: "sent"; id: number; size: number }
   | { kind: "broken"; id: number }
-  | { kind: "ended"; status: number; hasFailed: boolean };
+  | { kind: "ended"; status: number; error: number };
 
 /** The indexes of the shared words. */
 export const [COUNTER, CATCHES, SIGNAL] = [0, 1, 2];

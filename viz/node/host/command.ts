@@ -1,29 +1,32 @@
 // command.ts -- runs the user's command of `slotscope serve -- COMMAND`, and ends all of its processes.
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { constants } from "node:os";
 import type { Notice } from "./channel.ts";
-import { codeOf } from "./errors.ts";
+import { codeOf, errnoOf } from "./errors.ts";
 import { IS_WINDOWS } from "./files.ts";
 import type { Sockets } from "./sockets.ts";
 import { COMMAND } from "./streams.ts";
 
-const [NOT_EXECUTABLE, NOT_FOUND, SIGNALLED] = [126, 127, 128];
+const SIGNALLED = 128;
+/** This variable marks the descendants of the command, even those that leave its process group. */
+const MARK = "SLOTSCOPE_LAUNCH";
 const OUTPUT_WAIT_MS = 200; // for the rest of the output, if a process that the command has left keeps the pipe open
 
 export class Command {
   private child?: ChildProcess;
   private isPiped = false;
+  private readonly id = randomUUID();
 
   constructor(
     private readonly sockets: Sockets,
     private readonly post: (notice: Notice) => void,
   ) {}
 
-  private refuse(program: string, code: string | undefined): void {
-    const hint = IS_WINDOWS ? "; start a batch file such as npm with cmd /c" : "";
-    const reason = code === "ENOENT" ? "was not found" : `cannot be executed: ${code}`;
-    process.stderr.write(`slotscope: command "${program}" ${reason}${hint}\n`);
-    this.post({ kind: "ended", status: code === "ENOENT" ? NOT_FOUND : NOT_EXECUTABLE, hasFailed: true });
+  private refuse(error: unknown): void {
+    if (IS_WINDOWS) process.stderr.write("slotscope: a batch file such as npm needs cmd /c before it\n");
+    this.post({ kind: "ended", status: 0, error: errnoOf(codeOf(error)) });
   }
 
   /** Except on Windows, the command gets a process group of its own, so that one signal reaches all of its processes. */
@@ -31,19 +34,19 @@ export class Command {
     let child: ChildProcess;
     try {
       const stream = isPiped ? "pipe" : "inherit";
-      const env = { ...process.env, ...variables };
+      const env = { ...process.env, ...variables, [MARK]: this.id };
       child = spawn(program, words, { env, stdio: [stream, stream, "inherit"], detached: !IS_WINDOWS });
     } catch (error) {
-      this.refuse(program, codeOf(error));
+      this.refuse(error);
       return;
     }
     this.child = child;
     this.isPiped = isPiped;
     if (child.stdin && child.stdout) this.sockets.add(COMMAND, child.stdout, child.stdin);
-    child.on("error", (error) => this.refuse(program, codeOf(error)));
+    child.on("error", (error) => this.refuse(error));
     child.on("exit", (code, signal) => {
       const status = code ?? SIGNALLED + (signal ? constants.signals[signal] : 0);
-      const report = () => this.post({ kind: "ended", status, hasFailed: false });
+      const report = () => this.post({ kind: "ended", status, error: 0 });
       if (!child.stdout || child.stdout.readableEnded) return report();
       child.stdout.once("end", report);
       setTimeout(report, OUTPUT_WAIT_MS);
@@ -64,6 +67,20 @@ export class Command {
     return IS_WINDOWS || this.signalGroup(signal);
   }
 
+  /** Only Linux shows the environments of processes. Returns whether it has found any. */
+  private killMarked(): boolean {
+    let hasFound = false;
+    for (const name of existsSync("/proc") ? readdirSync("/proc").filter(Number) : []) {
+      try {
+        if (readFileSync(`/proc/${name}/environ`).includes(`${MARK}=${this.id}`))
+          hasFound = process.kill(Number(name), "SIGKILL");
+      } catch {
+        // The process has ended, or belongs to another user.
+      }
+    }
+    return hasFound;
+  }
+
   /** Returns whether any process was left. */
   end(): boolean {
     const pid = this.child?.pid;
@@ -71,7 +88,7 @@ export class Command {
     // Windows finds the descendants only of a process that still runs.
     const wasLeft = IS_WINDOWS
       ? this.child?.exitCode === null && spawnSync("taskkill", ["/f", "/t", "/pid", String(pid)]).status === 0
-      : this.signalGroup("SIGKILL");
+      : [this.signalGroup("SIGKILL"), this.killMarked()].includes(true);
     this.child?.kill();
     this.child = undefined;
     return wasLeft;

@@ -20,7 +20,7 @@ interface Stream {
 export class Streams {
   private readonly streams = new Map<number, Stream>();
   private status = -1;
-  private hasFailed = false;
+  private error = 0;
 
   constructor(
     private readonly memory: Memory,
@@ -35,7 +35,7 @@ export class Streams {
 
   private take(notice: Notice): void {
     if (notice.kind === "ended") {
-      ({ status: this.status, hasFailed: this.hasFailed } = notice);
+      ({ status: this.status, error: this.error } = notice);
     } else if (notice.kind === "accepted") {
       const listener = this.streams.get(notice.listener);
       listener?.accepted.push(notice);
@@ -129,7 +129,7 @@ export class Streams {
       js_end: this.end.bind(this),
       js_launch: this.launch.bind(this),
       js_command_status: () => this.status,
-      js_command_has_failed: () => this.hasFailed,
+      js_command_error: () => this.error,
       js_end_command: () => this.channel.ask({ kind: "endCommand" }).value,
     };
   }
