@@ -4,7 +4,7 @@
  * The files of this folder replace those modules of viz/os and sim/gateway that need processes, signals or sockets.
  * The program's whole state is its linear memory, so a copy of that memory takes the place of fork().
  *
- * A function that can fail returns a negative errno. The names begin with js_, because the scenario's host uses host_. */
+ * A function that can fail returns a negative errno. The names begin with js_, because the simulator uses host_. */
 #ifndef NODE_HOST_H
 #define NODE_HOST_H
 

@@ -1,5 +1,5 @@
-/* view.c -- This file replaces viz/cli/view.c. The package has no window, so `view` shows a page in the browser, and the
- * other commands that draw name an alternative. */
+/* view.c -- This file replaces viz/cli/view.c. The package has no window, so `view` shows a page in the browser, and
+ * the other commands that draw name an alternative. */
 #include "viz/cli/cli.h"
 #include "viz/node/host.h"
 #include "viz/os/course_file.h"

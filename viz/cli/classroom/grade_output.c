@@ -119,7 +119,7 @@ bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err
                     " contains all %sgrades; each student's report is in a subfolder",
                     folder, open > 0 ? "other " : "");
         report_print(stdout, "%s", text_chars(&warnings));
-        if (fflush(stdout) == 0) grade_folder_forget_warnings(folder);
+        if (fflush(stdout) == 0 && !ferror(stdout)) grade_folder_forget_warnings(folder);
     }
     text_deinit(&warnings);
     return ok;
