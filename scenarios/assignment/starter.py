@@ -1,4 +1,4 @@
-"""The start of a client for Redis Cluster. The task is in docs/guide/client-assignment.md.
+"""The start of a client for Redis Cluster. The page "Assignment: write a cluster client" describes the task.
 
 Grade it with: slotscope serve client -- python3 my_client.py
 Connection and main are complete. Your work begins in Client.

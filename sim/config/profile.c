@@ -105,6 +105,8 @@ bool profile_is_other_patch(const char *name, Error *note)
     if (!read_release(name, &release) || release.patch == NO_PATCH) return false;
     const ProfileRow *row = &rows[profile_nearest(release)];
     if (row->release.patch == release.patch) return false;
-    error_set(note, "%s is simulated as %s %s", name, product_title(release.product), row->number);
+    error_set(note, "%s is simulated as %s %s%s", name, product_title(release.product), row->number,
+              row->checked == CHECKED_FROM_SOURCE ? ", which was never compared with a real server"
+                                                  : "");
     return true;
 }

@@ -1,5 +1,6 @@
 /* view.c -- This file replaces viz/cli/view.c. The package has no window, so `view` shows a page in the browser, and
  * the other commands that draw name an alternative. */
+#include "sim/base/version.h"
 #include "viz/cli/cli.h"
 #include "viz/node/host.h"
 #include "viz/os/course_file.h"
@@ -15,8 +16,8 @@ ViewKind cli_view_kind(void)
 int cli_start_view(const CommandLine *line)
 {
     static const char *const alternatives[][2] = {
-        {"render",
-         "`slotscope page` writes a web page, and each release has the slides of the lessons"},
+        {"render", "`slotscope page` writes a web page, and the slides of the lessons are in "
+                   "slotscope-" SLOTSCOPE_VERSION "-slides.tar.gz"},
         {"plot", "`slotscope run --measures FILE` writes the numbers"},
         {"exam", "omit --view to take the exam in the terminal"},
         {"serve", "omit --view, and add --record FILE to view the run afterwards"},
@@ -55,8 +56,9 @@ static int show(const CommandLine *line, const char *command, const char *path)
     struct stat about;
     const Option *unknown = find_unknown_option(line, command);
     if (unknown)
-        return cli_refuse("view: %s needs the window, which the npm package lacks; omit it",
-                          unknown->name);
+        return cli_refuse("view: %s needs the window, which the npm package lacks; omit it%s",
+                          unknown->name,
+                          unknown->id == OPTION_SCALE ? ", and use the browser's zoom" : "");
     if (stat(path, &about) == 0 && S_ISDIR(about.st_mode))
         return cli_refuse("view: %s is a folder, which needs the window; read its results.csv, or "
                           "view one of its runs",

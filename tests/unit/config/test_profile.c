@@ -21,6 +21,8 @@ static void a_name_selects_its_minor_release(void)
         {"redis-7.2", "redis-7.2", NULL},
         {"redis-7.2.11", "redis-7.2", NULL},
         {"redis-7.2.4", "redis-7.2", "redis-7.2.4 is simulated as Redis 7.2.11"},
+        {"redis-8.2.1", "redis-8.2",
+         "redis-8.2.1 is simulated as Redis 8.2.0, which was never compared with a real server"},
         {"valkey-7.2.4", "valkey-7.2", "valkey-7.2.4 is simulated as Valkey 7.2.7"},
         {"redis-7.1", NULL, "the nearest is redis-7.0"},
         {"redis-6.2.6", NULL, "the nearest is redis-7.0"},
