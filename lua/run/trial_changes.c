@@ -6,6 +6,7 @@
 #include "sim/analysis/facts/run_facts.h"
 #include "sim/base/text/emphasis.h"
 #include "sim/world/injection.h"
+#include "sim/world/query/details.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -53,6 +54,20 @@ static Configured read_configured(const Sim *sim)
     return all;
 }
 
+/* Returns whether a replica without keys has lost the link to its primary. */
+static bool has_empty_replica(const Sim *sim)
+{
+    uint32_t count = sim_host_count(sim);
+    HostDetails *details = mem_alloc(NULL, count * sizeof(*details));
+    bool found = false;
+    sim_host_details(sim, details);
+    for (const HostDetails *host = details; host < details + count; host++)
+        found |=
+            host->primary_addr != ADDR_NONE && host->keys == 0 && !host->replication.repl_link_up;
+    mem_free(NULL, details, count * sizeof(*details));
+    return found;
+}
+
 static void add_directive(Alternatives *results, const char *title, const char *conf)
 {
     Alternative *change = &results->items[results->count++];
@@ -76,6 +91,9 @@ static void add_directives(Trials *self, uint32_t most)
     bool stays_open =
         impact->is_open && (obstacles & (OBSTACLE(OPEN_SLOT) | OBSTACLE(IMPORT_BLOCKED)));
     bool awaits_timeout = writes_in_vain || (obstacles & OBSTACLE(DETECTING));
+    /* The promotion of an empty replica abandons the shard's data, although no figure need get worse. */
+    bool may_promote = impact->keys_at_risk + impact->lost_keys == 0 ||
+                       !has_empty_replica(script_sim(self->subject.script));
     char timeout[48];
     snprintf(timeout, sizeof(timeout), "cluster-node-timeout %u", has.node_timeout_ms / 2);
     const struct {
@@ -84,7 +102,8 @@ static void add_directives(Trials *self, uint32_t most)
     } rows[] = {
         {has.forbids_failover && (obstacles & OBSTACLE(NO_FAILOVER)), "replicas may take over",
          "cluster-replica-no-failover no"},
-        {has.checks_validity && (obstacles & (OBSTACLE(NEVER_SYNCED) | OBSTACLE(STALE_DATA))),
+        {has.checks_validity && may_promote &&
+             (obstacles & (OBSTACLE(NEVER_SYNCED) | OBSTACLE(STALE_DATA))),
          "any replica may take over", "cluster-replica-validity-factor 0"},
         {self->conditions & CONDITION_NOREPLICAS, "writes need no replica",
          "min-replicas-to-write 0"},

@@ -189,6 +189,11 @@ class Changes(unittest.TestCase):
             with self.subTest(directive):
                 self.assertLess(self.changes(script)[directive][harm], self.explain(script)[1][harm] / 2)
 
+    def test_an_empty_replica_is_not_promoted(self) -> None:
+        script = cluster() + "local r = c:replicas_of(c.n1)[1] r:call 'SAVE' r:kill() c.n1:kill() r:restart { %s } wait '9s'"
+        self.assertIn("cluster-replica-validity-factor 0", self.changes(script % ""))
+        self.assertNotIn("cluster-replica-validity-factor 0", self.changes(script % "delete_data = true"))
+
     def test_evicted_keys_are_the_price_of_eviction(self) -> None:
         client = "shop = c:client { rate = 50, value_size = 50000, keys = 'k:{1..9999}', in_order = true }"
         script = cluster("maxmemory = '4mb', %s", client).replace("keys = 90", "formed = true")
