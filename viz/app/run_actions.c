@@ -177,7 +177,8 @@ static void add_node(App *app, HostId entry, Text *line)
     text_append(line, " }, { background = true })");
     if (run_line(app, line) && app->model.hosts.count > count)
         run_notify(app,
-                   "You added *%s*. It has no slots yet: click Rebalance, or drag slots onto it.",
+                   "You added *%s*. It has no slots yet: click Rebalance once it has joined, or "
+                   "drag slots onto it.",
                    name_of(app, count));
 }
 
