@@ -2,6 +2,7 @@
 # Renders pictures of the view.
 #   .ci/pictures.sh BUILD FOLDER          `make pictures`: key moments of lessons and large clusters, at 1920x1080 and 1280x720
 #   .ci/pictures.sh BUILD FOLDER manual   replaces docs/pictures, with FOLDER for its inputs; needs ImageMagick and a few minutes
+#   .ci/pictures.sh BUILD FOLDER readme   `make readme-gif`: replaces the films in docs/pictures; needs ffmpeg
 set -eu
 out=$1
 folder=$2
@@ -73,10 +74,29 @@ END
     for name in exam outages drill futures odds; do publish $name 1920; done
     for name in upgrade reshard plot tutorial-crash tutorial-end tutorial-partition; do publish $name 1280; done
 }
-if [ "${3:-}" = manual ]; then
-    manual
+# Writes a film with fewer frames and colours than an export, so that it loads quickly.
+film() { # NAME SCENARIO FROM UNTIL
+    "$out/slotscope" render "$2" --from "$3" --until "$4" --size 960x540 -o "$folder/$1.gif"
+    ffmpeg -v error -y -i "$folder/$1.gif" \
+        -vf 'fps=10,split[a][b];[a]palettegen=48[p];[b][p]paletteuse=dither=none:diff_mode=rectangle' "docs/pictures/$1.gif"
+}
+readme() {
+    cat >"$folder/grow.lua" <<'END'
+title "From three to four primaries"
+local c = cluster { primaries = 3, replicas = 1, node_timeout = "5s", keys = 30000, formed = true }
+c:client { name = "shop", rate = 100, keys = "key:{1..30000}" }
+wait "2s"
+c:scale { primaries = 4, replicas = 1 }
+wait "3s"
+END
+    film failover crash 4 12.6
+    film reshard "$folder/grow.lua" 9.6 14.6
+}
+case ${3:-} in manual | readme)
+    "$3"
     exit
-fi
+    ;;
+esac
 
 shot birth $lessons/05-birth-of-a-cluster.lua 0.4,3,18,30,45 --select n1
 shot rumour $lessons/06-the-mesh-and-the-rumour.lua 3.2,4.5,45,60,end --tab agreement

@@ -38,9 +38,9 @@ def check_lengths(page: Path) -> Iterator[str]:
 def check_readme() -> Iterator[str]:
     if len(Path("README.md").read_text(encoding="utf-8").split()) > README_WORDS_MAX:
         yield f"README.md has more than {README_WORDS_MAX} words"
-    film = Path("docs/pictures/failover.gif")
-    if film.stat().st_size >= README_FILM_BYTES_MAX:
-        yield f"{film} is too large for the README; `make readme-gif` makes a smaller one"
+    for film in sorted(Path("docs/pictures").glob("*.gif")):
+        if film.stat().st_size >= README_FILM_BYTES_MAX:
+            yield f"{film} is too large for the README; `make readme-gif` makes a smaller one"
 
 
 def check_spelling(page: Path) -> Iterator[str]:
