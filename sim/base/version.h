@@ -2,6 +2,6 @@
 #ifndef BASE_VERSION_H
 #define BASE_VERSION_H
 
-#define SLOTSCOPE_VERSION "1.3"
+#define SLOTSCOPE_VERSION "1.4"
 
 #endif
