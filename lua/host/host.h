@@ -165,6 +165,7 @@ struct Script {
     char cluster_name[32];  /* the script's variable for its first cluster; "" if unknown */
     int cluster;            /* a registry reference to the first cluster; 0 if there is none yet */
     uint64_t cluster_hosts[BITSET_WORDS(HOSTS_MAX)]; /* the nodes of the first cluster */
+    bool has_real_machine;                           /* a client machine stands for real clients */
     ScriptOptions options, given_options; /* the options now, and as given to script_create */
     char profile[PROFILE_NAME_SIZE];      /* the server version that new nodes get by default */
     uint64_t settings_used; /* bit i is set once the script has read options.settings[i] */

@@ -368,6 +368,19 @@ static void random_actions_in_awkward_scripts_are_repeated(void)
     free(all);
 }
 
+static void a_cut_of_real_clients_is_repeated(void)
+{
+    bench_open(&bench,
+               "local c = cluster { primaries = 3, formed = true } real_clients() wait '9s'");
+    go(&bench, SIM_SEC);
+    act(&bench, RUN_CUT_MODE, 0);
+    act(&bench, RUN_SELECT, 0);
+    act(&bench, RUN_CUT, 0);
+    CU_ASSERT(strstr(listing(), "cut(") != NULL);
+    CU_ASSERT(is_repeated());
+    bench_close(&bench);
+}
+
 /* --- the text --- */
 
 static bool ends_with(const char *text, const char *ending)
@@ -464,6 +477,7 @@ void test_listing_suite(void)
     CU_ADD_TEST(suite, actions_in_a_scenario_are_one_block_above_it);
     CU_ADD_TEST(suite, random_actions_in_awkward_scripts_are_repeated);
     CU_ADD_TEST(suite, random_actions_in_shipped_scenarios_are_repeated);
+    CU_ADD_TEST(suite, a_cut_of_real_clients_is_repeated);
     CU_ADD_TEST(suite, lines_have_their_times_and_a_click_goes_there);
     CU_ADD_TEST(suite, random_actions_in_free_play_are_repeated);
 }

@@ -157,7 +157,9 @@ static void add_later_actions(Writer *writer)
 /* The block stands above the script's variables, so it finds hosts by name, and network faults by ID. */
 static void append_command(const Source *source, Command command, Text *out)
 {
-    LineNames names = {.sim = script_sim(source->script), .cluster = "", .may_isolate = true};
+    LineNames names = {.sim = script_sim(source->script),
+                       .cluster = "",
+                       .may_isolate = !script_has_real_machine(source->script)};
     if (command.kind == CMD_RULE_ADD) command.u.rule.id = 0; /* so that it gets no variable */
     if (command.kind == CMD_RULE_REMOVE) text_append(out, "fault(%u):heal()", command.u.rule.id);
     else line_of_command(&names, &command, out);

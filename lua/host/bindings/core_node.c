@@ -236,6 +236,7 @@ static int l_client_add(lua_State *L)
     if (!lua_isnoneornil(L, 4)) {
         command.text = slice_of(luaL_checkstring(L, 4));
         command.text2 = slice_of(GATE_EXTERNAL);
+        host_of(L)->has_real_machine = true;
     }
     if (!host_try(L, &command, &number, &err)) {
         lua_pushnil(L);
