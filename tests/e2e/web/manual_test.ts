@@ -60,6 +60,37 @@ async function testSearch(setup: Setup, site: string): Promise<void> {
   await tab.close();
 }
 
+/** The search corrects only a word that no page has, and its status then names the replacements. */
+async function testCorrections(setup: Setup, site: string): Promise<void> {
+  const tab = await Tab.create(setup),
+    { page } = tab;
+  await page.goto(`file://${site}/tutorial.html`);
+  const field = page.getByRole("searchbox"),
+    status = page.getByRole("search").getByRole("status"),
+    results = page.getByRole("list", { name: "Results" });
+  await field.fill("qqqzzz");
+  await statusIs(page, /^Nothing was found\.$/);
+  for (const [query, expected] of [
+    ["Glosary", /^No page has "glosary", so the search used "glossary" instead\. The/],
+    ["node timeoot", /^No page has "timeoot", so the search used "timeout" instead\. The/],
+    ["clealing", /^No page has "clealing", so the search used "\w+"(, "\w+")* and "\w+" instead\. The/],
+    ["glossary qqqzzz", /^No page has "qqqzzz"\. The/],
+    ["glossa", /^The/],
+    ["late submissions", /^The/],
+  ] as const) {
+    await field.fill(query);
+    assert.match(await status.innerText(), expected);
+  }
+  assert.match(await results.innerText(), /add a late submission/, "a plural does not find its singular");
+  await field.fill("crush");
+  await statusIs(page, /^No page has "crush"/);
+  await tab.checkAccessibility("a corrected search");
+  await field.fill("spill");
+  await statusIs(page, /^The/);
+  for (const text of await results.getByRole("listitem").allInnerTexts()) assert.match(text, /spill/i);
+  await tab.close();
+}
+
 async function testPhone(setup: Setup, site: string): Promise<void> {
   const server = await serveSite(site, ["/course/"]),
     tab = await Tab.create(setup, PHONE),
@@ -104,6 +135,6 @@ async function testOldAddresses(setup: Setup, site: string): Promise<void> {
 }
 
 export async function testManual(setup: Setup): Promise<void> {
-  for (const test of [testSearch, testPhone, testOldAddresses, testSidebar])
+  for (const test of [testSearch, testCorrections, testPhone, testOldAddresses, testSidebar])
     await test(setup, join(setup.build, "site"));
 }

@@ -1,5 +1,5 @@
 // site_search.ts -- search.js, the search of the manual. site_sidebar.ts loads it when the reader begins to type.
-import MiniSearch from "minisearch";
+import MiniSearch, { type SearchResult } from "minisearch";
 import { element } from "./dom";
 import type { Section } from "./site_html";
 
@@ -12,6 +12,13 @@ const PHRASE_BOOST = 4; // for a section that has the words in the order of the 
 const EXCERPT_BEFORE = 30; // characters
 const EXCERPT_LENGTH = 110;
 const SEPARATOR = /[^\p{L}\p{N}]+/u;
+
+/** A word of the query. */
+interface Word {
+  text: string;
+  isMissing: boolean; // no word of the manual begins with it
+  terms: string[]; // the words of the manual that count as matches
+}
 
 /** Returns the words in lower case, each after one space, so that node_timeout equals "Node timeout". */
 const phraseOf = (text: string): string => ` ${text.toLowerCase().split(SEPARATOR).join(" ").trim()}`;
@@ -29,6 +36,17 @@ const index = new MiniSearch({
   },
 });
 
+/** Corrects only a missing word. Any other also matches its shorter forms, so that a plural finds its singular. */
+function lookUp(text: string): Word {
+  const similar = [...new Set(index.search(text).flatMap(({ terms }) => terms))],
+    isMissing = !similar.some((term) => term.startsWith(text));
+  return {
+    text,
+    isMissing,
+    terms: similar.filter((term) => isMissing || term.startsWith(text) || text.startsWith(term)),
+  };
+}
+
 /** Returns the words around the first place where one of the terms occurs. */
 function excerpt(text: string, terms: string[]): string {
   const place = text.search(new RegExp(`\\b(${terms.join("|")})`, "i")),
@@ -45,6 +63,20 @@ function resultItem({ address, page, heading, text }: Section, terms: string[]):
   return item;
 }
 
+const quoted = (words: string[], type: Intl.ListFormatType): string =>
+  new Intl.ListFormat("en-GB", { type }).format(words.map((word) => `"${word}"`));
+
+/** Names the missing words, and what the listed results have in their place. Returns "" if there is nothing to say. */
+function correctionText(words: Word[], listed: SearchResult[]): string {
+  const missing = words.filter(({ isMissing }) => isMissing);
+  if (missing.length === 0 || listed.length === 0) return "";
+  const texts = missing.map(({ text }) => text),
+    used = [...new Set(listed.flatMap(({ terms }) => terms))],
+    replacements = used.filter((term) => missing.some(({ terms }) => terms.includes(term))),
+    remedy = replacements.length > 0 ? `, so the search used ${quoted(replacements, "conjunction")} instead` : "";
+  return `No page has ${quoted(texts, "disjunction")}${remedy}. `;
+}
+
 function statusText(count: number): string {
   if (count > RESULTS_MAX) return `These are the best ${RESULTS_MAX} of ${count} results.`;
   return count === 0 ? "Nothing was found." : count === 1 ? "There is 1 result." : `There are ${count} results.`;
@@ -54,12 +86,17 @@ function statusText(count: number): string {
 function show(): void {
   const query = input.value.trim(),
     phrase = phraseOf(query),
-    boostDocument = (id: number) => (phrases[id]!.includes(phrase) ? PHRASE_BOOST : 1),
-    complete = index.search(query, { combineWith: "AND", boostDocument }),
-    found = complete.length > 0 ? complete : index.search(query);
-  const items = found.slice(0, RESULTS_MAX).map(({ id, terms }) => resultItem(slotscopeSections[id]!, terms));
+    words = [...new Set(phrase.split(" ").filter(Boolean))].map(lookUp),
+    wanted = new Set(words.flatMap(({ terms }) => terms));
+  // MiniSearch skips a match whose boost is 0.
+  const boostDocument = (id: number, term: string) =>
+    wanted.has(term) ? (phrases[id]!.includes(phrase) ? PHRASE_BOOST : 1) : 0;
+  const complete = index.search(query, { combineWith: "AND", boostDocument }),
+    found = complete.length > 0 ? complete : index.search(query, { boostDocument }),
+    listed = found.slice(0, RESULTS_MAX);
+  const items = listed.map(({ id, terms }) => resultItem(slotscopeSections[id]!, terms));
   form.querySelector("ol")!.replaceChildren(...items);
-  form.querySelector("p")!.textContent = query ? statusText(found.length) : "";
+  form.querySelector("p")!.textContent = query ? correctionText(words, listed) + statusText(found.length) : "";
 }
 
 index.addAll(slotscopeSections.map((section, id) => ({ ...section, id })));
