@@ -32,6 +32,22 @@ static void selected_slots_bring_the_slot_bar_back(void)
     bench_close(&bench);
 }
 
+static void the_description_names_the_owner_of_slots_that_get_no_reply(void)
+{
+    Bench bench;
+    Text words = {0};
+    bench_open_at(&bench, SIX "c:client { rate = 20 } wait '1s' isolate(c.n1) wait '2s'\n",
+                  2500 * SIM_MS);
+    const Diagram *still = app_still(&bench.app);
+
+    description_write(&still->description, " ", &words);
+
+    CU_ASSERT(still_has_text(still, "no reply"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(words.chars, "n1 owns slots 0 to 5460."));
+    text_deinit(&words);
+    bench_close(&bench);
+}
+
 static uint32_t state_of(const Bench *bench, HostId host)
 {
     const DiagramObject *node =
@@ -146,6 +162,7 @@ void test_stage_figure_suite(void)
 {
     CU_pSuite suite = CU_add_suite("stage: figures", NULL, NULL);
     CU_ADD_TEST(suite, selected_slots_bring_the_slot_bar_back);
+    CU_ADD_TEST(suite, the_description_names_the_owner_of_slots_that_get_no_reply);
     CU_ADD_TEST(suite, node_lens_draws_beliefs);
     CU_ADD_TEST(suite, client_lens_draws_its_slot_map);
     CU_ADD_TEST(suite, both_owners_show_their_epochs);

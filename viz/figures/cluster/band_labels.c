@@ -48,13 +48,6 @@ static void draw_slot_numbers(Bands *self)
                            .on = bands_range_color(self, owner, false)};
         FigureText text =
             owner ? bands_text("%u–%u", range.first_slot, range.last_slot) : bands_text("no owner");
-        if (owner && self->members.count <= DESCRIBED_NODES)
-            description_add(
-                &diagram->description,
-                (Statement){
-                    TOPIC_SLOTS, owner->look.name, "owns",
-                    .object =
-                        bands_text("slots %u to %u", range.first_slot, range.last_slot).chars});
         if (!bands_reserve_words(self, bands_fitting(diagram, style, range.bounds.w - 6, &text, 1)))
             continue;
         diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "slot numbers")->id += range.first_slot;
@@ -103,6 +96,23 @@ static void draw_name(Bands *self, const Band *band, ShardRange range)
     diagram_text(diagram, rect_center(room), style, owner->look.name);
 }
 
+/* States the owner of each range, even where a failure is drawn in place of its numbers. */
+static void describe_range_owners(const Bands *self)
+{
+    if (self->bands->bar.h <= 0 || self->members.count > DESCRIBED_NODES) return;
+    for (uint32_t i = 0; i < self->ranges.count; i++) {
+        ShardRange range = self->ranges.items[i];
+        const Member *owner = bands_member(self, self->holder[range.first]);
+        FigureText slots = range.first == range.last
+                               ? bands_text("slot %u", range.first)
+                               : bands_text("slots %u to %u", range.first, range.last);
+        if (owner)
+            description_add(
+                &self->diagram->description,
+                (Statement){TOPIC_SLOTS, owner->look.name, "owns", .object = slots.chars});
+    }
+}
+
 /* States the number of slots of each owner or, in a large cluster, of the first few targets. */
 static void describe_owners(const Bands *self)
 {
@@ -120,7 +130,10 @@ static void describe_owners(const Bands *self)
 
 void bands_label_ranges(Bands *self)
 {
-    if (has_slot_numbers(self)) draw_slot_numbers(self);
+    if (has_slot_numbers(self)) {
+        describe_range_owners(self);
+        draw_slot_numbers(self);
+    }
     if (!has_names(self)) return;
     describe_owners(self);
     /* A funnel already leads from a shard's largest range to its name, so those ranges are named last, all or none. */
