@@ -189,6 +189,30 @@ static void the_meter_follows_a_failover_slowly_enough_to_be_read(void)
     bench_close(&bench);
 }
 
+static void a_quorum_of_suspicions_says_why_it_is_no_fail_yet(void)
+{
+    bench_open(
+        &bench,
+        "local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = '5s' }\n"
+        "c:client { name = 'shop', rate = 20 } wait '4s' isolate(c.n1) wait '12s'");
+    const ProtocolMeter *meter = &layer->meter;
+    uint32_t unshared = 0;
+    for (SimTime time = 9 * SIM_SEC; time < 12 * SIM_SEC; time += 100 * SIM_MS) {
+        go(&bench, time);
+        if (meter->kind != METER_REPORTS) continue;
+        bool is_unshared = meter->count < 2 && meter->voters[0].state == VOTER_COUNTED &&
+                           meter->voters[1].state == VOTER_COUNTED;
+        CU_ASSERT_EQUAL(on_stage("Suspicions not yet shared:") != NULL, is_unshared);
+        CU_ASSERT_EQUAL(
+            bench_says(&bench,
+                       "Suspicions not yet shared: n2, n3. Failure reports: 1 of 2 needed."),
+            is_unshared);
+        unshared += is_unshared;
+    }
+    CU_ASSERT(unshared > 0);
+    bench_close(&bench);
+}
+
 static void a_node_that_the_user_cuts_off_travels_for_600_ms(void)
 {
     uint32_t places = 0;
@@ -328,6 +352,7 @@ void test_protocol_play_suite(void)
     CU_ADD_TEST(suite, a_crash_while_votes_fly_comes_before_their_arrival);
     CU_ADD_TEST(suite, a_heartbeat_can_be_read_and_dropped);
     CU_ADD_TEST(suite, the_meter_follows_a_failover_slowly_enough_to_be_read);
+    CU_ADD_TEST(suite, a_quorum_of_suspicions_says_why_it_is_no_fail_yet);
     CU_ADD_TEST(suite, a_node_that_the_user_cuts_off_travels_for_600_ms);
     CU_ADD_TEST(suite, offsets_appear_only_if_they_decide_the_election);
     CU_ADD_TEST(suite, no_served_request_travels_to_a_node_that_refuses);

@@ -156,11 +156,25 @@ void protocol_draw_key(ProtocolLayer *layer, const Diagram *still)
     }
 }
 
+/* Lists the voters that are marked as suspecting, who can be more than the reports that have arrived. */
+static void describe_suspicions(const ProtocolLayer *layer, Text *out)
+{
+    const ProtocolMeter *meter = &layer->meter;
+    uint32_t named = 0;
+    for (uint32_t i = 0; i < meter->voter_count; i++) {
+        if (meter->voters[i].state == VOTER_COUNTED)
+            text_append(out, "%s %s", named++ > 0 ? "," : meter->question.chars,
+                        panel_host(layer->model, meter->voters[i].host));
+    }
+    if (named > 0) text_append(out, ". ");
+}
+
 void protocol_content(const ProtocolLayer *layer, Content *content)
 {
     const ProtocolMeter *meter = &layer->meter;
     Text text = {0};
     if (layer->mode == PROTOCOL_OFF) return;
+    if (meter->kind == METER_REPORTS) describe_suspicions(layer, &text);
     if (meter->kind != METER_NONE) text_append(&text, "%s: ", meter->title.chars);
     for (int i = 0; i < 2 && meter->kind == METER_TALLIES; i++)
         text_append(&text, "%u for %s, ", layer->model->state.hosts.items[meter->rivals[i]].votes,

@@ -154,7 +154,8 @@ static void take_voters(ProtocolMeter *meter, Voters voters)
     voters_deinit(&voters);
 }
 
-/* The gauge has the reports that one node has collected. A named voter is marked as soon as it suspects. */
+/* The gauge has the reports that one node has collected. A named voter is marked as soon as it suspects, so the
+ * heading must say why a quorum of marks is not yet a FAIL. */
 static void read_reports(ProtocolMeter *meter, const FigureInput *input)
 {
     const Failover *failover = &meter->failover;
@@ -169,14 +170,18 @@ static void read_reports(ProtocolMeter *meter, const FigureInput *input)
     take_voters(meter, failover->failed.seq && size > METER_VOTERS_MAX + 1
                            ? (Voters){.size = size, .counted = failover->reports}
                            : voters_of_suspicions(input, failover));
+    uint32_t marked = 0;
     for (Voter *voter = meter->voters;
          voter < meter->voters + meter->voter_count && !failover->failed.seq; voter++) {
         bool suspects = state_runs_node(&input->model->state.hosts.items[voter->host]) &&
                         failover_flag(input->model, voter->host, failover->subject);
         voter->state = suspects ? VOTER_COUNTED : VOTER_PENDING;
+        marked += suspects;
     }
     SET_TEXT(meter->title, "Failure reports");
-    SET_TEXT(meter->question, "Who suspects %s?", panel_host(input->model, failover->subject));
+    if (marked >= meter->total && meter->count < meter->total)
+        SET_TEXT(meter->question, "Suspicions not yet shared:");
+    else SET_TEXT(meter->question, "Who suspects %s?", panel_host(input->model, failover->subject));
 }
 
 static void read_delay(ProtocolMeter *meter, const Model *model)
