@@ -1,6 +1,7 @@
 /* test_ui_rich.c -- markup and wrapping. In plain metrics a mono character of TYPE_TABLE is 7.5 px
  * wide, so that a width of 75 holds ten. */
 #include "tests/viz/draw_expect.h"
+#include "viz/draw/letters.h"
 #include "viz/ui/rich.h"
 
 #include <CUnit/CUnit.h>
@@ -65,6 +66,31 @@ static void rich_wraps_words_to_the_width(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         CU_ASSERT_TRUE(wraps_to(&mono_style, TEN_CHARACTERS, rows[i].chars, rows[i].want));
     }
+}
+
+/* Like Pango, allows a break after a colon or a hyphen. */
+static void mark_after_signs(void *state, const char *chars, uint32_t count, uint8_t *marks)
+{
+    (void)state;
+    letters_mark(chars, count, marks);
+    for (uint32_t at = 1; at < count; at++) {
+        if (chars[at - 1] == ':' || chars[at - 1] == '-') marks[at] |= LETTER_BREAKS;
+    }
+}
+
+static void a_name_in_chinese_text_has_no_line_break(void)
+{
+    static const char chars[] = "连order:1和redis-cli";
+    TextMetrics metrics = {.marks = mark_after_signs};
+    uint8_t marks[sizeof(chars)];
+    Text parts = {0};
+
+    text_marks(&metrics, chars, sizeof(chars) - 1, marks);
+
+    for (size_t at = 0; chars[at]; at++)
+        text_append(&parts, "%s%c", marks[at] & LETTER_BREAKS ? "|" : "", chars[at]);
+    CU_ASSERT_STRING_EQUAL(text_chars(&parts), "连|order:1|和|redis-cli");
+    text_deinit(&parts);
 }
 
 static void rich_markup_changes_the_face(void)
@@ -162,6 +188,7 @@ void test_ui_rich_suite(void)
 {
     CU_pSuite suite = CU_add_suite("ui: rich text", NULL, NULL);
     CU_ADD_TEST(suite, rich_wraps_words_to_the_width);
+    CU_ADD_TEST(suite, a_name_in_chinese_text_has_no_line_break);
     CU_ADD_TEST(suite, rich_markup_changes_the_face);
     CU_ADD_TEST(suite, rich_bold_goes_on_in_the_next_line);
     CU_ADD_TEST(suite, rich_ends_in_an_ellipsis_at_the_last_line);

@@ -67,6 +67,11 @@ void text_marks(const TextMetrics *metrics, const char *chars, uint32_t count, u
     if (metrics->marks == NULL || letters_are_plain(chars, count))
         letters_mark(chars, count, marks);
     else metrics->marks(metrics->state, chars, count, marks);
+    /* Unicode lets a line break inside order:1 or redis-cli. Such a name stays whole, as it does in English text. */
+    for (uint32_t at = 1; at < count; at++) {
+        bool is_ascii = (unsigned char)chars[at - 1] < 0x80 && (unsigned char)chars[at] < 0x80;
+        if (is_ascii && chars[at - 1] > ' ') marks[at] &= LETTER_BEGINS;
+    }
 }
 
 void text_levels(const TextMetrics *metrics, const char *chars, uint32_t count, bool is_leftward,
