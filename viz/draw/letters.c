@@ -6,6 +6,7 @@
 
 #include <utf8proc.h>
 
+#include <ctype.h>
 #include <string.h>
 
 #define NO_LETTER 0xFFFDu /* U+FFFD, the replacement character */
@@ -200,10 +201,8 @@ uint32_t letters_fit(const char *chars, uint32_t count, uint32_t columns)
 
 uint32_t letters_before_ligature(Slice code)
 {
-    static const char signs[] = "-<>=!|~";
     for (uint32_t i = 1; i < code.size; i++) {
-        const char *pair = code.chars + i - 1;
-        if (strchr(signs, pair[0]) && strchr(signs, pair[1]) && memcmp(pair, "--", 2) != 0)
+        if (ispunct((unsigned char)code.chars[i - 1]) && ispunct((unsigned char)code.chars[i]))
             return i;
     }
     return code.size;

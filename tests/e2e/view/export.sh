@@ -37,6 +37,13 @@ lacks all "Details|^Next|^Skip|Show me|Try again|Play with this"
 holds "a font is not embedded" test "$(pdffonts slides.pdf | awk 'NR > 2 { print $(NF - 4) }' | sort -u)" = yes
 holds "a slide has a bitmap" test "$(pdfimages -list slides.pdf | wc -l)" -eq 2
 
+# shapes CODE: counts the different glyphs in a figure that quotes the code, to which a ligature would add one
+shapes() {
+    printf 'cluster { primaries = 3 } figure { "evidence", { "Signs", text = "%s" } } beat "Signs."\n' "$1" >signs.lua
+    "$program" render signs.lua --beat 1 -o signs.svg >/dev/null && grep -c 'id="glyph' signs.svg
+}
+holds "code is drawn with ligatures" test "$(shapes '- > < = ! : . /')" -eq "$(shapes '- > < = ! : . / ->- -<- != :: ... // --')"
+
 printf 'short.lua\nclient\n' >with-assignment.txt
 wants 0 render with-assignment.txt -o with-assignment.pdf
 

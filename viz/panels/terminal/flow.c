@@ -1,5 +1,4 @@
 /* flow.c -- measures, wraps and draws the styled text of the terminal; see flow.h. */
-#include "viz/draw/letters.h"
 #include "viz/panels/terminal/flow.h"
 
 #include "viz/draw/letters.h"
@@ -112,7 +111,6 @@ void flow_draw(const Flow *flow, uint32_t from, uint32_t to, Point at)
     while (from < to) {
         const TerminalSpan *span = &flow->text->spans.items[span_at(flow, from)];
         Slice part = part_of(flow, span, from, to);
-        if (span->style != TERMINAL_BADGE) part.size = letters_before_ligature(part);
         text_clear(&chars);
         text_append_bytes(&chars, part.chars, part.size);
         if (span->style == TERMINAL_BADGE)

@@ -1,7 +1,6 @@
 /* banner.c -- draws the banner with a problem of the script; see banner.h. */
 #include "viz/screens/lesson/surface.h"
 
-#include "viz/draw/letters.h"
 #include "viz/scene/markup.h"
 #include "viz/ui/rect.h"
 
@@ -19,21 +18,6 @@ static float write_text(Surface *surface, Prose prose, const Point *at, const ch
     if (at) prose_draw(surface, prose, *at, trace_text(escaped.chars));
     text_deinit(&escaped);
     return height;
-}
-
-void code_draw(Diagram *page, Point at, TextStyle style, const char *code)
-{
-    Text piece = {0};
-    style.is_mono = true;
-    for (; *code && style.width >= style.size; code += piece.size) {
-        text_clear(&piece);
-        text_append_bytes(&piece, code, letters_before_ligature(slice_of(code)));
-        float width = diagram_text_width(page, style, piece.chars);
-        diagram_text(page, at, style, piece.chars);
-        at.x += width;
-        style.width -= width;
-    }
-    text_deinit(&piece);
 }
 
 static Prose prose_of(const Surface *surface, float width, bool is_title)
@@ -81,8 +65,9 @@ void banner_draw(Surface *surface, Rect room)
     else hit_add(&surface->hits, room, can_close ? RUN_CLOSE_BANNER : RUN_NOTHING, 0);
     at.y += write_text(surface, title, &at, banner->title.text);
     if (banner->line[0]) {
-        code_draw(page, (Point){at.x, at.y + CODE_HEIGHT / 2},
-                  (TextStyle){detail.size, .width = detail.width}, banner->line);
+        diagram_text(page, (Point){at.x, at.y + CODE_HEIGHT / 2},
+                     (TextStyle){detail.size, .is_mono = true, .width = detail.width},
+                     banner->line);
         at.y += CODE_HEIGHT;
     }
     write_text(surface, detail, &at, banner->detail.text);

@@ -87,8 +87,6 @@ float content_button_width(const Surface *surface, const ContentItem *item);
 /* Draws a small button. An item without an action is dimmed, and a marked one is filled. */
 void content_draw_button(Surface *surface, const ContentItem *item, Rect rect);
 
-/* Adds a line of code to the current object, with each of its signs as it is typed. */
-void code_draw(Diagram *page, Point at, TextStyle style, const char *code);
 float banner_height(Surface *surface, float width); /* with its margin; 0 if there is none */
 /* Draws surface->banner at the top of `room`. */
 void banner_draw(Surface *surface, Rect room);

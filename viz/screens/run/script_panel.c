@@ -81,7 +81,7 @@ static void draw_code(Diagram *page, Slice rest, Rect rect, uint32_t columns, Te
         snprintf(text, sizeof(text), "%*s%.*s%s", row > 0 ? (int)INDENT : 0,
                  in_comment ? "-- " : "", (int)size, rest.chars, is_cut ? "…" : "");
         for (char *tab = strchr(text, '\t'); tab; tab = strchr(tab, '\t')) *tab = ' ';
-        code_draw(page, (Point){rect.x, rect.y + ((float)row + 0.5F) * ROW_HEIGHT}, style, text);
+        diagram_text(page, (Point){rect.x, rect.y + ((float)row + 0.5F) * ROW_HEIGHT}, style, text);
         rest = (Slice){rest.chars + size, rest.size - size};
         in_comment |= strncmp(text, "--", 2) == 0 || strstr(text, " -- ");
     }
