@@ -74,6 +74,21 @@ static void only_reads_between_the_ok_and_the_copy_are_stale(void)
     bench_close(&bench);
 }
 
+static void only_a_delayed_copy_is_labelled_with_a_delay(void)
+{
+    Bench bench;
+    bench_open(&bench,
+               SHOP "link(n1, n4, { latency = '10ms' })\n"
+                    "figure { 'sequence', n1, n4, keys = 'cart:mia', hide = 'lag' } beat 'a'\n"
+                    "a:call 'SET cart:mia jam' wait '20ms'\n"
+                    "delay_message { from = n1, to = n4, kind = 'REPL', by = '140ms' }\n"
+                    "beat 'b' a:call 'SET cart:mia mug' wait '160ms'");
+
+    CU_ASSERT_FALSE(still_has_text(still_of_beat(&bench, 1), "delayed"));
+    CU_ASSERT_EQUAL(count_named(still_of_beat(&bench, 2), "copy, delayed 140 ms"), 1);
+    bench_close(&bench);
+}
+
 /* build/beats checks each sentence alone, and so does not notice a wrong order. */
 static void the_description_has_the_order_of_the_events(void)
 {
@@ -340,7 +355,7 @@ static void a_replica_reaches_the_offset_of_its_paused_primary(void)
         if (strncmp(name, "PING ", 5) == 0) snprintf(offset, sizeof(offset), "%s", name + 5);
     }
     CU_ASSERT_EQUAL(count_named(still, offset), 1);
-    CU_ASSERT_EQUAL(count_named(still, "copy"), 1);
+    CU_ASSERT_EQUAL(count_named(still, "copy, delayed 100 ms"), 1);
     CU_ASSERT_EQUAL(count_named(still_of_beat(&bench, 2), offset), 2);
     bench_close(&bench);
 }
@@ -611,6 +626,7 @@ void test_figure_sequence_suite(void)
     CU_ADD_TEST(suite, a_lane_shows_an_earlier_crash_until_the_restart);
     CU_ADD_TEST(suite, a_restart_of_a_live_process_is_no_crash);
     CU_ADD_TEST(suite, only_reads_between_the_ok_and_the_copy_are_stale);
+    CU_ADD_TEST(suite, only_a_delayed_copy_is_labelled_with_a_delay);
     CU_ADD_TEST(suite, the_description_has_the_order_of_the_events);
     CU_ADD_TEST(suite, wait_blocks_and_a_cut_stops_the_copy);
     CU_ADD_TEST(suite, a_queue_a_promotion_and_a_map_are_marked);

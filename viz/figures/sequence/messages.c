@@ -1,6 +1,7 @@
 /* messages.c -- draws single requests, replies and replicated writes in the sequence figure; see sequence.h. */
 #include "viz/figures/sequence/sequence.h"
 
+#include "sim/base/text/duration.h"
 #include "viz/figures/diagram/numbers.h"
 #include "viz/scene/request.h"
 #include "viz/ui/rect.h"
@@ -552,14 +553,37 @@ static void draw_standing_cut(const Sequence *self)
     }
 }
 
+/* Returns how long a message fault has held back a copy, or 0. */
+static SimSpan added_delay(const Sequence *self, Transfer copy)
+{
+    Records faults = figure_records(self->input, TRACE_MSG_FAULT, copy.sent.order / 2);
+    TraceRecord record;
+    while (records_take_first(&faults, &record) && record.time == copy.sent.time) {
+        if (record.u.MSG_FAULT.kind == MSG_REPL && record.host == self->tracks[copy.from].host &&
+            record.u.MSG_FAULT.to == self->tracks[copy.to].host)
+            return record.u.MSG_FAULT.delay;
+    }
+    return 0;
+}
+
+/* A delayed copy says so, because the latency of its link would not explain its arrow. */
+static void draw_copy(const Sequence *self, Transfer copy)
+{
+    char label[48] = "copy";
+    SimSpan delay = added_delay(self, copy);
+    if (delay > 0)
+        snprintf(label, sizeof(label), "copy, delayed %s",
+                 duration_text(delay, DURATION_EXACT).chars);
+    draw_transfer(self, copy, false, delay > 0 || self->copies.count == 1 ? label : NULL);
+}
+
 void sequence_draw_messages(const Sequence *self)
 {
     for (uint32_t i = 0; i < self->links.count; i++) {
         if (sequence_has_passed(self, self->links.items[i].at))
             draw_link(self, &self->links.items[i]);
     }
-    for (uint32_t i = 0; i < self->copies.count; i++)
-        draw_transfer(self, self->copies.items[i], false, self->copies.count == 1 ? "copy" : NULL);
+    for (uint32_t i = 0; i < self->copies.count; i++) draw_copy(self, self->copies.items[i]);
     for (uint32_t i = 0; i < self->call_count; i++) {
         if (sequence_has_passed(self, self->calls[i].sent)) draw_call_arrows(self, &self->calls[i]);
     }
