@@ -1,6 +1,7 @@
 -- What lesson 16 says.
 local started, exited, elections = all "process_started", all "process_exited", all "election_started"
 local replies, copies, conditions = all "request_ended", all "repl_synced", all "server_condition"
+local delays = all "msg_fault"
 
 local function last_of(list, name)
   for i = #list, 1, -1 do
@@ -28,9 +29,9 @@ claim("so the voters agree without FAIL", function()
   wait_until(function() return find "n4":role() == "primary" end, "5s")
   return find "n4":role() == "primary" and not find "n2":call "CLUSTER NODES":find "fail"
 end)
-claim("we delay that copy", function()
+claim("we delay that copy by 140 ms", function()
   wait "40ms"
-  return find "n4":offset() < find "n1":offset()
+  return find "n4":offset() < find "n1":offset() and #delays == 1 and delays[1].delay == duration "140ms"
 end)
 claim("in case more replicas want to share it", function() return find "n1":call "CONFIG GET repl-diskless-sync-delay"[2] == "5" end)
 claim("The copy starts after 5 s", function()
