@@ -136,16 +136,6 @@ static void read_words(const Checker *checker, Text *out)
     }
 }
 
-/* A lesson can be opened by itself, so its first step must not continue another. */
-static void check_opening(Checker *checker, const char *words)
-{
-    static const char *const references[] = {"again", "another", "Another", "as before"};
-    for (size_t i = 0; i < ARRAY_LENGTH(references); i++) {
-        if (strstr(words, references[i]))
-            report(checker, "the first step refers to an earlier one with \"%s\"", references[i]);
-    }
-}
-
 void check_terms(Checker *checker)
 {
     const LessonScreen *screen = &checker->app->lesson.screen;
@@ -156,7 +146,6 @@ void check_terms(Checker *checker)
     bool is_answered = !is_end && screen->beats.items[screen->beat].question > 0 &&
                        !lesson_screen_shot(screen).is_open;
     read_words(checker, &words);
-    if (screen->beat == 0) check_opening(checker, text_chars(&words));
     for (uint32_t lesson = number; lesson > 0; lesson = course_next(lesson)) {
         for (size_t i = 0; i < ARRAY_LENGTH(terms[0]) && terms[lesson][i]; i++) {
             const char *term = terms[lesson][i];

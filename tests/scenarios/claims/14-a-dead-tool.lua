@@ -5,7 +5,7 @@ local redirects, moved, dropped = all "redirected", all "operation_moved", all "
 local function keys_on(name) return find(name):call("CLUSTER", "COUNTKEYSINSLOT", SLOT) end
 local function is_marked(name) return find(name):nodes():find("%[" .. SLOT .. "%-[<>]%-") ~= nil end
 
-claim("add a fourth, *%s*. To", function(added) return added == find "n4" and added:slots() == 0 end)
+claim("add a fourth primary, *%s*. To", function(added) return added == find "n4" and added:slots() == 0 end)
 claim("halfway through those of *%s*.", function(donor) return donor:slots() == 5462 and #moved == 0 end)
 claim("or start the other %s.", function(count) return count == 1364 - SLOT and find "n1":slots() == 4096 + count + 1 end)
 claim("and only %s redirects", function(count)
