@@ -410,6 +410,7 @@ static void take_promotion(Episodes *self, const Promotion *promotion)
                 event->rule = SENTENCE_TWO_WINNERS;
     }
     if (self->hosts.items[old].role == HOST_OWNER) roles_set(self, old, HOST_REPLACED);
+    self->hosts.items[promotion->host].mark_new_until = 0; /* a replica's mark has stopped nobody */
 }
 
 static void take_role(Episodes *self, const TraceRecord *record)
