@@ -88,14 +88,23 @@ static void begin_fault(Episodes *self, const TraceRecord *record)
     if (fault->kind == FAULT_EXIT) self->hosts.items[fault->host].cannot_save = false;
 }
 
-/* Returns the kind of event for a restart: VERB_RELOAD if the host still owns slots and loads keys from its disk.
- * After a restart without its keys, its append-only file can be empty. */
-static Verb verb_of_restart(const Episodes *self, HostId host)
+/* A file can exist without any data, so an owner of slots has restarted from disk only once it logs that it has loaded
+ * some. */
+static void take_load(Episodes *self, HostId host)
 {
-    const HostTrack *track = &self->hosts.items[host];
-    if (track->role != HOST_OWNER || !trace_has_observations(self->trace)) return VERB_RESTART;
-    bool was_empty = empty_restarts_last(&self->facts->empty_restarts, host, self->now.seq);
-    return track->has_saved && !was_empty ? VERB_RELOAD : VERB_RESTART;
+    SimTime start = self->facts->outline.hosts.items[host].since;
+    if (self->hosts.items[host].role != HOST_OWNER) return;
+    for (RunEvent *event = self->events.items + self->events.count - 1;
+         event > self->events.items && event->at.time >= start; event--)
+        if (event->verb == VERB_RESTART && event->host == host) event->verb = VERB_RELOAD;
+}
+
+static void take_log(Episodes *self, const TraceRecord *record)
+{
+    Slice line = {record->u.LOGGED.text.chars, record->u.LOGGED.text.size};
+    if (scan_has(line, "DB loaded from")) take_load(self, record->host);
+    if (scan_has(line, "Fatal: can't update cluster config file"))
+        self->hosts.items[record->host].cannot_save = true;
 }
 
 static bool has_network_fault(const FaultList *faults)
@@ -114,8 +123,7 @@ static void end_fault(Episodes *self, const TraceRecord *record)
     const Fault *fault = &faults->all.items[index - 1];
     Verb verb = fault->kind == FAULT_FREEZE ? VERB_THAW : VERB_RESTORE;
     if (fault->rule) verb = has_network_fault(faults) ? VERB_RELINK : VERB_HEAL;
-    if (fault->kind == FAULT_EXIT)
-        verb = fault->is_final ? VERB_WIPE : verb_of_restart(self, fault->host);
+    if (fault->kind == FAULT_EXIT) verb = fault->is_final ? VERB_WIPE : VERB_RESTART;
     groups_add(self, verb, fault->host, HOST_NONE, index - 1);
 }
 
@@ -458,7 +466,6 @@ void node_events_take(Episodes *self, const TraceRecord *record)
     case TRACE_SERVER_CONDITION:
         if (record->u.SERVER_CONDITION.flags & CONDITION_HAS_EVICTED)
             bitset_add(self->evictors.words, record->host);
-        track->has_saved = record->u.SERVER_CONDITION.flags & CONDITION_DATA_ON_DISK;
         set_timer(self, TIMER_CONDITIONS, record->time + CONDITION_DELAY);
         break;
     case TRACE_PROCESS_THAWED:
@@ -467,11 +474,7 @@ void node_events_take(Episodes *self, const TraceRecord *record)
     case TRACE_RESTARTED_EMPTY:
         groups_add(self, VERB_EMPTY, record->host, HOST_NONE, record->u.RESTARTED_EMPTY.keys);
         break;
-    case TRACE_LOGGED:
-        track->cannot_save |=
-            scan_has((Slice){record->u.LOGGED.text.chars, record->u.LOGGED.text.size},
-                     "Fatal: can't update cluster config file");
-        break;
+    case TRACE_LOGGED: take_log(self, record); break;
     case TRACE_ELECTION_WON:
         track->has_old_votes = record->u.ELECTION_WON.epoch == track->epoch;
         break;

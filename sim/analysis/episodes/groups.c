@@ -39,8 +39,8 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     SimSpan gap = event->at.time - self->events.items[self->events.count - 1].at.time;
     uint64_t verbs = groups_last(self)->verbs;
     bool repeats = verbs & VERB_BIT(event->verb), is_soon = age < MERGE_TIME;
-    bool restarts = event->verb == VERB_RESTART || event->verb == VERB_RELOAD ||
-                    event->verb == VERB_EMPTY || event->verb == VERB_WIPE;
+    bool restarts =
+        event->verb == VERB_RESTART || event->verb == VERB_EMPTY || event->verb == VERB_WIPE;
     if (last == EPISODE_START || last >= EPISODE_SAY || kind >= EPISODE_SAY) return false;
     if (opener->verb == VERB_CAUSE || event->verb == VERB_CAUSE) return false;
     if (opener->verb == VERB_ROLL_BEGIN || event->verb == VERB_ROLL_BEGIN ||

@@ -101,11 +101,10 @@ typedef struct HostTrack {
     HostRole role;
     Membership membership;
     bool has_run, has_served, is_suspected, is_marked, is_forgotten, has_left;
-    bool is_down;   /* the node has had cluster_state:ok, or has restarted, and now has `fail` */
-    bool is_ok;     /* the node has cluster_state:ok */
-    Reason reason;  /* for its last cluster_state:fail */
-    bool syncs;     /* the node is loading, or has, the data of its primary */
-    bool has_saved; /* while the host is down: its disk has data */
+    bool is_down;  /* the node has had cluster_state:ok, or has restarted, and now has `fail` */
+    bool is_ok;    /* the node has cluster_state:ok */
+    Reason reason; /* for its last cluster_state:fail */
+    bool syncs;    /* the node is loading, or has, the data of its primary */
     /* It has won the same election again after a demotion. With that old epoch, it replaces no primary. */
     bool has_old_votes;
     HostId shard, primary;
