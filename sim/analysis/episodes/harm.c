@@ -215,9 +215,12 @@ void harm_take(Episodes *self, const TraceRecord *record)
     case TRACE_SELF_ELECTION:
     case TRACE_SLOT_OPENED:
     case TRACE_SLOT_CLOSED:
-    case TRACE_CLIENT_MAP:
     case TRACE_WRITES_AT_RISK:
     case TRACE_KEYS_AT_RISK: harm_note_change(self, false); break;
+    /* A client reloads its map all through an outage. If that counted, a real change would get no time to spread. */
+    case TRACE_CLIENT_MAP:
+        if (record->u.CLIENT_MAP.slots.size > 0) harm_note_change(self, false);
+        break;
     default: break;
     }
 }
