@@ -155,14 +155,22 @@ Blame blame_outage(const Assessment *self, const RecordedCause *obstacle)
     CauseForm form = obstacle->form;
     uint64_t now = episodes->now.seq;
     HostBits hosts = involved_hosts(self, obstacle);
-    /* A failed election delays the next one, even if the faults that made it fail have ended. */
-    Blame blame = lacks_votes(form) ? *before : (Blame){.count = 0};
+    /* A failed election delays the next one, and a minority delays service, even if their faults have ended. */
+    bool is_delay =
+        lacks_votes(form) || form == RECORDED_REJOIN_DELAY || form == RECORDED_PROMOTED_DELAY;
+    Blame blame = is_delay ? *before : (Blame){.count = 0};
     bool has_culprit = false;
     for (uint32_t i = 0; i < faults->active.count && blame.count < BLAMED_MAX; i++) {
         const Fault *fault = &faults->all.items[faults->active.items[i]];
         if (!is_behind(self, fault, &hosts, form)) continue;
         add(episodes, fault, &blame);
         has_culprit |= concerns(episodes, fault, culprits);
+    }
+    /* Each primary waits because of its own restart. */
+    for (uint32_t i = 0; form == RECORDED_STARTING && i < episodes->hosts.count; i++) {
+        HostBits host = hosts_one((HostId)i);
+        if (hosts_has(culprits, i))
+            add(episodes, last_fault(episodes, &host, now, is_exit), &blame);
     }
     if (form == RECORDED_NEW_IDENTITY)
         add(episodes, last_fault(episodes, culprits, now, is_wipe), &blame);
