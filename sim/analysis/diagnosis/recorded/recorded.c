@@ -94,7 +94,8 @@ RecordedCause recorded_find(const CauseQuery *query, CauseQuestion question)
         [WHY_STALE_MAP] = recorded_stale_map};
     RecordedCause cause = {.form = RECORDED_NONE};
     const HostBits *among = question == WHY_MAJORITY_REFUSING ? &query->majority : &query->subjects;
-    if (query->witness == HOST_NONE && question != WHY_BLOCKED) return cause;
+    bool needs_witness = question != WHY_BLOCKED && question != WHY_SUBJECT_REFUSING;
+    if (query->witness == HOST_NONE && needs_witness) return cause;
     if (finders[question]) finders[question](query, &cause);
     else recorded_refusal(query, question == WHY_REFUSING ? NULL : among, &cause);
     return cause;

@@ -45,7 +45,7 @@ typedef struct CauseQuery {
     HostBits subjects;
     HostBits majority; /* the nodes that reach a quorum */
     /* The node whose table says who owns slots: the best informed one, on the majority side if possible. HOST_NONE if
-     * no node runs. */
+     * no node runs, or all that do have just started. */
     HostId witness;
 } CauseQuery;
 

@@ -114,7 +114,7 @@ void recorded_refusal(const CauseQuery *query, const HostBits *among, RecordedCa
     for (uint32_t i = 0; i < state->hosts.count && owner != NODE_NONE; i++)
         if (refusal_of(query, among, i).id == REASON_FAILED_OWNER)
             offer_failed_owner(query, (HostId)i, owner, best);
-    best->data.totals[0] = query_host(query, query->witness)->size;
+    if (query->witness != HOST_NONE) best->data.totals[0] = query_host(query, query->witness)->size;
 }
 
 /* --- data --- */
