@@ -137,8 +137,10 @@ def quotes_error(c: Clause) -> bool:
 
 
 def has_stopped(c: Clause) -> bool:
-    """The targets can own one more slot than the tool has finished."""
+    """The targets can own one more slot than the tool has finished. The tool can also move a slot that its plan does not list."""
     arrived = sum(max((node.own.slots & move.slots).bit_count() for _, node in c.run.history[move.target]) for move in plan_of(c))
+    planned = sum(move.slots for move in plan_of(c))
+    arrived += sum(not planned >> move["slot"] & 1 for move in c.run.records["OPERATION_MOVED"])
     return quotes_error(c) and c.number() in (len(c.run.records["OPERATION_MOVED"]), arrived) and c.number("m") == count_planned(c)
 
 

@@ -4,6 +4,8 @@ import re
 from bisect import bisect_right
 from collections.abc import Callable, Iterator
 from functools import lru_cache, reduce
+from itertools import takewhile
+from math import inf
 from operator import or_
 
 from causes import REFUSES_WRITES
@@ -40,10 +42,10 @@ def borders(run: Timeline) -> list[int]:
     return [slot for slot, digit in enumerate(reversed(bin(edges))) if digit == "1"]
 
 
-def workload_shows(c: Clause, client: str, percent: float) -> bool:
+def workload_shows(c: Clause, client: str, percent: float, until: float = inf) -> bool:
     """Compares a share with the latest request to each range of slots, all through the step. Small ranges may get none."""
     firsts, sizes, failing = borders(c.run), {}, {}
-    for request in sent(c, client):
+    for request in takewhile(lambda each: each.begin < until, sent(c, client)):
         index = bisect_right(firsts, slot_of(request.key))
         sizes[index] = firsts[index] - firsts[index - 1]
         failing[index] = 0 if is_served(c, request) else sizes[index]
@@ -68,9 +70,9 @@ def probe_shares(c: Clause, client: str) -> Iterator[tuple[float, float]]:
 
 
 def is_unserved(c: Clause, client: str, percent: float) -> bool:
-    """Both reads and writes must fail. The workload stands for both, unless a node refuses only writes."""
-    are_alike = not any(c.run.at(node, time).condition & REFUSES_WRITES for time in c.moments for node in c.run.nodes)
-    if are_alike and workload_shows(c, client, percent):
+    """Both reads and writes must fail. The workload stands for both, until a node refuses only writes."""
+    refusals = (time for time in c.moments for node in c.run.nodes if c.run.at(node, time).condition & REFUSES_WRITES)
+    if workload_shows(c, client, percent, next(refusals, inf)):
         return True
     return any(is_close(c, reads, percent) and is_close(c, writes, percent) for reads, writes in probe_shares(c, client))
 

@@ -25,8 +25,17 @@ REQUIRED = {
     "omitting a named fault changes the harm by over 5%": 0.85 if os.environ.get("THOROUGH") else 0.75,
     "tables match the nodes": 1,
 }
-# These runs are always checked. 20193 ends with a frozen primary that has requests in its sockets.
-RARE_SEEDS = [20193]
+# These runs are always checked. Each has a seed and a mix.
+RARE_RUNS = [
+    (20193, "compound"),  # It ends with a frozen primary that has requests in its sockets.
+    (800125, "any"),  # Two primaries wait after their restarts, and a migration moves a slot that its plan does not list.
+    (800312, "any"),  # A replica is marked FAIL just before its promotion.
+    (800321, "any"),  # The only running node has just started.
+    (800415, "any"),  # The writes of a probe would fill a disk.
+    (800419, "any"),  # The last node that has served shuts down while another one starts.
+    (900176, "any"),  # A primary restarts with an empty append-only file.
+    (900406, "any"),  # A client reloads an unchanged slot map shortly before a failover.
+]
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -55,7 +64,7 @@ def main() -> int:
     for case in CASES:
         tally(case.name, list(check_corruptions(simulator, case)))
     sample = (generate(seed, "any") for seed in range(options.first, options.first + options.runs))
-    for scenario in [*map(generate, RARE_SEEDS), *sample]:
+    for scenario in [*(generate(seed, mix) for seed, mix in RARE_RUNS), *sample]:
         command = (scenario.script(), "--story", "--level", "1")
         run, output = Timeline(simulator, scenario), simulator.run(*command)
         # An operation that hangs prolongs the run beyond the probes.
