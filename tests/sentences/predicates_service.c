@@ -94,6 +94,25 @@ VERB_HOLDS(RESUME)
     return who_is_among(claim, hosts);
 }
 
+/* A host that waits for its disk in turn after turn also counts between two of these waits, if the pause is shorter
+ * than the 10 ms for which a change of condition must last to be reported. */
+static HostMask find_waiting_for_disk(const ClusterSample *now)
+{
+    HostMask hosts = 0;
+    for (EACH_HOST(number, cluster_running(now))) {
+        const HostSample *last = now->hosts[number];
+        SimTime end = last->busy_until + 10 * SIM_MS;
+        if (now->time < last->busy_until && last->blocker == BY_DISK) hosts |= mask_of(number);
+        if (now->time < last->busy_until || now->time >= end) continue;
+        while (last->before && last->blocker == BY_NOTHING) last = last->before;
+        ClusterSample later = cluster_at(now->log, (Moment){UINT64_MAX, end}, true);
+        if (last->blocker == BY_DISK && later.hosts[number]->blocker == BY_DISK &&
+            cluster_blocked(&later) & mask_of(number))
+            hosts |= mask_of(number);
+    }
+    return hosts;
+}
+
 static bool is_blocked_by(const Claim *claim, Blocker blocker)
 {
     HostMask hosts = 0;
@@ -109,7 +128,7 @@ static bool is_blocked_by(const Claim *claim, Blocker blocker)
 /* clang-format off */
 FORM_HOLDS(MIGRATE)      { return is_blocked_by(claim, BY_MIGRATE); }
 FORM_HOLDS(SCRIPT)       { return is_blocked_by(claim, BY_SCRIPT); }
-FORM_HOLDS(DISK_WAIT)    { return is_blocked_by(claim, BY_DISK); }
+FORM_HOLDS(DISK_WAIT)    { return who_is_among(claim, find_waiting_for_disk(&claim->now)); }
 FORM_HOLDS(LONG_COMMAND) { return is_blocked_by(claim, BY_COMMAND); }
 /* clang-format on */
 

@@ -376,7 +376,8 @@ static void random_runs_print_only_true_sentences(void)
 }
 
 /* These random runs have rare states: removed nodes, exits during a migration, winners that lose their slots,
- * concurrent operations on the same slots, faults during a handover, and a change just before the end. */
+ * concurrent operations on the same slots, faults during a handover, a change just before the end, and a short pause
+ * between two waits for a disk. */
 static void rare_runs_print_only_true_sentences(void)
 {
     static const uint64_t seeds[] = {
@@ -388,7 +389,7 @@ static void rare_runs_print_only_true_sentences(void)
         44119,  44269,  44959,  50057,  50954,  52448,  53163,  54643,  54998,  55191,
         55747,  62245,  63010,  63193,  63276,  63581,  64882,  70796,  71409,  71510,
         72198,  72650,  73225,  73300,  90428,  90699,  91426,  101380, 101383, 101633,
-        102178, 102930, 103412, 104554, 110800, 110836, 120449, 120452, 121731};
+        102178, 102930, 103412, 104554, 110800, 110836, 120449, 120452, 121731, 950361};
     for (size_t i = 0; i < ARRAY_LENGTH(seeds); i++) {
         ScriptRun run = stories_play_random(seeds[i]);
         if (!check_run(script_sim(run.script), false))
