@@ -316,6 +316,28 @@ SENTENCE_HOLDS(CUT_LATER)
     return verb_holds_CUT(claim) && time_is(claim->text.t, claim->last_event, 0);
 }
 
+/* The hosts are at both ends of one cut, and none of them exchanges packets with another. */
+static bool has_inner_cut(Claim *claim)
+{
+    for (EACH_FAULT(fault, claim)) {
+        if (kind_of(fault) != KIND_CUT || fault->added.last.time < claim->begin.time ||
+            fault->added.last.time > claim->end.time)
+            continue;
+        ClusterSample then = cluster_at(claim->log, fault->added.last, true);
+        HostMask hosts = fault->rule.from[0] & fault->rule.to[0] & (then.nodes | then.clients);
+        bool is_severed = true;
+        for (EACH_HOST(host, hosts))
+            is_severed &= !(then.hosts[host]->passes & hosts & ~mask_of(host));
+        if (is_severed && who_is_among(claim, hosts)) return true;
+    }
+    return false;
+}
+
+/* clang-format off */
+SENTENCE_HOLDS(CUT_WITHIN)    { return count_added(claim, KIND_CUT) > 0 && has_inner_cut(claim); }
+SENTENCE_HOLDS(THE_INNER_CUT) { return has_inner_cut(claim); }
+/* clang-format on */
+
 static bool has_sides(Claim *claim)
 {
     uint32_t sides = 0;

@@ -255,6 +255,24 @@ static void log_report(Replay *self, const Command *command)
     }
 }
 
+/* A link between zones is logged as a fault only while it loses all packets. */
+static void log_zone_link(Replay *self, const Command *command)
+{
+    LoggedFault fault = {self->stamp, NEVER, .is_zone_link = true, .rule = {.cut = true}};
+    for (uint32_t i = 0; i < self->sim->hosts.count; i++) {
+        const char *zone = self->sim->hosts.items[i].zone;
+        if (strcmp(zone, command->u.zone.a) == 0) fault.rule.from[0] |= mask_of((HostId)i);
+        if (strcmp(zone, command->u.zone.b) == 0) fault.rule.to[0] |= mask_of((HostId)i);
+    }
+    for (uint32_t i = 0; i < self->log->faults.count; i++) {
+        LoggedFault *old = &self->log->faults.items[i];
+        if (old->is_zone_link && moment_is_after(old->removed.last, self->stamp.last) &&
+            (old->rule.from[0] | old->rule.to[0]) == (fault.rule.from[0] | fault.rule.to[0]))
+            old->removed = self->stamp;
+    }
+    if (command->u.zone.profile.loss_ppm >= 1000000) array_push(NULL, &self->log->faults, fault);
+}
+
 static void log_command(Replay *self, const Command *command, uint32_t number)
 {
     RunLog *log = self->log;
@@ -265,6 +283,7 @@ static void log_command(Replay *self, const Command *command, uint32_t number)
     if (command->kind == CMD_RULE_ADD)
         fault.rule = self->sim->rules.items[self->sim->rules.count - 1];
     if (fault.is_message || command->kind == CMD_RULE_ADD) array_push(NULL, &log->faults, fault);
+    if (command->kind == CMD_ZONE_PROFILE) log_zone_link(self, command);
     if (scan_has(command->text, "CLUSTER MIGRATESLOTS") ||
         scan_has(command->text, "CLUSTER MIGRATION IMPORT"))
         log_atomic_call(self,
@@ -308,7 +327,8 @@ static void look(Replay *self, bool has_records, HostMask affected)
             sample_host(self, (HostId)i);
     for (LoggedFault *fault = log->faults.items;
          has_records && fault && fault < log->faults.items + log->faults.count; fault++)
-        if (fault->removed.last.time == SIM_TIME_NEVER && !is_in_force(sim, fault))
+        if (fault->removed.last.time == SIM_TIME_NEVER && !fault->is_zone_link &&
+            !is_in_force(sim, fault))
             fault->removed = self->stamp;
     bool is_near = self->next_moment < self->moments->count &&
                    self->moments->items[self->next_moment].time < sim->now + CENSUS_LEAD;
@@ -371,7 +391,7 @@ static void replay_command(Replay *self, const Command *command)
     self->command = command;
     log_command(self, command, number);
     bool affects_all = kind == CMD_RULE_ADD || kind == CMD_RULE_REMOVE || kind == CMD_FORM ||
-                       kind == CMD_RULES || kind == CMD_START;
+                       kind == CMD_RULES || kind == CMD_START || kind == CMD_ZONE_PROFILE;
     look(self, true, affects_all ? UINT64_MAX : mask_of(command->host));
     self->command = NULL;
     if (kind == CMD_FORM && self->moments->count > 0)

@@ -143,7 +143,7 @@ typedef struct LoggedRequest {
 /* A network fault, or a fault of one message; that one is removed when it has taken effect. */
 typedef struct LoggedFault {
     Stamp added, removed;
-    bool is_message;
+    bool is_message, is_zone_link;
     NetRule rule;
     HostId sender;
     MessageFault message;

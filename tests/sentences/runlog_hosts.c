@@ -26,6 +26,10 @@ void runlog_sample_network(const Sim *sim, HostId number, HostSample *sample)
         if (rule->port != PORT_ANY || (!rule->cut && rule->loss_ppm < 1000000)) continue;
         cut |= to | (!rule->oneway && rule->to[0] & self ? rule->from[0] : 0);
     }
+    for (uint32_t i = 0; i < sim->hosts.count; i++) {
+        uint8_t own = sim->hosts.items[number].zone_number, other = sim->hosts.items[i].zone_number;
+        if (net_zone_profile(sim->net, own, other).loss_ppm >= 1000000) cut |= mask_of((HostId)i);
+    }
     sample->passes = ~cut | self;
     sample->open_bus = ~bus | self;
     sample->open_port = ~port | self;

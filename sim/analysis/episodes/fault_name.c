@@ -3,6 +3,8 @@
 
 #include "sim/analysis/episodes/internal.h"
 
+#include <string.h>
+
 HostBits fault_name_hosts(const Fault *fault, const TraceState *state)
 {
     const NetRuleState *rule = fault->rule;
@@ -33,6 +35,10 @@ static Sentence name_of_rule(const NetRuleState *rule, uint32_t host_count, cons
 {
     if (rule->port != PORT_ANY) return SENTENCE_THE_FIREWALL;
     if (!rule_cuts(rule)) return SENTENCE_THE_BAD_LINK;
+    if (memcmp(rule->from, rule->to, sizeof(rule->from)) == 0) {
+        clause->names_zones = false;
+        return SENTENCE_THE_INNER_CUT;
+    }
     hosts_add_all(&clause->other, rule->from);
     hosts_add_all(&clause->other, rule->to);
     bool is_complete = true;

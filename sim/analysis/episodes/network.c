@@ -112,7 +112,15 @@ static void describe_rule(const Network *net, Verb verb, EventClause *clause)
         if (net->roles[i] >= HOST_IDLE && nodes[1] > 0)
             bitset_remove(clause->values.other.words, i);
     }
-    if (verb == VERB_CUT) {
+    /* A fault within a zone has the same hosts at both ends. */
+    bool is_inner =
+        rule.port == PORT_ANY && hosts_equal(&clause->values.who, &clause->values.other);
+    if (verb == VERB_CUT && is_inner) {
+        clause->full = clause->brief = template_text(SENTENCE_CUT_WITHIN);
+        clause->values.names_zones = false;
+    } else if (verb == VERB_RELINK && is_inner) {
+        clause->full = clause->brief;
+    } else if (verb == VERB_CUT) {
         clause->brief = template_text(SENTENCE_CUT_LINK);
     } else if (rule.port != PORT_ANY) {
         clause->values.text = rule.port == PORT_BUS ? "bus" : "client";

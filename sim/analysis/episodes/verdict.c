@@ -42,12 +42,24 @@ static bool blames(const Episodes *self, const Harm *harm, const Fault *fault)
     return !fault;
 }
 
-/* Returns whether two faults of hosts are of one kind and simultaneous, so that one phrase names both. */
+/* Returns whether two network faults of one kind have the same name. Only that of a cut has both its ends. */
+static bool name_same_hosts(const Episodes *self, const Fault *a, const Fault *b)
+{
+    HostBits first = fault_name_hosts(a, &self->facts->outline),
+             second = fault_name_hosts(b, &self->facts->outline);
+    if (a->rule->port == PORT_ANY && rule_cuts(a->rule))
+        return memcmp(a->rule->from, b->rule->from, sizeof(a->rule->from)) == 0 &&
+               memcmp(a->rule->to, b->rule->to, sizeof(a->rule->to)) == 0;
+    return hosts_equal(&first, &second);
+}
+
+/* Returns whether two faults are of one kind and simultaneous, so that one phrase names both. */
 static bool share_phrase(const Episodes *self, const Fault *a, const Fault *b)
 {
-    if (a->rule || b->rule || a->from != b->from) return false;
+    if (a->from != b->from) return false;
     const RunEvent *first = groups_event_at(self, a->seq), *second = groups_event_at(self, b->seq);
-    return first && second && first->verb == second->verb;
+    return first && second && first->verb == second->verb &&
+           (!a->rule || name_same_hosts(self, a, b));
 }
 
 static void select_faults(const Episodes *self, const ClientImpact *impact, Verdict *verdict)
@@ -143,7 +155,7 @@ static void append_fault(const Captioning *captioning, const Fault *fault, Text 
     HostBits who = fault_name_hosts(fault, &self->facts->outline);
     for (const Fault *other = faults->all.items; other < faults->all.items + faults->all.count;
          other++)
-        if (share_phrase(self, fault, other)) bitset_add(who.words, other->host);
+        if (!other->rule && share_phrase(self, fault, other)) bitset_add(who.words, other->host);
     uint8_t roles[HOSTS_MAX];
     Text name = {0};
     roles_at(self, fault->seq, roles);

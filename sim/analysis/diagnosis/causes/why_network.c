@@ -3,6 +3,8 @@
 
 #include "sim/base/text/duration.h"
 
+#include <string.h>
+
 #define SEVERE_LOSS_PPM 100000 /* from this packet loss on, delays can exceed a node timeout */
 
 /* Returns the nodes of the cluster that are on the hosts in the bit set. The caller frees the list. */
@@ -283,6 +285,18 @@ static void find_addresses(Findings *findings)
     array_deinit(NULL, &outdated);
 }
 
+/* Removes the last cause if an earlier one has the same text, as when a scenario injects one fault twice. */
+static void drop_repetition(Diagnosis *out)
+{
+    for (uint32_t i = 0; i + 1 < out->causes.count; i++) {
+        Cause *last = &out->causes.items[out->causes.count - 1];
+        if (strcmp(text_chars(&out->causes.items[i].text), text_chars(&last->text)) != 0) continue;
+        cause_deinit(last);
+        out->causes.count--;
+        return;
+    }
+}
+
 void find_network_causes(Findings *findings)
 {
     const Survey *survey = findings->survey;
@@ -293,6 +307,7 @@ void find_network_causes(Findings *findings)
         if (rule->port != PORT_ANY) find_firewall(findings, rule);
         else if (rule_cuts(rule)) find_cut(findings, rule);
         else find_degraded(findings, rule);
+        drop_repetition(findings->out);
     }
     find_minority(findings);
     for (uint32_t host = 0; host < state->hosts.count; host++) {
