@@ -279,6 +279,17 @@ static void tell_log(Narrator *narrator, const TraceRecord *record)
     narrator_add(narrator, record, line);
 }
 
+/* A replica connects to the address of its primary, and so also copies a new node on that host. */
+static void tell_sync(Narrator *narrator, const TraceRecord *record)
+{
+    const TraceREPL_SYNCED *sync = &record->u.REPL_SYNCED;
+    HostId host = state_host_of(&narrator->state, sync->primary);
+    NodeId node = host == HOST_NONE ? NODE_NONE : narrator->state.hosts.items[host].node;
+    if (node == NODE_NONE) node = sync->primary;
+    LineKind kind = sync->full && node != sync->primary ? LINE_OVERWRITTEN : LINE_SYNCED;
+    narrator_add_peer(narrator, record, kind, node, sync->full ? "full" : "partial");
+}
+
 static void tell_configuration(Narrator *narrator, const TraceRecord *record)
 {
     if (record->type == TRACE_ROLE_CHANGED) tell_role(narrator, record);
@@ -289,9 +300,7 @@ static void tell_configuration(Narrator *narrator, const TraceRecord *record)
                             record->u.EPOCH_COLLISION.epoch);
     else if (record->type == TRACE_EPOCH_BUMPED)
         narrator_add_number(narrator, record, LINE_BUMPED, NODE_NONE, record->u.EPOCH_BUMPED.epoch);
-    else if (record->type == TRACE_REPL_SYNCED)
-        narrator_add_peer(narrator, record, LINE_SYNCED, record->u.REPL_SYNCED.primary,
-                          record->u.REPL_SYNCED.full ? "full" : "partial");
+    else if (record->type == TRACE_REPL_SYNCED) tell_sync(narrator, record);
     else if (record->type == TRACE_COPY_REFUSED)
         narrator_add_peer(narrator, record, LINE_COPY_REFUSED, record->u.COPY_REFUSED.primary,
                           record->u.COPY_REFUSED.emptied ? "; its previous keys are already deleted"

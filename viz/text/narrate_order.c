@@ -50,6 +50,7 @@ static const LineCauses causes[LINE_KIND_COUNT] = {
     [LINE_SLOTS] = {.at_peer = KIND(PROMOTED) | KIND(BUMPED)},
     [LINE_BUMPED] = {.at_host = KIND(ASKED)},
     [LINE_SYNCED] = {.at_host = KIND(DEMOTED) | KIND(ASKED)},
+    [LINE_OVERWRITTEN] = {.at_host = KIND(DEMOTED) | KIND(ASKED)},
     [LINE_DROPPED] = {.at_host = KIND(SLOTS)},
     [LINE_PAUSES_WRITES] = {.at_host = KIND(COPIES_SLOTS)},
 };

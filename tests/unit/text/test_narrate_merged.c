@@ -298,6 +298,19 @@ static void clients_are_not_counted_as_nodes(void)
     log_close(&log);
 }
 
+static void a_copy_of_a_wiped_primary_is_bad_news(void)
+{
+    Log log;
+    log_open(&log,
+             "local c = cluster { primaries = 3, replicas = 1, keys = 600, formed = true }\n"
+             "wait '1s' c.n1:restart { wipe = true } wait '10s'",
+             1);
+
+    CU_ASSERT_TRUE(says(&log, "! n5 overwrites its data with that of n1, which has become a new"));
+    CU_ASSERT_FALSE(says(&log, "in sync with"));
+    log_close(&log);
+}
+
 static void planned_stops_are_not_faults(void)
 {
     Log log;
@@ -331,5 +344,6 @@ void test_narrate_merged_suite(void)
     CU_pSuite suite = CU_add_suite("test_narrate_merged", NULL, NULL);
     CU_ADD_TEST(suite, merged_lines_agree_with_the_records);
     CU_ADD_TEST(suite, clients_are_not_counted_as_nodes);
+    CU_ADD_TEST(suite, a_copy_of_a_wiped_primary_is_bad_news);
     CU_ADD_TEST(suite, planned_stops_are_not_faults);
 }
