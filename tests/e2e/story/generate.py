@@ -113,9 +113,13 @@ class Builder:
             code = re.sub(r"c\.(n\d+)", r'find("\1")', code)
         return Action(round(self.now + delay, 2), code)
 
+    def free_nodes(self) -> list[str]:
+        """Returns the nodes that have no fault of their process or disk."""
+        return [node for node in self.nodes if self.busy_until.get(node, 0) < self.now]
+
     def pick_node(self) -> str:
-        """Returns a node that has no fault of its process or disk, and prefers the original primaries."""
-        free = [node for node in self.nodes if self.busy_until.get(node, 0) < self.now]
+        """Returns a free node, and prefers the original primaries."""
+        free = self.free_nodes()
         primaries = [node for node in free if node in self.primaries]
         return self.rng.choice(primaries if primaries and self.rng.random() < 0.7 else free)
 
@@ -188,7 +192,7 @@ class Builder:
             return
         if kind == "failover":
             scenario.operations.append(self.action(f'c.{rng.choice(self.nodes[scenario.primaries :])}:call "CLUSTER FAILOVER"'))
-        else:
+        elif self.free_nodes():
             self.add_fault(kind, self.pick_node(), f"f{index}")
         self.now += rng.choice([0.15, 0.5, 1, 1.5, 2.5]) * scenario.timeout + 0.01 * (index + 1)
 
