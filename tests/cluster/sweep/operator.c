@@ -1,6 +1,8 @@
 /* operator.c -- replacing a server that lost its disk (operator.h). */
 #include "tests/cluster/sweep/operator.h"
 
+#include "sim/analysis/diagnosis/causes/defects.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -140,4 +142,28 @@ bool operator_replace(Fixture *fixture, HostId host, NodeId lost)
     if (!forget(fixture, host, lost)) return false;
     if (!meet(fixture, host)) return false;
     return add_slots(fixture, host) > 0 || replicate(fixture, host);
+}
+
+static bool is_unelected(Fixture *fixture, HostId host)
+{
+    Belief self;
+    Release release = profile_row(rules_release(sim_host_rules(fixture->sim, host)))->release;
+    return defect_affects(DEFECT_UNELECTED_PRIMARY, release) &&
+           sim_belief(fixture->sim, host, sim_host_node(fixture->sim, host), &self) &&
+           self.flags & FLAG_PRIMARY && self.slots == SLOTS_EMPTY &&
+           strstr(fixture_call(fixture, host, "INFO replication"), "role:slave");
+}
+
+bool operator_repair_unelected(Fixture *fixture)
+{
+    bool has_repaired = false;
+    for (HostId host = 0; host < fixture->hosts; host++) {
+        if (!is_unelected(fixture, host)) continue;
+        fixture_kill(fixture, host, false);
+        fixture_command(fixture, CMD_START, host);
+        fixture_run(fixture, PATIENCE);
+        fixture_call(fixture, host, "FLUSHALL");
+        has_repaired |= replicate(fixture, host);
+    }
+    return has_repaired;
 }

@@ -277,7 +277,9 @@ static bool must_converge(Sweep *sweep)
         ok = operator_replace(&sweep->fixture, sweep->wiped, sweep->lost);
         if (!ok) tell(sweep, "cannot be repaired", sim_host_name(sweep->fixture.sim, sweep->wiped));
     }
-    ok = ok && fixture_converge(&sweep->fixture, HEAL_LIMIT);
+    ok = ok && (fixture_converge(&sweep->fixture, HEAL_LIMIT) ||
+                (operator_repair_unelected(&sweep->fixture) &&
+                 fixture_converge(&sweep->fixture, HEAL_LIMIT)));
     if (!ok) {
         sim_converged(sweep->fixture.sim, &why);
         tell(sweep, "does not converge", text_chars(&why));
@@ -450,6 +452,7 @@ static void seeds_that_found_something_pass(void)
     uint64_t counts[COUNT_KINDS] = {0};
     for (size_t i = 0; i < sizeof SEEDS_OF_FINDINGS / sizeof *SEEDS_OF_FINDINGS; i++)
         CU_ASSERT_TRUE(run_seed(PROFILE_DEFAULT, SEEDS_OF_FINDINGS[i], counts));
+    CU_ASSERT_TRUE(run_seed("redis-8.8", 702, counts)); /* it has an unelected primary */
 }
 
 static void so_do_clusters_of_other_versions(void)
