@@ -62,6 +62,11 @@ static bool share_phrase(const Episodes *self, const Fault *a, const Fault *b)
            (!a->rule || name_same_hosts(self, a, b));
 }
 
+static bool is_named_with(const Episodes *self, const Fault *a, const Fault *b)
+{
+    return a == b || share_phrase(self, a, b);
+}
+
 static void select_faults(const Episodes *self, const ClientImpact *impact, Verdict *verdict)
 {
     const FaultList *faults = &self->facts->faults;
@@ -82,6 +87,11 @@ static void select_faults(const Episodes *self, const ClientImpact *impact, Verd
         verdict->faults[rank] = &faults->all.items[best];
         least = spans[best] / 100 * SECOND_PERCENT;
         spans[best] = 0;
+        /* A verdict names at most two faults, so the one behind a loss leaves no room for a third. */
+        const Fault *loss = verdict->loss;
+        if (!loss || is_named_with(self, loss, verdict->faults[0])) continue;
+        for (uint32_t i = 0; i < faults->all.count; i++)
+            if (!is_named_with(self, loss, &faults->all.items[i])) spans[i] = 0;
     }
     mem_free(NULL, spans, size);
     const Fault *first = verdict->faults[0], *second = verdict->faults[1];
@@ -100,6 +110,8 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
 {
     Verdict verdict = {.longest = NULL};
     SimSpan spans[RECORDED_COUNT] = {0}, most = 0, assessed = 0;
+    const RunEvent *loss = event_text_loss(self, (IndexRange){0, self->events.count});
+    verdict.loss = loss ? blame_loss(self, loss) : NULL;
     select_faults(self, impact, &verdict);
     for (const Harm *harm = self->harms.items; harm < self->harms.items + self->harms.count;
          harm++) {
@@ -113,16 +125,12 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
     }
     /* Slow requests count as harm only once they have ended. An obstacle of the rest is not that of the outage. */
     if (impact->has_requests && 3 * assessed < impact->outage) verdict.longest = NULL;
-    const RunEvent *loss = event_text_loss(self, (IndexRange){0, self->events.count});
-    verdict.loss = loss ? blame_loss(self, loss) : NULL;
     verdict.has_lost_keys = impact->lost_keys > impact->discarded;
     verdict.loss_rule = loss ? loss->rule : SENTENCE_NONE;
     for (uint32_t i = 0; verdict.loss && i < ARRAY_LENGTH(verdict.faults); i++) {
         if (verdict.faults[i] && share_phrase(self, verdict.loss, verdict.faults[i]))
             verdict.loss = verdict.faults[i];
     }
-    if (verdict.loss && verdict.loss != verdict.faults[0] && verdict.loss != verdict.faults[1])
-        verdict.faults[1] = NULL;
     return verdict;
 }
 
