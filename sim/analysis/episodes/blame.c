@@ -146,6 +146,16 @@ static HostBits involved_hosts(const Assessment *self, const RecordedCause *obst
     return hosts;
 }
 
+/* Does MIGRATE wait for a target that has paused its clients, as one does before its shutdown? */
+static bool awaits_pause(const TraceState *state, const RecordedCause *obstacle)
+{
+    if (obstacle->form != RECORDED_MIGRATE) return false;
+    uint32_t target = bitset_next(obstacle->data.other.words, HOSTS_MAX, 0);
+    return target < state->hosts.count && state->hosts.items[target].status == PROCESS_RUNNING &&
+           state->hosts.items[target].observed.condition &
+               (CONDITION_WRITES_PAUSED | CONDITION_ALL_PAUSED);
+}
+
 Blame blame_outage(const Assessment *self, const RecordedCause *obstacle)
 {
     const Episodes *episodes = self->episodes;
@@ -166,6 +176,7 @@ Blame blame_outage(const Assessment *self, const RecordedCause *obstacle)
         add(episodes, fault, &blame);
         has_culprit |= concerns(episodes, fault, culprits);
     }
+    if (awaits_pause(self->query.state, obstacle)) return blame;
     /* Each primary waits because of its own restart. */
     for (uint32_t i = 0; form == RECORDED_STARTING && i < episodes->hosts.count; i++) {
         HostBits host = hosts_one((HostId)i);

@@ -36,6 +36,7 @@ RARE_RUNS = [
     (800419, "any"),  # The last node that has served shuts down while another one starts.
     (900176, "any"),  # A primary restarts with an empty append-only file.
     (900406, "any"),  # A client reloads an unchanged slot map shortly before a failover.
+    (910491, "any"),  # The pause before a shutdown blocks MIGRATE, after an unrelated crash of the target.
 ]
 
 
