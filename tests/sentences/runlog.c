@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/analysis/episodes/episodes.h"
 #include "sim/base/text/scan.h"
 #include "sim/client/workload_internal.h"
 #include "sim/world/fast/refusals.h"
