@@ -13,7 +13,7 @@ typedef struct NetRuleState {
     ServerPort port;
     bool only_new; /* the firewall blocks only new connections */
     /* The rule stands for a degraded link between two zones. Its properties replace the normal ones instead of adding
-     * to them, `rule` numbers the pair of zones, and no TraceState lists it. */
+     * to them, `rule` numbers the pair of zones, and only the TraceState of a diagnosis lists it. */
     bool is_zone_link;
     uint32_t loss_ppm;
     SimSpan latency, jitter;

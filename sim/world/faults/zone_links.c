@@ -3,6 +3,7 @@
 
 #include "sim/base/bitset.h"
 #include "sim/trace/record.h"
+#include "sim/world/query/details.h"
 #include "sim/world/world.h"
 
 #include <string.h>
@@ -87,4 +88,25 @@ void zone_links_record(Sim *sim, const Command *command)
     world_note(sim, HOST_NONE, &record);
     text_deinit(&from);
     text_deinit(&to);
+}
+
+void sim_add_zone_links(const Sim *sim, TraceState *state)
+{
+    for (uint32_t i = 0; i < sim->degraded_links.count; i++) {
+        const DegradedZoneLink *link = &sim->degraded_links.items[i];
+        uint8_t a = (uint8_t)(link->number >> 8), b = (uint8_t)link->number;
+        NetProfile now = net_zone_profile(sim->net, a, b),
+                   worse = worse_properties(&now, &link->normal);
+        NetRuleState rule = {.rule = link->number,
+                             .is_zone_link = true,
+                             .loss_ppm = worse.loss_ppm,
+                             .latency = worse.latency,
+                             .jitter = worse.jitter,
+                             .bytes_per_s = worse.bytes_per_s};
+        for (uint32_t host = 0; host < sim->hosts.count; host++) {
+            if (sim->hosts.items[host].zone_number == a) bitset_add(rule.from, host);
+            if (sim->hosts.items[host].zone_number == b) bitset_add(rule.to, host);
+        }
+        array_push(state->mem, &state->rules, rule);
+    }
 }

@@ -48,5 +48,7 @@ void sim_host_details(const Sim *sim, HostDetails *details); /* fills one elemen
  * and without their key counts. `marks` is allocated outside the simulator's Mem. */
 void sim_copied_marks(const Sim *sim, HostId replica, OpenSlotStates *marks);
 PeerTimes sim_peer_times(const Sim *sim, HostId observer, NodeId node);
+/* Appends each degraded link between zones to state->rules; in zone_links.c. */
+void sim_add_zone_links(const Sim *sim, TraceState *state);
 
 #endif

@@ -12,6 +12,7 @@ void input_of_sim(DiagnosisInput *input, const Sim *sim)
                               .sim = sim};
     state_init(&input->state, NULL);
     sim_truth_in_brief(sim, &input->state);
+    sim_add_zone_links(sim, &input->state);
     input->details = mem_alloc(NULL, input->state.hosts.count * sizeof(*input->details));
     sim_host_details(sim, input->details);
     input->copied_marks = mem_alloc(NULL, input->state.hosts.count * sizeof(*input->copied_marks));

@@ -4,6 +4,8 @@
 
 #include "sim/cluster/clusterstate.h"
 #include "sim/config/rule.h"
+#include "sim/trace/fault.h"
+#include "sim/trace/netrule.h"
 #include "sim/trace/record.h"
 
 /* The time for a replica to reach its primary's new address and ask for a synchronization. */
@@ -92,6 +94,18 @@ void input_of_histories(DiagnosisInput *input, const Trace *trace, Histories *hi
     }
 }
 
+/* The state of a trace has no rule for a degraded link between zones, but a diagnosis needs one. */
+static void take_zone_link(TraceState *state, const TraceRecord *record)
+{
+    NetRuleState rule;
+    if (!rule_read(record, &rule, &(Error){{0}})) return;
+    for (uint32_t i = state->rules.count; i-- > 0;) {
+        if (state->rules.items[i].is_zone_link && state->rules.items[i].rule == rule.rule)
+            array_remove(&state->rules, i);
+    }
+    if (fault_started_by(record) != FAULT_NONE) array_push(state->mem, &state->rules, rule);
+}
+
 void input_of_trace(DiagnosisInput *input, const Trace *trace, uint64_t seq, SimTime time)
 {
     Histories histories = {0};
@@ -102,6 +116,7 @@ void input_of_trace(DiagnosisInput *input, const Trace *trace, uint64_t seq, Sim
         TraceRecord record;
         trace_get(trace, i, &record);
         histories_take(&histories, &state, &record);
+        if (record.type == TRACE_ZONE_LINK_SET) take_zone_link(&state, &record);
     }
     input_of_histories(input, trace, &histories, &state, time);
     input->borrows_state = false;

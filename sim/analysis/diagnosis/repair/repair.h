@@ -26,7 +26,7 @@ typedef enum ActionKind {
     ACTION_FULL_SPEED,
     ACTION_DISK_SPEED,
     ACTION_WAIT, /* delays the following actions by `number` ms; it is not shown as a step */
-    ACTION_HEAL, /* removes the network fault with the rule number `number` */
+    ACTION_HEAL, /* removes the network fault with the rule number `number`, or restores the link between `zones` */
     ACTION_CALL, /* sends the command in `line`; `other` is a MEET's target, and `number` the slot, if any */
     ACTION_FIX_COVERAGE, /* runs redis-cli --cluster fix; only for a real cluster */
     ACTION_ADD_REPLICA, /* runs --cluster add-node, as a replica of `other`; only for a real cluster */
@@ -50,11 +50,19 @@ typedef struct Action {
     HostId host, other;
     uint32_t number;
     char line[128];
+    bool is_zone_link;
+    char zones[2][24];
     SlotStep slot_step;
     bool
         is_guess; /* the nodes do not show that `other` is the target, so only a trial can confirm it */
     SimSpan after; /* when the action is due, counted from the start of the repair */
 } Action;
+
+static inline bool action_heals(const Action *action, const NetRuleState *rule)
+{
+    return action->kind == ACTION_HEAL && action->number == rule->rule &&
+           action->is_zone_link == rule->is_zone_link;
+}
 
 /* How much harm a remedy can do, in ascending order. */
 typedef enum Harm {

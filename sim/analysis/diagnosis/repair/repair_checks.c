@@ -208,7 +208,7 @@ static bool append_heal_test(RepairScript *script, const Action *action)
 {
     const Survey *survey = script->survey;
     for (EACH_ITEM(NetRuleState, rule, &survey->input->state.rules)) {
-        if (rule->rule != action->number || (rule->port == PORT_ANY && !rule_cuts(rule))) continue;
+        if (!action_heals(action, rule) || (rule->port == PORT_ANY && !rule_cuts(rule))) continue;
         for (EACH_NODE(from, &survey->members)) {
             if (!survey->nodes[from].runs || !bitset_has(rule->from, survey->nodes[from].host))
                 continue;

@@ -97,7 +97,7 @@ static void append_heal(Text *out, const DiagnosisInput *input, const Action *ac
 {
     const TraceState *state = &input->state;
     for (EACH_ITEM(NetRuleState, rule, &state->rules)) {
-        if (rule->rule != action->number) continue;
+        if (!action_heals(action, rule)) continue;
         if (rule->port != PORT_ANY) {
             if (input->lists) append_closed_ports(out, state, rule);
             else append_open_port(out, state, rule);

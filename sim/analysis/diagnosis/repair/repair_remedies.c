@@ -15,7 +15,8 @@
 static bool is_same(const Action *a, const Action *b)
 {
     return a->kind == b->kind && a->host == b->host && a->other == b->other &&
-           a->number == b->number && strcmp(a->line, b->line) == 0;
+           a->number == b->number && a->is_zone_link == b->is_zone_link &&
+           strcmp(a->line, b->line) == 0;
 }
 
 static bool have_action(const Remedies *remedies, const Action *action)
@@ -164,6 +165,21 @@ static bool is_within(const Planner *planner, const uint64_t *side, const Hosts 
     return named == nodes;
 }
 
+static Action heal_action(const TraceState *state, const NetRuleState *rule)
+{
+    Action action = {.kind = ACTION_HEAL,
+                     .host = HOST_NONE,
+                     .number = rule->rule,
+                     .is_zone_link = rule->is_zone_link};
+    for (uint32_t end = 0; end < 2 && rule->is_zone_link; end++) {
+        uint32_t host = bitset_next(end == 0 ? rule->from : rule->to, HOSTS_MAX, 0);
+        if (host < state->hosts.count)
+            snprintf(action.zones[end], sizeof(action.zones[end]), "%s",
+                     state->hosts.items[host].zone);
+    }
+    return action;
+}
+
 /* Adds actions that remove the network faults that affect the host `subject`, and returns their number. With is_own, it
  * removes a fault only if the cause names every node on that side of the fault where `subject` is. */
 static uint32_t add_heals(Planner *planner, const Cause *cause, HostId subject, bool is_own)
@@ -175,7 +191,7 @@ static uint32_t add_heals(Planner *planner, const Cause *cause, HostId subject, 
         const uint64_t *side = bitset_has(rule->from, subject) ? rule->from : rule->to;
         if (!bitset_has(side, subject) || (is_own && !is_within(planner, side, &cause->hosts)))
             continue;
-        remedy_add(planner, (Action){.kind = ACTION_HEAL, .host = HOST_NONE, .number = rule->rule});
+        remedy_add(planner, heal_action(planner->state, rule));
         count++;
     }
     return count;

@@ -169,7 +169,7 @@ static void add_subjects(const Survey *survey, const Action *action, uint64_t *h
     else if (action_sends(action, "CLUSTER MEET")) bitset_add(hosts, action->other);
     else if (action->host != HOST_NONE) bitset_add(hosts, action->host);
     for (EACH_ITEM(NetRuleState, rule, &survey->input->state.rules)) {
-        if (action->kind != ACTION_HEAL || rule->rule != action->number) continue;
+        if (!action_heals(action, rule)) continue;
         for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++) hosts[i] |= rule->from[i] | rule->to[i];
     }
 }

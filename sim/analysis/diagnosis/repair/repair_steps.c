@@ -11,6 +11,9 @@
 #include <string.h>
 
 #define REPLY_LIMIT (5 * SIM_SEC)
+/* The quality that a repair gives to a link between zones. A trace does not record the link's earlier one. */
+#define GOOD_LATENCY_US 500U
+#define GOOD_JITTER_US  100U
 
 /* --- on a branch --- */
 
@@ -97,6 +100,21 @@ static bool set_masterauth(Trial *trial, const Action *action)
     return works;
 }
 
+static Command heal_command(const Action *action)
+{
+    Command command = {.kind = action->is_zone_link ? CMD_ZONE_PROFILE : CMD_RULE_REMOVE,
+                       .host = HOST_NONE};
+    if (!action->is_zone_link) {
+        command.u.rule.id = action->number;
+        return command;
+    }
+    memcpy(command.u.zone.a, action->zones[0], sizeof(command.u.zone.a));
+    memcpy(command.u.zone.b, action->zones[1], sizeof(command.u.zone.b));
+    command.u.zone.profile =
+        (NetProfile){.latency = GOOD_LATENCY_US * SIM_US, .jitter = GOOD_JITTER_US * SIM_US};
+    return command;
+}
+
 bool action_perform(Trial *trial, const Action *action)
 {
     Error err;
@@ -119,10 +137,7 @@ bool action_perform(Trial *trial, const Action *action)
         command.u.number = 1;
         break;
     case ACTION_WAIT: return trial_run_until(trial, sim_now(trial->sim) + action->number * SIM_MS);
-    case ACTION_HEAL:
-        command = (Command){.kind = CMD_RULE_REMOVE, .host = HOST_NONE};
-        command.u.rule.id = action->number;
-        break;
+    case ACTION_HEAL: command = heal_command(action); break;
     case ACTION_CALL: return call(trial, action->host, action->line).size > 0;
     case ACTION_FIND_ADDRESS:
     case ACTION_FIX_COVERAGE:
@@ -142,6 +157,21 @@ static void append_node(Text *out, const TraceState *state, HostId host)
     text_append(out, ")");
 }
 
+/* Appends the call without its closing parenthesis. */
+static void append_heal_call(Text *out, const Action *action)
+{
+    if (!action->is_zone_link) {
+        text_append(out, "fault(%u):heal(", action->number);
+        return;
+    }
+    text_append(out, "zone_link(");
+    for (uint32_t end = 0; end < 2; end++) {
+        quote_lua(out, slice_of(action->zones[end]));
+        text_append(out, ", ");
+    }
+    text_append(out, "{ latency = \"%uus\", jitter = \"%uus\" }", GOOD_LATENCY_US, GOOD_JITTER_US);
+}
+
 void action_append_lua(Text *out, const Action *action, const TraceState *state)
 {
     if (action->kind != ACTION_HEAL) append_node(out, state, action->host);
@@ -157,7 +187,7 @@ void action_append_lua(Text *out, const Action *action, const TraceState *state)
     case ACTION_FIX_COVERAGE:
     case ACTION_ADD_REPLICA:
     case ACTION_WAIT: break;
-    case ACTION_HEAL: text_append(out, "fault(%u):heal(", action->number); break;
+    case ACTION_HEAL: append_heal_call(out, action); break;
     case ACTION_CALL:
         text_append(out, ":admin(");
         quote_lua(out, slice_of(action->line));
