@@ -35,11 +35,12 @@ static SimSpan weight_of(const Episodes *self, const Harm *harm, const ClientImp
     return stretches_within(over, period.from, period.to);
 }
 
-static bool blames(const Episodes *self, const Harm *harm, const Fault *fault)
+static bool is_blamed_for_obstacle(const Episodes *self, const Harm *harm, const Fault *fault)
 {
     for (uint32_t i = 0; i < harm->blame.count; i++)
-        if (&self->facts->faults.all.items[harm->blame.faults[i]] == fault) return true;
-    return !fault;
+        if (&self->facts->faults.all.items[harm->blame.faults[i]] == fault)
+            return blame_has_caused(self, harm, fault);
+    return false;
 }
 
 /* Returns whether two network faults of one kind have the same name. Only that of a cut has both its ends. */
@@ -102,8 +103,8 @@ static void select_faults(const Episodes *self, const ClientImpact *impact, Verd
 static bool is_reason_of(const Episodes *self, const Harm *harm, const Verdict *verdict)
 {
     const Fault *first = verdict->faults[0], *second = verdict->faults[1];
-    return !first || blame_has_caused(self, harm, first) ||
-           (second && blames(self, harm, second) && blame_has_caused(self, harm, second));
+    return !first || is_blamed_for_obstacle(self, harm, first) ||
+           is_blamed_for_obstacle(self, harm, second);
 }
 
 static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
@@ -117,8 +118,7 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
          harm++) {
         SimSpan *span = &spans[harm->obstacle.form];
         assessed += weight_of(self, harm, impact);
-        if (blames(self, harm, verdict.faults[0]) && is_reason_of(self, harm, &verdict))
-            *span += weight_of(self, harm, impact);
+        if (is_reason_of(self, harm, &verdict)) *span += weight_of(self, harm, impact);
         if (*span <= most) continue;
         most = *span;
         verdict.longest = harm;
