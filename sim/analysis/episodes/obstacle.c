@@ -136,6 +136,23 @@ static HostBits find_connected(const Assessment *self, const HostBits *hosts)
     return connected;
 }
 
+/* Returns those of the hosts that are not `unreplaced` and marked FAIL. The obstacle of the others is whatever holds up
+ * their failover, which a replica records only at its next tick. */
+static HostBits find_merely_silent(const Assessment *self, HostBits hosts,
+                                   const HostBits *unreplaced)
+{
+    const TraceState *state = self->query.state;
+    HostId witness = self->query.witness;
+    if (!hosts_has(&self->query.majority, witness)) return hosts;
+    for (uint32_t node = 0; node < state->nodes.count; node++) {
+        const Belief *belief = state_belief(state, witness, (NodeId)node);
+        HostId host = state_host_of(state, (NodeId)node);
+        if (hosts_has(unreplaced, host) && sides_is_voter(belief) && belief->flags & FLAG_FAIL)
+            bitset_remove(hosts.words, host);
+    }
+    return hosts;
+}
+
 static RecordedCause find_recorded_obstacle(Assessment *self)
 {
     static const CauseForm conditions[RESULT_COUNT] = {[RESULT_PAUSED] = RECORDED_PAUSED,
@@ -174,8 +191,10 @@ static RecordedCause find_recorded_obstacle(Assessment *self)
         if (conditions[result]) offer(conditions[result], &failures.hosts[result], &found);
     if (2 * failures.open_slots >= failures.slots)
         ask(self, WHY_SLOT_OPEN, &failures.sources, &found);
-    offer(RECORDED_SILENT, &failures.hosts[RESULT_REFUSED], &found);
-    offer(RECORDED_SILENT, &failures.hosts[RESULT_NO_REPLY], &found);
+    HostBits closed = find_merely_silent(self, failures.hosts[RESULT_REFUSED], &absent);
+    HostBits silent = find_merely_silent(self, failures.hosts[RESULT_NO_REPLY], &absent);
+    offer(RECORDED_SILENT, &closed, &found);
+    offer(RECORDED_SILENT, &silent, &found);
     if (found.form == RECORDED_NONE && hosts_count(&failures.hosts[RESULT_UNREACHABLE]) > 0)
         found = (RecordedCause){RECORDED_UNREACHED,
                                 {.who = sender, .other = failures.hosts[RESULT_UNREACHABLE]}};
