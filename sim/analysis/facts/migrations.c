@@ -253,11 +253,12 @@ static bool is_side_effect(const Migrations *migrations, const TraceState *outli
     if (fix && strcmp(fix->name, "fix") == 0) return true;
     /* After a failover, Valkey opens the old primary's slots on the new one, and reopens them on their peers. */
     if (record->cause > 0 && record->cause == migrations->role_change) return true;
+    if (migrations->closed.seq > 0 && migrations->closed.time == record->time &&
+        migrations->closed_slot == mark->slot)
+        return true;
     const SlotMigration *last = migrations_last(migrations, UINT64_MAX);
-    if (!last || last->status == MIGRATION_FINISHED || last->transfers.count == 0) return false;
-    const SlotTransfer *left = &last->transfers.items[last->transfers.count - 1];
-    bool is_resumed = mark->importing && last->status == MIGRATION_STOPPED;
-    return left->slot == mark->slot && (is_resumed || left->closed.time == record->time);
+    if (!last || last->status != MIGRATION_STOPPED || last->transfers.count == 0) return false;
+    return mark->importing && last->transfers.items[last->transfers.count - 1].slot == mark->slot;
 }
 
 static void take_opened(Migrations *migrations, const TraceState *outline,
@@ -330,6 +331,8 @@ static void take_closed(Migrations *migrations, const TraceState *outline,
 {
     uint16_t slot = record->u.SLOT_CLOSED.slot;
     SlotTransfer *transfer = open_transfer(migrations, slot);
+    migrations->closed = moment_of(record);
+    migrations->closed_slot = slot;
     if (!transfer) return;
     if (record->u.SLOT_CLOSED.importing && claims(outline, record->host, slot))
         take_assigned(migrations, *transfer, record);

@@ -80,6 +80,8 @@ typedef struct Migrations {
     ARRAY_OF(struct RunningOperation) operations;
     struct TransferIndex *open; /* by slot: its migration, if open; NULL until a slot opens */
     uint64_t role_change;       /* the last record of a change of role */
+    Moment closed;              /* when a node last removed a mark, which was on closed_slot */
+    uint16_t closed_slot;
 } Migrations;
 
 /* Reads the next record of the trace. Call it after the record has been applied to `outline`. */
