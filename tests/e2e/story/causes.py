@@ -26,7 +26,8 @@ def troubled(run: Timeline, time: float) -> list[str]:
     """Returns the nodes that the outage at this time is about."""
 
     def gets_requests(node: str) -> bool:
-        is_owner = any(run.at(other, time).sees(node).slots for other in (node, *run.majority(time))) and not successors(run, node, time)
+        witnesses = run.majority(time) or [other for other in run.nodes if run.responds(other, time)]
+        is_owner = any(run.at(other, time).sees(node).slots for other in (node, *witnesses)) and not successors(run, node, time)
         return is_owner or has_left_slots(run, node, time) or any(run.mapped_to(node, time, client) for client in run.scenario.clients)
 
     failing = [node for node in run.nodes if gets_requests(node) and (fails_all(run, node, time) or nodes.open_slots(run, node, time))]

@@ -32,6 +32,7 @@ RARE_RUNS = [
     (1183, "any"),  # The second fault of the verdict has the longest obstacle.
     (1513, "any"),  # The harm is assessed between the FAIL mark and the next tick of the replicas.
     (1259, "any"),  # A node reopens a slot for a new peer, long after the migration has stopped.
+    (1390, "any"),  # A primary loses its ID while no node has a majority.
     (800125, "any"),  # Two primaries wait after their restarts, and a migration moves a slot that its plan does not list.
     (800312, "any"),  # A replica is marked FAIL just before its promotion.
     (800321, "any"),  # The only running node has just started.
