@@ -1,6 +1,8 @@
 """The predicates of the clauses that say what has happened. In them, `c` is the clause."""
 
 import re
+from functools import reduce
+from operator import or_
 from typing import NamedTuple
 
 from clauses import COUNTED, ROUNDING, Clause, event, state
@@ -137,8 +139,12 @@ def quotes_error(c: Clause) -> bool:
 
 
 def has_stopped(c: Clause) -> bool:
-    """The targets can own one more slot than the tool has finished. The tool can also move a slot that its plan does not list."""
-    arrived = sum(max((node.own.slots & move.slots).bit_count() for _, node in c.run.history[move.target]) for move in plan_of(c))
+    """The targets can have taken one more slot than the tool has finished. The tool can also move a slot that its plan does not list.
+
+    After a failover, a target no longer owns the slots that it took before.
+    """
+    taken = (reduce(or_, (node.own.slots & move.slots for _, node in c.run.history[move.target])) for move in plan_of(c))
+    arrived = sum(slots.bit_count() for slots in taken)
     planned = sum(move.slots for move in plan_of(c))
     arrived += sum(not planned >> move["slot"] & 1 for move in c.run.records["OPERATION_MOVED"])
     return quotes_error(c) and c.number() in (len(c.run.records["OPERATION_MOVED"]), arrived) and c.number("m") == count_planned(c)
