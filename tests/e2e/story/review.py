@@ -12,7 +12,7 @@ from clauses import COUNTED, ROUNDING, Clause, parse
 from generate import Fault
 from runs import Harm
 from timeline import Timeline
-from verdict_claims import SHUTDOWN_TIMEOUT, open_at_end
+from verdict_claims import SHUTDOWN_TIMEOUT, open_at_end, with_unserved_slots
 
 for module in (event_claims, harm_claims, obstacle_claims, verdict_claims):
     module.add_forms()
@@ -51,11 +51,12 @@ def check_tables(run: Timeline) -> Iterator[Finding]:
 
 
 def check_outages(run: Timeline, clauses: list[Clause]) -> Iterator[Finding]:
-    """Only the steps during an outage count, and the verdict for the longest one."""
+    """Only the steps during an outage count, and the verdict for the longest one. An outage can begin before a gap in the sample."""
     longest = max((end - begin for begin, end in run.outages), default=0)
     for begin, end in run.outages:
         if end - begin > 2 * run.scenario.timeout:
-            tags = {c.form.tag for c in clauses if c.begin < end and begin < c.end and (c.begin > 0 or end - begin == longest)}
+            onset = max(since for since, _ in with_unserved_slots(run) if since <= begin)
+            tags = {c.form.tag for c in clauses if c.begin < end and onset < c.end and (c.begin > 0 or end - begin == longest)}
             is_named = bool(tags & {"obstacle", "reason"})
             yield Finding("long outages name an obstacle", is_named, f"{begin:.1f} to {end:.1f} s")
             yield Finding("long outages name one or say unknown", is_named or "unknown" in tags, f"{begin:.1f} to {end:.1f} s")
