@@ -60,7 +60,7 @@ static bool share_phrase(const Episodes *self, const Fault *a, const Fault *b)
     if (a->from != b->from) return false;
     const RunEvent *first = groups_event_at(self, a->seq), *second = groups_event_at(self, b->seq);
     return first && second && first->verb == second->verb &&
-           (!a->rule || name_same_hosts(self, a, b));
+           (a->rule && b->rule ? name_same_hosts(self, a, b) : a->rule == b->rule);
 }
 
 static bool is_named_with(const Episodes *self, const Fault *a, const Fault *b)
