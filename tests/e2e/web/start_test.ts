@@ -9,7 +9,7 @@ import { reach } from "./work_steps";
 const canvasOf = (page: Page): Promise<string> =>
   page.locator("#cluster canvas").evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
 
-/** These are the source of docs/pictures/start-*. A still is a WebP file of 10 kB, since a first visit loads it. */
+/** These are the source of docs/pictures/start-*. A still is a WebP file of 8 kB, since a first visit loads it. */
 async function saveStills({ pictures }: Setup, page: Page): Promise<void> {
   if (!pictures) return;
   for (const colorScheme of ["light", "dark"] as const) {
