@@ -8,12 +8,12 @@
 static LineNames names_of(const Script *script)
 {
     return (LineNames){script->sim, NULL, script->cluster_name, script->cluster_hosts,
-                       script->options.real_ip == 0 && !script->has_real_machine};
+                       !script_has_real_machine(script)};
 }
 
 bool script_has_real_machine(const Script *script)
 {
-    return script->has_real_machine;
+    return script->options.real_ip != 0 || script->has_real_machine;
 }
 
 void script_command_lua(const Script *script, const Command *command, Text *out)

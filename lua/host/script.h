@@ -125,7 +125,7 @@ Sim *script_sim(Script *script); /* the simulator exists from script_create on *
 /* Appends the equivalent line of Lua, such as "c.n1:kill()", with the script's own names. Appends nothing for a command
  * that no user action makes. For CMD_CONNECT, u.number must be the connection's number from sim_submit. */
 void script_command_lua(const Script *script, const Command *command, Text *out);
-/* Returns whether a host stands for real clients. isolate() leaves such a host out. */
+/* Returns whether a host can stand for real clients. isolate() leaves such a host out. */
 bool script_has_real_machine(const Script *script);
 /* Runs a line of Lua that the user has entered, at the present moment. It sees a script's globals, and the first
  * cluster under the script's name for it. Coroutines that it spawns continue with script_run, even after the script has
