@@ -46,11 +46,11 @@ static bool is_blamed_for_obstacle(const Episodes *self, const Harm *harm, const
 /* Returns whether two network faults of one kind have the same name. Only that of a cut has both its ends. */
 static bool name_same_hosts(const Episodes *self, const Fault *a, const Fault *b)
 {
-    HostBits first = fault_name_hosts(a, &self->facts->outline),
-             second = fault_name_hosts(b, &self->facts->outline);
     if (a->rule->port == PORT_ANY && rule_cuts(a->rule))
         return memcmp(a->rule->from, b->rule->from, sizeof(a->rule->from)) == 0 &&
                memcmp(a->rule->to, b->rule->to, sizeof(a->rule->to)) == 0;
+    HostBits first = fault_name_hosts(a, &self->facts->outline),
+             second = fault_name_hosts(b, &self->facts->outline);
     return hosts_equal(&first, &second);
 }
 
