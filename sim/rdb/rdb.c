@@ -18,10 +18,10 @@ uint8_t rdb_oldest_version(const Value *value)
 }
 
 /* Bytes behind the value are passed over, as redis-server does. */
-RdbVerdict rdb_restore(Slice payload, uint8_t own, Value *value, Mem *mem)
+static RdbVerdict restore(Slice payload, uint8_t own, bool is_verified, Value *value, Mem *mem)
 {
     *value = (Value){0};
-    if (!rdb_unseal(&payload, own)) return RDB_BAD_SEAL;
+    if (!rdb_unseal(&payload, own, is_verified)) return RDB_BAD_SEAL;
     ByteReader in = {.bytes = (const uint8_t *)payload.chars, .size = payload.size};
     RdbType type = rdb_type_named(bytes_get_u8(&in), own);
     if (!rdb_version_reads(own, rdb_type_since(type))) return RDB_BAD_DATA;
@@ -29,6 +29,16 @@ RdbVerdict rdb_restore(Slice payload, uint8_t own, Value *value, Mem *mem)
     if (!in.failed) return RDB_FINE;
     value_free(mem, value);
     return RDB_BAD_DATA;
+}
+
+RdbVerdict rdb_restore(Slice payload, uint8_t own, Value *value, Mem *mem)
+{
+    return restore(payload, own, false, value, mem);
+}
+
+RdbVerdict rdb_restore_replicated(Slice payload, uint8_t own, Value *value, Mem *mem)
+{
+    return restore(payload, own, true, value, mem);
 }
 
 void rdb_put_libraries(const Keyspace *keys, ByteWriter *out)

@@ -181,7 +181,7 @@ void rdb_seal(ByteWriter *out, size_t start, uint8_t version)
     bytes_put_u64(out, crc64_of(out->bytes + start, out->size - start));
 }
 
-bool rdb_unseal(Slice *payload, uint8_t own)
+bool rdb_unseal(Slice *payload, uint8_t own, bool is_verified)
 {
     if (payload->size < SEAL_BYTES) return false;
     const uint8_t *bytes = (const uint8_t *)payload->chars;
@@ -189,8 +189,8 @@ bool rdb_unseal(Slice *payload, uint8_t own)
     ByteReader seal = {.bytes = bytes + size, .size = SEAL_BYTES};
     uint32_t version = bytes_get_u8(&seal);
     version |= (uint32_t)bytes_get_u8(&seal) << 8;
-    if (!rdb_version_reads(own, version) || bytes_get_u64(&seal) != crc64_of(bytes, size + 2))
-        return false;
+    if (!rdb_version_reads(own, version)) return false;
+    if (!is_verified && bytes_get_u64(&seal) != crc64_of(bytes, size + 2)) return false;
     payload->size = size;
     return true;
 }

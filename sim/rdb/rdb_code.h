@@ -41,7 +41,8 @@ uint64_t rdb_get_big_endian(ByteReader *in);
 
 /* Appends the footer of a DUMP payload: the RDB version, and a checksum of everything from offset `start`. */
 void rdb_seal(ByteWriter *out, size_t start, uint8_t version);
-/* Strips the footer of a DUMP payload. Returns false on a bad checksum, or if RDB version `own` cannot read it. */
-bool rdb_unseal(Slice *payload, uint8_t own);
+/* Strips the footer of a DUMP payload. Returns false on a bad checksum, or if RDB version `own` cannot read it.
+ * With is_verified, the checksum is not computed again. */
+bool rdb_unseal(Slice *payload, uint8_t own, bool is_verified);
 
 #endif

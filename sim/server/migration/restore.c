@@ -114,6 +114,15 @@ static void restore_value(Request *request, Value *value, const RestoreOptions *
     reply_status(&request->client->reply, "OK");
 }
 
+static RdbVerdict read_payload(const Request *request, Value *value)
+{
+    const Server *server = request->server;
+    uint8_t own = rdb_version_of(request->env->rules);
+    if (request->client == server->primary)
+        return rdb_restore_replicated(request->argv[3], own, value, server->mem);
+    return rdb_restore(request->argv[3], own, value, server->mem);
+}
+
 void do_restore(Request *request)
 {
     RestoreOptions options = {0};
@@ -127,8 +136,7 @@ void do_restore(Request *request)
         reply_error(reply, "ERR value is not an integer or out of range");
     } else if (options.ttl < 0) {
         reply_error(reply, "ERR Invalid TTL value, must be >= 0");
-    } else if ((verdict = rdb_restore(request->argv[3], rdb_version_of(request->env->rules), &value,
-                                      request->server->mem)) == RDB_BAD_DATA) {
+    } else if ((verdict = read_payload(request, &value)) == RDB_BAD_DATA) {
         reply_error(reply, "ERR Bad data format");
     } else if (verdict == RDB_BAD_SEAL) {
         reply_error(reply, "ERR DUMP payload version or checksum are wrong");

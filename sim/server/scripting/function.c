@@ -455,7 +455,7 @@ static void restore_payload(Request *request, bool flush, bool replace)
     Restored restored = {0};
     Text error = {.mem = server->mem};
     Slice payload = request->argv[2];
-    bool fine = rdb_unseal(&payload, rdb_version_of(request->env->rules));
+    bool fine = rdb_unseal(&payload, rdb_version_of(request->env->rules), false);
     ByteReader in = {.bytes = (const uint8_t *)payload.chars, .size = payload.size};
     if (!fine) text_append(&error, "DUMP payload version or checksum are wrong");
     while (fine && in.at < in.size) {
