@@ -189,8 +189,7 @@ static Rect draw_between(Bands *self, const Member *from, const Member *to, Arro
     }
     if (best.label.w <= 0) return (Rect){0};
     diagram_arrow(self->diagram, 0, best.points, best.count, style);
-    for (uint32_t i = 1; i < best.count; i++)
-        array_push(NULL, &self->taken, diagram_box(best.points[i - 1], best.points[i], 3));
+    bands_cover_path(&self->taken, best.points, best.count, 3);
     array_push(NULL, &self->taken, best.label);
     return best.label;
 }

@@ -72,9 +72,7 @@ static Point draw_arrow(Bands *self, const Member *from, const Member *to)
     object->state = from->look.host;
     object->first_slot = object->last_slot = (uint16_t)bands_current_slot(self);
     memcpy(object->value, CLUSTER_MOVING, sizeof(CLUSTER_MOVING));
-    array_push(
-        NULL, &self->taken,
-        (Rect){fminf(start.x, end.x), fminf(start.y, end.y), fabsf(end.x - start.x), depth + 6});
+    bands_cover_path(&self->taken, path, ARC_POINTS, 2);
     return path[ARC_POINTS / 2];
 }
 

@@ -172,7 +172,8 @@ static bool is_free(const Bands *self, const Member *member, Rect rect)
     if (self->is_grouped) room = (Rect){column->x, room.y, column->width, room.h};
     return rect.x >= room.x && rect_right(rect) <= rect_right(room) &&
            rect.y >= fmaxf(room.y, self->is_grouped ? band->rows[0].y : 0) &&
-           rect_bottom(rect) <= rect_bottom(room) && !bands_is_taken(self, rect);
+           rect_bottom(rect) <= rect_bottom(room) && !bands_is_taken(self, rect) &&
+           !rect_meets_any(rect, self->opaque_ribbons.items, self->opaque_ribbons.count);
 }
 
 /* Returns where to wrap a text: at the space that is nearest to its middle; 0 without one. */

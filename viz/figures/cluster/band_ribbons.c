@@ -50,7 +50,7 @@ static Rect mouth_of(const Bands *self, const Member *member)
 }
 
 /* Draws those ribbons of a node whose slots have moved, or the others. They share the mouth by their widths. */
-static void draw_ribbons(const Bands *self, const Member *member, bool have_moved)
+static void draw_ribbons(Bands *self, const Member *member, bool have_moved)
 {
     Diagram *diagram = self->diagram;
     const BandShard *shard = &self->shards.items[member->shard];
@@ -67,7 +67,8 @@ static void draw_ribbons(const Bands *self, const Member *member, bool have_move
         total -= sqrtf(ribbon.range.w);
         if (ribbon.has_moved != have_moved) continue;
         float alpha = (part.h > 0 ? 0.16F : 0.25F) * (ribbon.has_moved ? 2.2F : 1.0F);
-        if (ribbon.has_moved && ribbon.range.w <= 2 * RANGE_WIDTH_MIN) alpha = 0.9F;
+        bool is_opaque = ribbon.has_moved && ribbon.range.w <= 2 * RANGE_WIDTH_MIN;
+        if (is_opaque) alpha = 0.9F;
         DiagramObject *object = diagram_object(diagram, OBJECT_FUNNEL, HOST_NONE, "");
         object->host = member->look.host;
         object->id += member->look.shard + (uint64_t)member->band * HOSTS_MAX;
@@ -76,8 +77,12 @@ static void draw_ribbons(const Bands *self, const Member *member, bool have_move
         /* Yellow alone would vanish in the light theme. */
         if (ribbon.has_moved)
             hue = color_mix(hue, diagram_stroke(diagram, member->look.shard), 0.3F);
+        uint32_t first = diagram->list.points.count;
         symbol_funnel(diagram, ribbon.range, part,
                       color_alpha(hue, member->look.is_down ? alpha / 2 : alpha));
+        if (is_opaque)
+            bands_cover_path(&self->opaque_ribbons, diagram->list.points.items + first,
+                             diagram->list.points.count - first, 0);
     }
 }
 
@@ -93,7 +98,7 @@ static bool has_funnel(const Bands *self, const Member *member)
 }
 
 /* The ribbons of moved slots cross the funnels of their sources, and are drawn over them. */
-void bands_draw_ribbons(const Bands *self)
+void bands_draw_ribbons(Bands *self)
 {
     const Member *end = self->members.items + self->members.count;
     for (uint32_t turn = 0; turn < (self->shows_migration ? 2U : 1U) && !self->is_grouped; turn++)

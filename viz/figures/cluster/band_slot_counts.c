@@ -2,6 +2,7 @@
 #include "viz/figures/cluster/bands.h"
 
 #define COUNTED_SHARDS 8U /* with more shards, the primaries do not show their numbers of slots */
+#define COUNT_GAP      16.0F
 
 static void draw_count(Bands *self, const BandShard *shard)
 {
@@ -13,6 +14,10 @@ static void draw_count(Bands *self, const BandShard *shard)
                        .on = diagram_tinted(diagram)};
     Rect rect = {rect_right(owner->rect) + 8, rect_center(owner->rect).y - 20,
                  diagram_text_width(diagram, style, "0,000"), 40};
+    /* The arrow of the moving keys can pass on the right. On the left, a gap separates the count from other nodes. */
+    Rect left = {owner->rect.x - 12 - rect.w - COUNT_GAP, rect.y, rect.w + COUNT_GAP, rect.h};
+    if (bands_is_taken(self, rect) && left.x >= self->left && !bands_is_taken(self, left))
+        rect.x = left.x + COUNT_GAP;
     if (rect_right(rect) > self->right + 12 || bands_is_taken(self, rect) ||
         !bands_reserve_words(self, count.chars))
         return;

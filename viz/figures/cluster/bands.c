@@ -79,6 +79,12 @@ bool bands_is_taken(const Bands *self, Rect rect)
     return rect_meets_any(rect, self->taken.items, self->taken.count);
 }
 
+void bands_cover_path(BandRects *rects, const Point *points, uint32_t count, float margin)
+{
+    for (uint32_t i = 1; i < count; i++)
+        array_push(NULL, rects, diagram_box(points[i - 1], points[i], margin));
+}
+
 /* --- zoom --- */
 
 uint16_t bands_zoom_of(const Bands *self, const BandShard *shard)
@@ -227,6 +233,7 @@ static void destroy(Bands *self)
     array_deinit(NULL, &self->sides);
     array_deinit(NULL, &self->faults);
     array_deinit(NULL, &self->taken);
+    array_deinit(NULL, &self->opaque_ribbons);
     mem_free(NULL, self, sizeof(*self));
 }
 

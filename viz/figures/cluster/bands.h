@@ -111,6 +111,8 @@ typedef struct LinkFault {
     uint64_t ends[2][BITSET_WORDS_HOSTS];
 } LinkFault;
 
+typedef ARRAY_OF(Rect) BandRects;
+
 typedef struct Bands {
     Diagram *diagram;
     const FigureInput *input;
@@ -150,11 +152,12 @@ typedef struct Bands {
     bool is_tight; /* headers and bars are lower, and clients have no arrows */
     BandColumn columns[BAND_COLUMNS_MAX];
     uint32_t column_count;
-    float left, right;    /* outer edges of all columns */
-    float label_height;   /* of the line above the nodes of a group; 0 without room */
-    Rect footer;          /* the part of the last line that is still free */
-    ARRAY_OF(Rect) taken; /* occupied areas, which the texts beside nodes must avoid */
-    uint32_t link_count;  /* how many of the first of those areas are replication links */
+    float left, right;        /* outer edges of all columns */
+    float label_height;       /* of the line above the nodes of a group; 0 without room */
+    Rect footer;              /* the part of the last line that is still free */
+    BandRects taken;          /* occupied areas, which the texts beside nodes must avoid */
+    uint32_t link_count;      /* how many of the first of those areas are replication links */
+    BandRects opaque_ribbons; /* a text without a plate would not be legible on these */
 } Bands;
 
 static inline const HostState *bands_process(const Bands *self, const Member *member)
@@ -213,6 +216,8 @@ static inline const char *plural_s(uint64_t count)
 /* Draws the layout, with backgrounds, into `frame`. An overview omits clients and texts beside nodes. */
 void bands_draw(Diagram *diagram, const FigureInput *input, Rect frame, bool is_overview);
 bool bands_is_taken(const Bands *self, Rect rect);
+/* Adds a box around each segment of a path. */
+void bands_cover_path(BandRects *rects, const Point *points, uint32_t count, float margin);
 uint16_t bands_zoom_of(const Bands *self, const BandShard *shard); /* its DiagramObject.zoom */
 FigureText bands_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
 FigureText bands_count(uint64_t count, const char *noun); /* "1 slot", "5,461 slots" */
@@ -284,7 +289,7 @@ void bands_draw_slot_counts(Bands *self);
 
 /* --- band_ribbons.c --- */
 
-void bands_draw_ribbons(const Bands *self);
+void bands_draw_ribbons(Bands *self);
 
 /* --- band_pile.c --- */
 
