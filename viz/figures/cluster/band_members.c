@@ -34,11 +34,12 @@ typedef struct Holdings {
     struct {
         uint16_t first, size, total;
     } of[HOSTS_MAX];            /* by host: its largest range, and all its slots */
-    HostId of_shard[HOSTS_MAX]; /* the holder of most of its slots */
+    HostId of_shard[HOSTS_MAX]; /* its holder with the highest epoch */
 } Holdings;
 
 static void count_holdings(Bands *self, Holdings *holdings)
 {
+    const HostModel *hosts = self->model->hosts.items;
     memset(holdings->of_shard, 0xFF, sizeof(holdings->of_shard));
     for (uint32_t slot = 0, end = 0; slot < SLOT_COUNT; slot = end) {
         HostId host = self->holder[slot];
@@ -48,9 +49,8 @@ static void count_holdings(Bands *self, Holdings *holdings)
         array_push(NULL, &self->ranges,
                    (ShardRange){(uint16_t)slot, (uint16_t)(end - 1), INDEX_NONE});
         holdings->of[host].total += size;
-        if (shard < HOSTS_MAX &&
-            (holdings->of_shard[shard] == HOST_NONE ||
-             holdings->of[holdings->of_shard[shard]].total < holdings->of[host].total))
+        if (shard < HOSTS_MAX && (holdings->of_shard[shard] == HOST_NONE ||
+                                  hosts[holdings->of_shard[shard]].epoch < hosts[host].epoch))
             holdings->of_shard[shard] = host;
         if (size <= holdings->of[host].size) continue;
         holdings->of[host].first = (uint16_t)slot;
@@ -68,7 +68,7 @@ static HostId leader_of(const Bands *self, const Holdings *holdings, HostId host
         return host;
     if (primary == HOST_NONE) primary = host;
     if (host_model->shard >= HOSTS_MAX) return primary;
-    /* A failover during a migration can leave the old primary a slot that its successor has not heard of. */
+    /* A failover during a migration can leave the old primary slots that its successor has not heard of. */
     uint32_t held = holdings->of[primary].total;
     if (held > 0 && (!self->has_order || held >= self->model->hosts.items[primary].slot_count))
         return primary;
