@@ -143,6 +143,7 @@ static bool say_election(const Captioning *self)
     EpisodeKind kind = groups_kind(self->episodes, self->groups.first);
     if (!self->is_present || (kind != EPISODE_DETECTION && kind != EPISODE_OUTAGE)) return false;
     Clause clause = obstacle_find_candidates(harm_at(self->episodes, self->at), self->state);
+    self->out->candidates = clause.who;
     /* The candidates of several shards come and go too quickly to be named. */
     Sentence sentence = hosts_count(&self->out->named) > 1 ? SENTENCE_ELECTIONS : SENTENCE_ELECTING;
     return hosts_count(&clause.who) > 0 &&
@@ -201,6 +202,16 @@ static bool has_assessment(const Captioning *self, const Harm *harm)
     return !moment_is_after(last->at, harm->at) && !has_handed_over;
 }
 
+/* Returns whether the episode will give the rule for two winners, at this moment or later. */
+static bool has_two_winners(const Captioning *self)
+{
+    const Episodes *episodes = self->episodes;
+    IndexRange events = groups_events(episodes, self->groups, episodes->now);
+    for (uint32_t i = events.first; i < events.end; i++)
+        if (episodes->events.items[i].rule == SENTENCE_TWO_WINNERS) return true;
+    return false;
+}
+
 void effect_text(const Captioning *self)
 {
     const Episodes *episodes = self->episodes;
@@ -227,8 +238,10 @@ void effect_text(const Captioning *self)
         captioning_say(self, SENTENCE_RULE_COVERAGE, (Clause){0}, &out->effect);
     /* This rule stands for the old slot maps of clients, which pass too quickly to be read. */
     if (self->is_present && out->effect.size == 0 && harm->obstacle.form == RECORDED_NONE &&
-        self->verbs == VERB_BIT(VERB_PROMOTE))
+        self->verbs == VERB_BIT(VERB_PROMOTE)) {
+        if (has_two_winners(self)) return;
         captioning_say(self, SENTENCE_RULE_NEW_MAP, (Clause){0}, &out->effect);
+    }
     /* A picture is seen without the captions before it, so it repeats an obstacle rather than giving none. */
     if (out->has_picture && out->effect.size == 0 && harm->share != SENTENCE_NONE &&
         !is_stated(self, &harm->obstacle))

@@ -2,6 +2,7 @@
 #include "sim/analysis/episodes/caption.h"
 
 #include "sim/analysis/metrics/metrics_peers.h"
+#include "sim/base/bitset_compare.h"
 
 Episodes *episodes_create_with(const Trace *trace, Metrics *metrics)
 {
@@ -293,6 +294,15 @@ void episodes_caption_follow(Episodes *self, const TraceState *state, SimTime ti
     }
     caption_deinit(caption);
     *caption = present;
+}
+
+bool episodes_caption_holds(const Episodes *self, const TraceState *state, SimTime time,
+                            const Caption *shown, const Caption *present)
+{
+    if (hosts_count(&shown->candidates) > 0)
+        return bitset_is_subset(shown->candidates.words, present->candidates.words,
+                                BITSET_WORDS_HOSTS);
+    return obstacle_holds(harm_at(self, (Moment){state->seq, time}), state, &shown->cause);
 }
 
 static void write_whole(Captioning *captioning, const Episodes *self, IndexRange groups,

@@ -56,6 +56,7 @@ typedef struct Caption {
     uint64_t lost;       /* the number of lost writes or keys that it gives, or 0 */
     RecordedCause cause; /* the cause that one of the sentences gives, if any */
     bool is_risk;        /* that cause puts data at risk, and is no obstacle */
+    HostBits candidates; /* the replicas whose election the second sentence is about */
 } Caption;
 
 /* A summary of the run so far. */
@@ -113,6 +114,9 @@ void episodes_caption_around(Episodes *self, Moment moment, const TraceState *st
  * sentence becomes that of the moment, as does the number of a loss. An obstacle replaces an older event. */
 void episodes_caption_follow(Episodes *self, const TraceState *state, SimTime time,
                              Caption *caption);
+/* Returns whether the election or the obstacle that `shown` gives is still true at the moment of `present`. */
+bool episodes_caption_holds(const Episodes *self, const TraceState *state, SimTime time,
+                            const Caption *shown, const Caption *present);
 /* Replaces *out with the harm of the run so far, and its cause. That is also the caption of EPISODE_END. */
 void episodes_verdict(Episodes *self, Caption *out);
 /* Two runs have equal hashes if their verdicts name the same faults and the same reason, whatever their times. */

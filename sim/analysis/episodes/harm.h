@@ -51,6 +51,8 @@ static inline bool harm_is_unexplained(const Harm *harm)
 RecordedCause obstacle_find(Assessment *self);
 /* Returns the harm's obstacle as the nodes report it in a later state. Its form is RECORDED_NONE if it has ended. */
 RecordedCause obstacle_confirm(const Harm *harm, const TraceState *state);
+/* Returns whether the sentence of an earlier obstacle is still true, although the harm's may be about further hosts. */
+bool obstacle_holds(const Harm *harm, const TraceState *state, const RecordedCause *earlier);
 /* Returns the replicas with a majority that wait for their election or its votes, with their primaries as `other`. */
 Clause obstacle_find_candidates(const Harm *harm, const TraceState *state);
 /* Returns why writes are at risk, or else the primaries that have lost their replicas. */

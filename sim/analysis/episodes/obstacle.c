@@ -289,6 +289,39 @@ RecordedCause obstacle_confirm(const Harm *harm, const TraceState *state)
     return found.form == harm->obstacle.form ? found : (RecordedCause){.form = RECORDED_NONE};
 }
 
+/* Returns whether all hosts in `who` have marked `other` as FAIL. */
+static bool keep_mark(const TraceState *state, const Clause *clause)
+{
+    NodeId marked = state->hosts.items[bitset_next(clause->other.words, HOSTS_MAX, 0)].node;
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (hosts_has(&clause->who, i) &&
+            !(state_belief(state, (HostId)i, marked)->flags & FLAG_FAIL))
+            return false;
+    return true;
+}
+
+bool obstacle_holds(const Harm *harm, const TraceState *state, const RecordedCause *earlier)
+{
+    if (earlier->form == RECORDED_NONE || earlier->form != harm->obstacle.form ||
+        harm->question == WHY_COUNT)
+        return false;
+    const Clause *said = &earlier->data;
+    CauseQuery query = harm->query;
+    query.state = state;
+    for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++)
+        query.subjects.words[i] &= said->who.words[i] | said->other.words[i];
+    RecordedCause found = recorded_find(&query, harm->question);
+    const Clause *now = &found.data;
+    if (found.form != earlier->form || !hosts_equal(&said->other, &now->other)) return false;
+    /* A list of the nodes that keep a mark stays true when further nodes refuse requests, but a count does not. */
+    bool has_hosts =
+        found.form == RECORDED_STILL_MARKED && hosts_count(&said->who) < CLAUSE_NAMES_MAX
+            ? keep_mark(state, said)
+            : hosts_equal(&said->who, &now->who);
+    return has_hosts && said->n == now->n && said->m == now->m && said->k == now->k &&
+           said->t == now->t && said->slot == now->slot;
+}
+
 Clause obstacle_find_candidates(const Harm *harm, const TraceState *state)
 {
     Clause clause = {.noun = "replicas"};

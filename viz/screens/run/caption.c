@@ -189,7 +189,8 @@ static void begin_search(RunScreen *screen, const Caption *words)
 }
 
 /* A step that has ended has one caption. While it is still being simulated, its second sentence may follow the
- * first, but other words replace them only after they have been read. A cause leaves as soon as it has ended. */
+ * first, but other words replace them only after they have been read. A cause leaves as soon as it has ended, and
+ * stays while it is true. */
 void run_caption_follow_step(RunScreen *screen)
 {
     const Model *model = screen->source->model;
@@ -230,7 +231,10 @@ void run_caption_follow_step(RunScreen *screen)
     /* What belongs to an event, such as the loss of keys at a restart, is recorded a moment later. */
     bool is_unseen = kept->shown_ms < WORD_MS && now.time <= begin.time + EPISODES_DELAY;
     bool is_unread = !is_unseen && kept->shown_ms < run_caption_reading_ms(screen);
-    if (is_same && has_changed && is_unread && is_restated) {
+    bool is_true =
+        is_same && has_changed && has_same_event && !is_unseen &&
+        episodes_caption_holds(screen->episodes, &model->state, model->time, &kept->words, &next);
+    if (is_same && has_changed && is_restated && (is_unread || is_true)) {
         caption_deinit(&next);
         return;
     }
