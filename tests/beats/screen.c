@@ -153,6 +153,19 @@ static bool has_advanced(const Caption *before, const Caption *now)
            strncmp(event, text_chars(&before->effect), now->event.size) == 0;
 }
 
+/* A sentence must leave when it is no longer true, even if the next has the same form. That occurs among FAIL marks. */
+static bool has_lost_mark(const TraceState *state, const RecordedCause *cause)
+{
+    if (cause->form != RECORDED_STILL_MARKED) return false;
+    NodeId marked = state->hosts.items[bitset_next(cause->data.other.words, HOSTS_MAX, 0)].node;
+    for (uint32_t host = 0; host < state->hosts.count; host++) {
+        if (hosts_has(&cause->data.who, host) &&
+            !(state_belief(state, (HostId)host, marked)->flags & FLAG_FAIL))
+            return true;
+    }
+    return false;
+}
+
 /* Names are drawn as nodes, and code has a font of its own. In the migration of one slot, each command is a step. */
 static void check_caption(ScreenCheck *self)
 {
@@ -171,12 +184,15 @@ static void check_caption(ScreenCheck *self)
     const Caption *now = &screen->step_caption.words;
     bool is_advance =
         now->effect.size + self->sentences.effect.size > 0 && has_advanced(&self->sentences, now);
-    if (is_same_step && !is_advance && strcmp(text_chars(&words), text_chars(&self->caption)) != 0)
+    if (is_same_step && !is_advance &&
+        strcmp(text_chars(&words), text_chars(&self->caption)) != 0 &&
+        !has_lost_mark(&self->app->model.state, &self->sentences.cause))
         report(self->checker, "the caption changes from \"%s\" to \"%s\"",
                text_chars(&self->caption), text_chars(&words));
     text_deinit(&self->caption);
     self->caption = words;
     self->facts = hash_facts(screen);
+    self->sentences.cause = now->cause;
     text_clear(&self->sentences.event);
     text_clear(&self->sentences.effect);
     text_append(&self->sentences.event, "%s", text_chars(&now->event));
