@@ -68,6 +68,7 @@ static const LabelPattern patterns[] = {
     NODE("new primary", is_promoted, 0),
     NODE("claims the slots of @", is_rival, 0),
     NODE("now replicates @|replica of @", replicates, 0),
+    {"no slots", PLACE_NODE, EACH, lacks_slots, 0, NULL},
     NODE("epoch # beats #|epoch # > #", compares_epochs, true),
     NODE("epoch # loses to #|epoch # < #", compares_epochs, false),
     NODE("synchronizing|syncing", has_link_state, REPL_SYNC),

@@ -127,6 +127,11 @@ bool replicates(const Claim *claim, HostId host)
                                 : primary_of(claim, host) == claim->named[0];
 }
 
+bool lacks_slots(const Claim *claim, HostId host)
+{
+    return !is_down(claim, host) && !claims_slots(claim, host);
+}
+
 /* Returns a host's own entry or, while it is down, the newest one that another node has about it. */
 static const Belief *last_claim(const Claim *claim, HostId host)
 {

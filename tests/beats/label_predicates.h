@@ -37,7 +37,7 @@ uint32_t count_hosts(const Claim *claim, HostPredicate *holds);
 bool is_number(const Claim *claim, uint32_t index, uint64_t count);
 
 HostPredicate is_down, is_frozen, has_condition, is_silent, has_exited, has_restarted,
-    has_full_disk, is_slowed, is_replaced, is_rival, replicates, is_voter, has_epoch,
+    has_full_disk, is_slowed, is_replaced, is_rival, replicates, lacks_slots, is_voter, has_epoch,
     compares_epochs, has_link_state, has_new_id, lacks_primary, has_no_replica, is_removed,
     is_flagged, accepts_writes, is_candidate, waits_for_election, has_decided, is_blocked_by,
     cannot_replace, has_writes_at_risk, has_lost_writes, stores_keys, had_keys, has_open_slot,
