@@ -138,8 +138,6 @@ class LoadsEachTime(Reference):
 
 
 class NoAsking(Reference):
-    patience = 5
-
     def send_asking(self, connection: Any) -> None:
         time.sleep(self.pause)
 
