@@ -6,13 +6,13 @@ set -u
 suite=labels
 beats=$PWD/$1/beats
 root=$PWD
-stories=5 large=1
+stories=5 large=1 first=1
 [ -z "${THOROUGH:-}" ] || stories=150 large=20
 . tests/e2e/wants.sh
 
 passes() {
     checks=$((checks + 1))
-    "$beats" "$@" --labels 1 >out 2>&1 || fail "$*: $(cat out)"
+    "$beats" "$@" --labels "$first" >out 2>&1 || fail "$*: $(cat out)"
     holds "$*: fewer than 100 labels were checked" grep -Eq '[0-9]{3} labels' out
 }
 
@@ -22,4 +22,6 @@ passes "$root/tests/beats/lost-elections.lua"
 passes "$root/tests/beats/many-suspects.lua" --seeds 2
 passes "$root/tests/scenarios/random-story.lua" --seeds "$stories"
 passes "$root/tests/scenarios/random-story.lua" --seeds "$large" --set primaries=30
+# A source loses its slots in the first run. In the others, the arrow of a migration passes the texts in a zone's row.
+for first in 37 43 116; do passes "$root/tests/scenarios/random-story.lua" --seeds "$first"; done
 verdict "labels"

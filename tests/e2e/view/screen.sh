@@ -6,13 +6,13 @@ set -u
 suite=screen
 beats=$PWD/$1/beats
 root=$PWD
-runs=12
+runs=12 first=1
 [ -z "${THOROUGH:-}" ] || runs=100
 . tests/e2e/wants.sh
 
 passes() {
     checks=$((checks + 1))
-    "$beats" "$@" --screen 1 >out 2>&1 || fail "$*: $(cat out)"
+    "$beats" "$@" --screen "$first" >out 2>&1 || fail "$*: $(cat out)"
     grep 'a median of' out || fail "$*: the run screen was not shown"
 }
 
@@ -34,4 +34,8 @@ done
 passes "$root/tests/beats/random-screen.lua" --seeds "$runs"
 passes "$root/tests/beats/random-operation.lua" --seeds "$runs"
 for primaries in ${THOROUGH:+500 1000}; do passes "$root/tests/beats/random-screen.lua" --set primaries="$primaries"; done
+# These runs have a second candidate, two winners, and changing FAIL marks.
+for first in 24 32 44; do passes "$root/tests/beats/random-screen.lua" --seeds "$first"; done
+first=80 # a promoted replica gets fewer slots than its old primary keeps
+passes "$root/tests/beats/random-operation.lua" --seeds "$first"
 verdict "screens"
