@@ -36,6 +36,6 @@ passes "$root/tests/beats/random-operation.lua" --seeds "$runs"
 for primaries in ${THOROUGH:+500 1000}; do passes "$root/tests/beats/random-screen.lua" --set primaries="$primaries"; done
 # These runs have a second candidate, two winners, and changing FAIL marks.
 for first in 24 32 44; do passes "$root/tests/beats/random-screen.lua" --seeds "$first"; done
-first=80 # a promoted replica gets fewer slots than its old primary keeps
-passes "$root/tests/beats/random-operation.lua" --seeds "$first"
+# A replaced primary keeps some slots: with its successor's epoch, or more slots than its successor.
+for first in 14 80; do passes "$root/tests/beats/random-operation.lua" --seeds "$first"; done
 verdict "screens"

@@ -34,27 +34,42 @@ typedef struct Holdings {
     struct {
         uint16_t first, size, total;
     } of[HOSTS_MAX];            /* by host: its largest range, and all its slots */
-    HostId of_shard[HOSTS_MAX]; /* its holder with the highest epoch */
+    HostId of_shard[HOSTS_MAX]; /* the holder that heads its column */
 } Holdings;
 
 static void count_holdings(Bands *self, Holdings *holdings)
 {
-    const HostModel *hosts = self->model->hosts.items;
-    memset(holdings->of_shard, 0xFF, sizeof(holdings->of_shard));
     for (uint32_t slot = 0, end = 0; slot < SLOT_COUNT; slot = end) {
         HostId host = self->holder[slot];
         while (end < SLOT_COUNT && self->holder[end] == host) end++;
         if (host == HOST_NONE || !bitset_has(self->hosts, host)) continue;
-        uint16_t size = (uint16_t)(end - slot), shard = model_shard_of(self->model, host);
+        uint16_t size = (uint16_t)(end - slot);
         array_push(NULL, &self->ranges,
                    (ShardRange){(uint16_t)slot, (uint16_t)(end - 1), INDEX_NONE});
         holdings->of[host].total += size;
-        if (shard < HOSTS_MAX && (holdings->of_shard[shard] == HOST_NONE ||
-                                  hosts[holdings->of_shard[shard]].epoch < hosts[host].epoch))
-            holdings->of_shard[shard] = host;
         if (size <= holdings->of[host].size) continue;
         holdings->of[host].first = (uint16_t)slot;
         holdings->of[host].size = size;
+    }
+}
+
+/* A holder of all slots that it claims ranks above one that has been replaced, even if that still has more slots. */
+static uint32_t rank_of(const Bands *self, const Holdings *holdings, HostId host)
+{
+    if (host == HOST_NONE || holdings->of[host].total == 0) return 0;
+    uint32_t held = holdings->of[host].total;
+    return held >= self->model->hosts.items[host].slot_count ? SLOT_COUNT + held : held;
+}
+
+static void find_heads(const Bands *self, Holdings *holdings)
+{
+    memset(holdings->of_shard, 0xFF, sizeof(holdings->of_shard));
+    for (uint32_t i = 0; i < self->members.count; i++) {
+        HostId host = self->members.items[i].look.host;
+        uint16_t shard = model_shard_of(self->model, host);
+        if (shard < HOSTS_MAX &&
+            rank_of(self, holdings, host) > rank_of(self, holdings, holdings->of_shard[shard]))
+            holdings->of_shard[shard] = host;
     }
 }
 
@@ -286,6 +301,7 @@ void bands_find_members(Bands *self)
     find_zones(self);
     find_holders(self);
     count_holdings(self, &holdings);
+    find_heads(self, &holdings);
     bands_find_migration(self);
     find_shards(self, &holdings);
     bands_find_plan(self);
