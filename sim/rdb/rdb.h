@@ -21,7 +21,7 @@ typedef enum RdbVerdict {
 } RdbVerdict;
 /* Decodes a DUMP payload as a server with RDB version `own` does. *value is VALUE_NONE unless it returns RDB_FINE. */
 RdbVerdict rdb_restore(Slice payload, uint8_t own, Value *value, Mem *mem);
-/* Does the same without computing the checksum. A primary has verified it, and the simulated network changes no byte. */
+/* Does the same without computing the checksum, which a primary has verified. The network changes no byte. */
 RdbVerdict rdb_restore_replicated(Slice payload, uint8_t own, Value *value, Mem *mem);
 
 /* Writes the sources of all function libraries, as in the payload of FUNCTION DUMP. */
