@@ -280,13 +280,20 @@ RecordedCause obstacle_find(Assessment *self)
     return last->cause;
 }
 
+/* Repeats the question that found the obstacle, about `subjects` in `state`. Another form counts as no answer. */
+static RecordedCause ask_again(const Harm *harm, const TraceState *state, const HostBits *subjects)
+{
+    CauseQuery query = harm->query;
+    query.state = state;
+    query.subjects = *subjects;
+    RecordedCause found = recorded_find(&query, harm->question);
+    return found.form == harm->obstacle.form ? found : (RecordedCause){.form = RECORDED_NONE};
+}
+
 RecordedCause obstacle_confirm(const Harm *harm, const TraceState *state)
 {
     if (harm->obstacle.form == RECORDED_NONE || harm->question == WHY_COUNT) return harm->obstacle;
-    CauseQuery query = harm->query;
-    query.state = state;
-    RecordedCause found = recorded_find(&query, harm->question);
-    return found.form == harm->obstacle.form ? found : (RecordedCause){.form = RECORDED_NONE};
+    return ask_again(harm, state, &harm->query.subjects);
 }
 
 /* Returns whether all hosts in `who` have marked `other` as FAIL. */
@@ -306,11 +313,10 @@ bool obstacle_holds(const Harm *harm, const TraceState *state, const RecordedCau
         harm->question == WHY_COUNT)
         return false;
     const Clause *said = &earlier->data;
-    CauseQuery query = harm->query;
-    query.state = state;
+    HostBits subjects = harm->query.subjects;
     for (uint32_t i = 0; i < BITSET_WORDS_HOSTS; i++)
-        query.subjects.words[i] &= said->who.words[i] | said->other.words[i];
-    RecordedCause found = recorded_find(&query, harm->question);
+        subjects.words[i] &= said->who.words[i] | said->other.words[i];
+    RecordedCause found = ask_again(harm, state, &subjects);
     const Clause *now = &found.data;
     if (found.form != earlier->form || !hosts_equal(&said->other, &now->other)) return false;
     /* A list of the nodes that keep a mark stays true when further nodes refuse requests, but a count does not. */
