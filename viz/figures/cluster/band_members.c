@@ -53,12 +53,17 @@ static void count_holdings(Bands *self, Holdings *holdings)
     }
 }
 
+static bool holds_its_claim(const Bands *self, const Holdings *holdings, HostId host)
+{
+    return holdings->of[host].total >= self->model->hosts.items[host].slot_count;
+}
+
 /* A holder of all slots that it claims ranks above one that has been replaced, even if that still has more slots. */
 static uint32_t rank_of(const Bands *self, const Holdings *holdings, HostId host)
 {
     if (host == HOST_NONE || holdings->of[host].total == 0) return 0;
     uint32_t held = holdings->of[host].total;
-    return held >= self->model->hosts.items[host].slot_count ? SLOT_COUNT + held : held;
+    return holds_its_claim(self, holdings, host) ? SLOT_COUNT + held : held;
 }
 
 static void find_heads(const Bands *self, Holdings *holdings)
@@ -84,8 +89,8 @@ static HostId leader_of(const Bands *self, const Holdings *holdings, HostId host
     if (primary == HOST_NONE) primary = host;
     if (host_model->shard >= HOSTS_MAX) return primary;
     /* A failover during a migration can leave the old primary slots that its successor has not heard of. */
-    uint32_t held = holdings->of[primary].total;
-    if (held > 0 && (!self->has_order || held >= self->model->hosts.items[primary].slot_count))
+    if (holdings->of[primary].total > 0 &&
+        (!self->has_order || holds_its_claim(self, holdings, primary)))
         return primary;
     return holdings->of_shard[host_model->shard] == HOST_NONE
                ? primary

@@ -231,10 +231,10 @@ void run_caption_follow_step(RunScreen *screen)
     /* What belongs to an event, such as the loss of keys at a restart, is recorded a moment later. */
     bool is_unseen = kept->shown_ms < WORD_MS && now.time <= begin.time + EPISODES_DELAY;
     bool is_unread = !is_unseen && kept->shown_ms < run_caption_reading_ms(screen);
-    bool is_true =
-        is_same && has_changed && has_same_event && !is_unseen &&
-        episodes_caption_holds(screen->episodes, &model->state, model->time, &kept->words, &next);
-    if (is_same && has_changed && is_restated && (is_unread || is_true)) {
+    if (is_same && has_changed && is_restated &&
+        (is_unread || (has_same_event && !is_unseen &&
+                       episodes_caption_holds(screen->episodes, &model->state, model->time,
+                                              &kept->words, &next)))) {
         caption_deinit(&next);
         return;
     }
