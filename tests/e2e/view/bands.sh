@@ -6,7 +6,7 @@ set -u
 suite=bands
 beats=$PWD/$1/beats
 root=$PWD
-seeds=1 stories=20 primaries=500
+seeds=1 stories=42 primaries=500 # in story 42, a note has no free place beside a ribbon
 [ -z "${THOROUGH:-}" ] || seeds=5 stories=150 primaries=1000
 . tests/e2e/wants.sh
 

@@ -6,15 +6,19 @@ set -u
 suite=screen
 beats=$PWD/$1/beats
 root=$PWD
-runs=12 first=1
+runs=12
 [ -z "${THOROUGH:-}" ] || runs=100
 . tests/e2e/wants.sh
 
-passes() {
+# passes_from FIRST_SEED SCENARIO [OPTION...]
+passes_from() {
     checks=$((checks + 1))
+    first=$1
+    shift
     "$beats" "$@" --screen "$first" >out 2>&1 || fail "$*: $(cat out)"
     grep 'a median of' out || fail "$*: the run screen was not shown"
 }
+passes() { passes_from 1 "$@"; }
 
 "$beats" "$root/scenarios/examples/crash.lua" --screen 1 --damaged >damaged 2>&1
 for finding in 'words are too many' 'has only 17.0 px' 'overprints' 'is covered' 'caption has a size' 'caption changes' \
@@ -35,7 +39,7 @@ passes "$root/tests/beats/random-screen.lua" --seeds "$runs"
 passes "$root/tests/beats/random-operation.lua" --seeds "$runs"
 for primaries in ${THOROUGH:+500 1000}; do passes "$root/tests/beats/random-screen.lua" --set primaries="$primaries"; done
 # These runs have a second candidate, two winners, and changing FAIL marks.
-for first in 24 32 44; do passes "$root/tests/beats/random-screen.lua" --seeds "$first"; done
+for seed in 24 32 44; do passes_from "$seed" "$root/tests/beats/random-screen.lua" --seeds "$seed"; done
 # A replaced primary keeps some slots: with its successor's epoch, or more slots than its successor.
-for first in 14 80; do passes "$root/tests/beats/random-operation.lua" --seeds "$first"; done
+for seed in 14 80; do passes_from "$seed" "$root/tests/beats/random-operation.lua" --seeds "$seed"; done
 verdict "screens"
