@@ -181,6 +181,11 @@ class Package(unittest.TestCase):
     def output(self) -> str:
         return (self.folder / "output").read_text(encoding="utf-8")
 
+    def await_from(self, process: "subprocess.Popen[bytes]", what: str, holds: Callable[[], object]) -> None:
+        """Fails at once, with the output, if the process ends first."""
+        wait_until(what, lambda: holds() or process.poll() is not None)
+        self.assertTrue(holds(), f"the program has ended before {what}: {self.output()}")
+
     def interrupt(self, process: "subprocess.Popen[bytes]") -> None:
         process.send_signal(signal.SIGINT)
         process.wait(PATIENCE_S)
@@ -245,13 +250,13 @@ class Package(unittest.TestCase):
         self.assertIn("browser", self.slotscope("new", "my.lua"))
         scenario = self.folder / "my.lua"
         with self.running("view", "my.lua", BROWSER="no-such-browser") as process:
-            wait_until("the first page", lambda: "in a browser" in self.output() or process.poll() is not None)
+            self.await_from(process, "the first page", lambda: "in a browser" in self.output())
             (name,) = re.findall(r"open (.*) in a browser", self.output())
             page = Path(subprocess.check_output(["winepath", name], text=True).strip() if OPTIONS.wine else name)
             scenario.write_text("error(")
-            wait_until("the syntax error", lambda: "my.lua:1" in self.output())
+            self.await_from(process, "the syntax error", lambda: "my.lua:1" in self.output())
             scenario.write_text('title "A second title"\ncluster { primaries = 3 }\nwait "1s"\n')
-            wait_until("the second page", lambda: b"<title>A second title" in page.read_bytes())
+            self.await_from(process, "the second page", lambda: b"<title>A second title" in page.read_bytes())
             if os.name != "nt" and not OPTIONS.wine:
                 self.interrupt(process)
                 self.assertFalse(page.parent.exists())
@@ -260,7 +265,7 @@ class Package(unittest.TestCase):
     def test_interrupted_run_keeps_its_trace(self) -> None:
         (self.folder / "long.lua").write_text('local c = cluster { primaries = 3 }\nwhile true do say "again" wait "1s" end\n')
         with self.running("run", "long.lua", "--trace", "long.trace") as process:
-            wait_until("the run", lambda: "again" in self.output())
+            self.await_from(process, "the run", lambda: "again" in self.output())
             self.interrupt(process)
         self.slotscope("check", "long.trace")
 
@@ -269,7 +274,7 @@ class Package(unittest.TestCase):
         words = ["sweep", "crash", "--seeds", "1..100", "--jobs", "2", "-o", "sweep"]
         results = self.folder / "sweep/results.csv"
         with self.running(*words) as process:
-            wait_until("a result", lambda: any(path.stat().st_size for path in self.folder.glob("sweep/*.jsonl")))
+            self.await_from(process, "a result", lambda: any(path.stat().st_size for path in self.folder.glob("sweep/*.jsonl")))
             self.interrupt(process)
         self.assertIn(len(results.read_text().splitlines()), range(2, 101))
         self.slotscope(*words, "--resume")
@@ -279,7 +284,7 @@ class Package(unittest.TestCase):
     def test_interrupted_server_leaves_no_process(self) -> None:
         child = self.folder / "child"
         with self.running("serve", "--record", "day.trace", "--", "sh", "-c", "sleep 1000 & echo $! >child; wait") as process:
-            wait_until("the command", lambda: child.exists() and child.read_text())
+            self.await_from(process, "the command", lambda: child.exists() and child.read_text())
             self.interrupt(process)
         wait_until("the end of the command's child", lambda: not is_running(int(child.read_text())))
         self.slotscope("check", "day.trace")
