@@ -47,9 +47,6 @@ void drill_verdict_text(const Drill *drill, Text *out)
     else if (drill->broken > 0) text_append(out, "Incomplete: some runs have no result.");
     else if (drill->verdict == VERDICT_INCOMPLETE)
         text_append(out, "Incomplete: the scenario has another cluster, which was not tested.");
-    else if (drill->cluster->is_during)
-        text_append(
-            out, "The operation succeeds, and the cluster survives the failures that were tried.");
     else text_append(out, "The cluster survives the failures that were tried.");
 }
 

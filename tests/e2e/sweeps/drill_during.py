@@ -125,6 +125,7 @@ def lost_data(folder: Path) -> None:
     compare_with_requests(folder, source, "redis-7.0")
     _, _, text = drill(folder, CLUSTER.replace(f"keys = {KEYS}", "formed = true") + RESHARD, "--seeds=1", "--faults=tool")
     check(re.search(r"The tool is killed +1 +0 +unknown", text), "without keys, a loss is unknown")
+    check(text.endswith("\nThe cluster survives the failures that were tried.\n"), f"a stopped operation is not called a success: {text}")
 
 
 def background_and_tasks(folder: Path) -> None:
