@@ -183,8 +183,14 @@ class Package(unittest.TestCase):
 
     def await_from(self, process: "subprocess.Popen[bytes]", what: str, holds: Callable[[], object]) -> None:
         """Fails at once, with the output, if the process ends first."""
-        wait_until(what, lambda: holds() or process.poll() is not None)
-        self.assertTrue(holds(), f"the program has ended before {what}: {self.output()}")
+
+        def holds_while_running() -> bool:
+            has_ended = process.poll() is not None
+            is_met = bool(holds())
+            self.assertTrue(is_met or not has_ended, f"the program has ended before {what}: {self.output()}")
+            return is_met
+
+        wait_until(what, holds_while_running)
 
     def interrupt(self, process: "subprocess.Popen[bytes]") -> None:
         process.send_signal(signal.SIGINT)
