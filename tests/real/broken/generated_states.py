@@ -84,6 +84,15 @@ def open_cluster(plan: Plan, options: argparse.Namespace, folder: Path, network:
     return real_cluster(plan.layout, servers, folder, network, options.port)
 
 
+def record_final_state(cluster: StateCluster, report: Report) -> None:
+    """A violation that depends on a race may not occur again, so its first report must have the evidence."""
+    for node in cluster.running():
+        report.log.append(f"in the end, {node.name} lists {node.line_of(node.node_id)}")
+    for node in cluster.all:
+        if (log := node.folder / "log").exists():
+            report.files[f"{node.name}.log"] = log.read_text()
+
+
 def run_state(plan: Plan, options: argparse.Namespace, network: int) -> Report:
     """Building is tried twice, because a busy machine can disturb it. A script is never tried again."""
     for _ in range(2):
@@ -97,6 +106,8 @@ def run_state(plan: Plan, options: argparse.Namespace, network: int) -> Report:
                 else:
                     state.build()
                     StateOperator(state.client, options.slotscope, report).repair()
+                if report.violations:
+                    record_final_state(cluster, report)
             break
         except (RuntimeError, OSError, subprocess.SubprocessError, SystemExit) as error:  # the last is a failure of `serve`
             report.violations.append(Violation("error", str(error)[-600:]))
@@ -160,7 +171,7 @@ def main(arguments: Sequence[str]) -> int:
     parser.add_argument("--seeds", type=parse_seeds, default="1..60", help="such as 1..500 or 7,12")
     parser.add_argument("--only", choices=("disturbed", "undisturbed"), help="one state of this kind for each seed")
     parser.add_argument("--jobs", type=int, help="states at a time; by default 32 behind serve and 8 on real servers")
-    parser.add_argument("--keep", type=Path, help="a folder for the evidence, the scripts and their output")
+    parser.add_argument("--keep", type=Path, help="a folder for the evidence, the scripts, their output, and the logs of failed states")
     parser.add_argument("--verbose", action="store_true", help="also print the states without a violation")
     parser.add_argument("--port", type=int, default=19400, help="the first port to try for real servers")
     for operand in ("slotscope", "redis", "valkey"):
