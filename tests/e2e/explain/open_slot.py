@@ -10,12 +10,14 @@ import signal
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 from contextlib import ExitStack
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "real/broken"))
 
+from broken_cluster import TIMEOUT_S
 from evidence import diagnose, read_all
 from state_client import Key, slot_of
 from state_cluster import Layout, served_cluster
@@ -44,12 +46,14 @@ CANCEL = """(
 
 
 class OpenSlot(unittest.TestCase):
-    def open_cluster(self, stack: ExitStack) -> StateOperator:
-        plan = Plan(1, Layout(("redis-7.0",) * 3, (0, 0, 0), False, True), (0, 1, 2), ("partly-moved",), (), 0)
+    def open_cluster(self, stack: ExitStack, stage: str = "partly-moved") -> None:
+        plan = Plan(1, Layout(("redis-7.0",) * 3, (0, 0, 0), False, True), (0, 1, 2), (stage,), (), 0)
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self.state = State(plan, stack.enter_context(served_cluster(plan.layout, PROGRAM, folder)))
         self.state.build()
-        operator = StateOperator(self.state.client, PROGRAM, Report(plan))
+
+    def create_operator(self, stack: ExitStack) -> StateOperator:
+        operator = StateOperator(self.state.client, PROGRAM, Report(self.state.plan))
         stack.callback(operator.traffic.disconnect)
         return operator
 
@@ -67,7 +71,8 @@ class OpenSlot(unittest.TestCase):
 
     def test_a_signal_at_any_call_harms_no_key(self) -> None:
         with ExitStack() as stack:
-            operator = self.open_cluster(stack)
+            self.open_cluster(stack)
+            operator = self.create_operator(stack)
             cluster, client = self.state.cluster, self.state.client
             (cluster.folder / "signalling").mkdir()
             (cluster.folder / "signalling/redis-cli").write_text(SIGNALLING_CLI)
@@ -98,9 +103,34 @@ class OpenSlot(unittest.TestCase):
                     self.assertEqual((done.returncode, "All steps" in done.stdout), (1, False), done)
                     self.assertIn("Stopped: interrupted by a signal", done.stderr)
 
+    def test_a_target_that_missed_a_change_of_owner_rejects_an_outdated_claim(self) -> None:
+        """Such a target has the not-claiming bit set, so a delayed heartbeat after the handover would delete the keys."""
+        for stage in ("importing", "partly-moved"):
+            with self.subTest(stage), ExitStack() as stack:
+                self.open_cluster(stack, "importing")
+                cluster, slot = self.state.cluster, self.state.slots[0]
+                first, target, owner = cluster.all
+                self.state.migrate(first, owner, slot, "moved")
+                for node in (owner, first):
+                    node.must("CLUSTER", "SETSLOT", slot, "NODE", owner.node_id)
+                time.sleep(TIMEOUT_S)  # for a heartbeat of the first owner
+                if stage == "partly-moved":
+                    self.state.migrate(owner, target, slot, stage)
+                self.assertEqual(cluster.settle()[target].owner(slot), first.address)
+                operator = self.create_operator(stack)
+                outcome = operator.perform(self.script(), "finish", accepts=False)
+                self.assertEqual((outcome.status, operator.report.violations), (0, []), outcome.output)
+
+                keys = target.digests()
+                first.pipeline([["CLUSTER", verb, slot] for verb in ("DELSLOTS", "ADDSLOTS")])
+                time.sleep(TIMEOUT_S)
+                self.assertEqual([node for node, view in cluster.settle().items() if view.myself.owns(slot)], [target])
+                self.assertEqual(target.digests(), keys)
+
     def test_the_client_notices_a_cancelled_migration(self) -> None:
         with ExitStack() as stack:
-            operator = self.open_cluster(stack)
+            self.open_cluster(stack)
+            operator = self.create_operator(stack)
             source, target = self.state.cluster.all[:2]
             operator.perform(CANCEL.format(source=source, target=target, slot=self.state.slots[0]), "cancel", accepts=False)
             self.assertTrue({violation.kind for violation in operator.report.violations} & {CHANGE_LOST, DELETION_UNDONE})

@@ -454,6 +454,29 @@ slot_is_closed() {
     END { exit open || owned == 0 }'
 }
 
+# learn_owner SLOT SOURCE TARGET: if the importing target still lists a former owner, pauses the import until a heartbeat
+# corrects that. After SETSLOT NODE alone, Redis before 7.2.4 could yield to an outdated claim, and delete the moved keys.
+learn_owner() {
+  id=$(node_id "$2")
+  list=$(query_node "$3" CLUSTER NODES) || abort_repair
+  echo "$list" | describe_slot "$1" | awk -v id="$id" '
+    / </ { imports = 1 }
+    $4 == "owner" && $1 != id && $2 ~ /^master(,fail\?)?(,nofailover)?$/ { is_former = 1 }
+    END { exit imports == 0 || is_former == 0 }' || return 0
+  read_info "$3"
+  case $(info_field redis_version) in 7.0.* | 7.2.[0-3]) ;; *) return 0 ;; esac
+  check_marks "$1"
+  echo "  Waiting until $3 lists $2 as the owner of slot $1"
+  (
+    trap '' HUP INT TERM
+    query_node "$3" CLUSTER SETSLOT "$1" STABLE || exit
+    poll_command slot_is_closed "$1" "$3" "$2"
+    result=$?
+    query_node "$3" CLUSTER SETSLOT "$1" IMPORTING "$id" && exit "$result"
+  ) >/dev/null || abort_to_diagnose "$3 has not accepted $2 as the owner of slot $1"
+  recorded=$(echo "$recorded" | sed "/ $3 /s/\[$1-<-[0-9a-f]*/[$1-<-$id/")
+}
+
 # --- keys; these functions work on the slot $slot in the database $db, from the node $from to the node $to ---
 
 # list_keys NODE MOST: saves the first keys of the slot in $keys, and their number in $count. Fails if there are none.

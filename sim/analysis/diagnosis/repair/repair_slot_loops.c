@@ -117,6 +117,12 @@ static void write_checks(RepairScript *script, SlotSteps steps)
     }
 }
 
+/* This precedes the corrections of owners, after which no command shows that the target has missed a change. */
+static void write_preparation(RepairScript *script, SlotSteps steps)
+{
+    if (find_move(steps)) write_slot_call(script, "learn_owner", steps);
+}
+
 /* Clients find the same keys after each line, so the script may end anywhere. No key can appear on the emptied source
  * while it is MIGRATING (§9.2). */
 static void write_steps(RepairScript *script, SlotSteps steps)
@@ -160,5 +166,6 @@ void slot_loops_write_steps(RepairScript *script, const Remedy *remedy)
     text_append(shell_line(&script->shell),
                 ": 'The keys of each slot move in batches of MIGRATE, and only then does SETSLOT "
                 "close it. A stop leaves it open.'");
+    write_loops(script, remedy, write_preparation);
     write_loops(script, remedy, write_steps);
 }
