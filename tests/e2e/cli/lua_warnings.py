@@ -13,6 +13,7 @@ import unittest
 from pathlib import Path
 
 PROGRAM = Path(sys.argv[1]).resolve() / "slotscope"
+IS_NPM = PROGRAM.resolve().suffix == ".cjs"
 ROOT = Path(__file__).resolve().parents[3]
 START = "local c = cluster { formed = true } local app = c:client { rate = 0 }"
 REJECT_SURPLUS = {"cut", "one_way", "isolate", "firewall", "freeze", "fill_disk", "slow_disk"}
@@ -111,7 +112,11 @@ class Warnings(unittest.TestCase):
         for path in sorted(ROOT.glob("scenarios/**/*.lua")):
             solved = ["--set", "solve=true"] if path.name == "night.lua" else []  # an exam fails until somebody repairs the cluster
             needs_program = path.parent.name == "assignment"  # tests/e2e/assignment plays it with one
-            result = run(path, *solved, *([] if os.environ.get("THOROUGH") and not needs_program else ["--until", "1us"]))
+            options = [*solved, *([] if os.environ.get("THOROUGH") and not needs_program else ["--until", "1us"])]
+            if IS_NPM and path.name == "large-cluster.lua" and not options:  # its page states this limit, and the smaller run
+                self.assertIn("out of memory", run(path).stderr)
+                options = ["--set", "shards=100", "--set", "crashes=33"]
+            result = run(path, *options)
             self.assertNotEqual(result.returncode, 2, result.stderr)
             self.assertNotRegex(result.stderr, r"warning: (?!\w+( of \w+)? failed)")
 
