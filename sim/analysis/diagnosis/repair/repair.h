@@ -55,7 +55,8 @@ typedef struct Action {
     SlotStep slot_step;
     bool
         is_guess; /* the nodes do not show that `other` is the target, so only a trial can confirm it */
-    SimSpan after; /* when the action is due, counted from the start of the repair */
+    bool may_miss_owner; /* the input does not show that `other` lists `host` as the slot's owner */
+    SimSpan after;       /* when the action is due, counted from the start of the repair */
 } Action;
 
 static inline bool action_heals(const Action *action, const NetRuleState *rule)

@@ -105,6 +105,12 @@ static bool may_have_keys(const Planner *planner, HostId host, uint16_t slot, Ho
            (host == target || (mark && mark->importing));
 }
 
+static bool lists_owner(const Planner *planner, HostId host, uint16_t slot, HostId owner)
+{
+    const Belief *listed = state_belief(planner->state, host, host_of(planner, owner)->node);
+    return bitset_has(slots_of(planner, listed), slot);
+}
+
 /* Sends SETSLOT NODE to each importing node that may list a wrong owner for the slot. An importing node ignores a
  * change of the owner (§9.8), and may refuse all requests until it is corrected. */
 static void correct_owners(Planner *planner, uint16_t slot)
@@ -114,11 +120,10 @@ static void correct_owners(Planner *planner, uint16_t slot)
     HostId target = find_target(planner, slot, owner).host;
     for (EACH_MEMBER(host, planner)) {
         if (!may_have_keys(planner, host, slot, owner, target)) continue;
-        const Belief *listed = state_belief(planner->state, host, host_of(planner, owner)->node);
         const OpenSlotState *mark = find_mark(planner, host, slot);
         bool is_unsure =
             planner->input->lists && mark && mark->peer != host_of(planner, owner)->node;
-        if (is_unsure || !bitset_has(slots_of(planner, listed), slot))
+        if (is_unsure || !lists_owner(planner, host, slot, owner))
             set_slot(planner, host, slot, "NODE", owner)->slot_step = SLOT_STEP_CORRECTION;
     }
 }
@@ -214,17 +219,21 @@ static void finish(Planner *planner, uint16_t slot)
         close_at_all(planner, closing);
         return;
     }
-    bool is_unsure = planner->input->lists != NULL; /* open slots in node lists may be guesses */
+    const Lists *lists = planner->input->lists;
+    bool is_unsure = lists != NULL; /* open slots in node lists may be guesses */
     if (is_unsure || !find_mark(planner, target, slot))
         set_slot(planner, target, slot, "IMPORTING", source);
     if (is_unsure || !leaving || leaving->peer != host_of(planner, target)->node)
         set_slot(planner, source, slot, "MIGRATING", target);
+    bool has_table = !lists || lists->nodes[host_of(planner, target)->node].own;
+    bool may_miss_owner = !has_table || !lists_owner(planner, target, slot, source);
     remedy_add(planner, (Action){.kind = ACTION_MIGRATE_KEYS,
                                  .host = source,
                                  .other = target,
                                  .number = slot,
                                  .slot_step = SLOT_STEP_PLAIN,
-                                 .is_guess = closing.is_target_unknown});
+                                 .is_guess = closing.is_target_unknown,
+                                 .may_miss_owner = may_miss_owner});
     close_at_others(planner, closing);
     for (int is_source = 0; is_source <= 1; is_source++) {
         Action *handover = set_slot(planner, is_source ? source : target, slot, "NODE", target);

@@ -4,8 +4,6 @@
  * with a variable in place of its number, and all slots whose steps then have the same text share one loop. */
 #include "sim/analysis/diagnosis/repair/repair_script.h"
 
-#include "sim/analysis/diagnosis/lists/lists.h"
-
 #include <stdio.h>
 #include <string.h>
 
@@ -119,22 +117,11 @@ static void write_checks(RepairScript *script, SlotSteps steps)
     }
 }
 
-/* Returns whether the input shows that the target of the move lists its source as the owner of the slot. */
-static bool target_knows_owner(const RepairScript *script, const Action *move, uint16_t slot)
-{
-    const DiagnosisInput *input = script->survey->input;
-    if (input->lists && !input->lists->nodes[script_node_at(script, move->other)].own) return false;
-    const Belief *source =
-        state_belief(&input->state, move->other, script_node_at(script, move->host));
-    return bitset_has(input_slots(input, source->slots), slot);
-}
-
 /* This precedes the corrections of owners, after which no command shows that the target has missed a change. */
 static void write_preparation(RepairScript *script, SlotSteps steps)
 {
     const Action *move = find_move(steps);
-    if (move && !target_knows_owner(script, move, steps.slot))
-        write_slot_call(script, "learn_owner", steps);
+    if (move && move->may_miss_owner) write_slot_call(script, "learn_owner", steps);
 }
 
 /* Clients find the same keys after each line, so the script may end anywhere. No key can appear on the emptied source
