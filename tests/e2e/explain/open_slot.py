@@ -32,6 +32,11 @@ echo >>"$HOME/calls"
 [ "$(wc -l <"$HOME/calls")" != "$CALL" ] || kill -s "$SIGNAL" 0
 exec "$REAL_CLI" "$@"
 """
+# This partitions a node from the others just before the script pauses its import.
+CUTTING_CLI = """#!/bin/sh
+case $* in *STABLE) "$REAL_CLI" -p {control} SLOTSCOPE CUT {node} >/dev/null ;; esac
+exec "$REAL_CLI" "$@"
+"""
 # The repair "Cancel migrating" of release 1.2, with the pause that a loaded machine gives it.
 CANCEL = """(
   at() {{ node=$1; shift; redis-cli -h "${{node%:*}}" -p "${{node##*:}}" "$@"; }}
@@ -69,27 +74,47 @@ class OpenSlot(unittest.TestCase):
         self.assertEqual([repair["title"] for repair in repairs], [f"Finish migrating slot {self.state.slots[0]}"])
         return str(repairs[0]["script"])
 
+    def run_with(
+        self, operator: StateOperator, script: str, programs: dict[str, str], **variables: str
+    ) -> subprocess.CompletedProcess[str]:
+        """Runs the script in a process group of its own, with these shell scripts in place of the programs of the same names."""
+        folder = self.state.cluster.folder / "programs"
+        folder.mkdir(exist_ok=True)
+        for name, text in programs.items():
+            (folder / name).write_text(text)
+            (folder / name).chmod(0o755)
+        variables |= {"PATH": f"{folder}:{operator.environment['PATH']}", "REAL_CLI": operator.cli}
+        return subprocess.run(
+            ["sh", "-c", f"trap : HUP TERM; {script}; exit"], env=operator.environment | variables, stdin=subprocess.DEVNULL,
+            capture_output=True, text=True, start_new_session=True, preexec_fn=default_signals, check=False,
+        )
+
+    def miss_change_of_owner(self, stack: ExitStack, stage: str) -> None:
+        """Moves the slot from the first node to the third while the second imports it."""
+        self.open_cluster(stack, "importing")
+        cluster, slot = self.state.cluster, self.state.slots[0]
+        first, target, owner = cluster.all
+        self.state.migrate(first, owner, slot, "moved")
+        for node in (owner, first):
+            node.must("CLUSTER", "SETSLOT", slot, "NODE", owner.node_id)
+        time.sleep(TIMEOUT_S)  # for a heartbeat of the first owner
+        if stage == "partly-moved":
+            self.state.migrate(owner, target, slot, stage)
+        self.assertEqual(cluster.settle()[target].owner(slot), first.address)
+
     def test_a_signal_at_any_call_harms_no_key(self) -> None:
         with ExitStack() as stack:
             self.open_cluster(stack)
             operator = self.create_operator(stack)
             cluster, client = self.state.cluster, self.state.client
-            (cluster.folder / "signalling").mkdir()
-            (cluster.folder / "signalling/redis-cli").write_text(SIGNALLING_CLI)
-            (cluster.folder / "signalling/redis-cli").chmod(0o755)
-            path = f"{cluster.folder / 'signalling'}:{operator.environment['PATH']}"
             for call in itertools.count(1):
                 for name in ("HUP", "TERM") if os.environ.get("THOROUGH") else [("HUP", "TERM")[call % 2]]:
                     self.reopen()
                     client.write([Key(f"{self.state.tags[0]}new")])
                     before, script = Census.take(client), self.script()
                     (cluster.folder / "calls").write_text("")
-                    variables = operator.environment | {"PATH": path, "CALL": str(call), "SIGNAL": name, "REAL_CLI": operator.cli}
                     with operator.traffic.running():
-                        done = subprocess.run(
-                            ["sh", "-c", f"trap : HUP TERM; {script}; exit"], env=variables, stdin=subprocess.DEVNULL,
-                            capture_output=True, text=True, start_new_session=True, preexec_fn=default_signals, check=False,
-                        )
+                        done = self.run_with(operator, script, {"redis-cli": SIGNALLING_CLI}, CALL=str(call), SIGNAL=name)
                     operator.traffic.read_all()
                     after = Census.take(client)
                     self.assertEqual(judge(find_harm(before, after, True) + operator.traffic.harm, [], before, after), [], done)
@@ -107,16 +132,9 @@ class OpenSlot(unittest.TestCase):
         """Such a target has the not-claiming bit set, so a delayed heartbeat after the handover would delete the keys."""
         for stage in ("importing", "partly-moved"):
             with self.subTest(stage), ExitStack() as stack:
-                self.open_cluster(stack, "importing")
+                self.miss_change_of_owner(stack, stage)
                 cluster, slot = self.state.cluster, self.state.slots[0]
-                first, target, owner = cluster.all
-                self.state.migrate(first, owner, slot, "moved")
-                for node in (owner, first):
-                    node.must("CLUSTER", "SETSLOT", slot, "NODE", owner.node_id)
-                time.sleep(TIMEOUT_S)  # for a heartbeat of the first owner
-                if stage == "partly-moved":
-                    self.state.migrate(owner, target, slot, stage)
-                self.assertEqual(cluster.settle()[target].owner(slot), first.address)
+                first, target, _ = cluster.all
                 operator = self.create_operator(stack)
                 outcome = operator.perform(self.script(), "finish", accepts=False)
                 self.assertEqual((outcome.status, operator.report.violations), (0, []), outcome.output)
@@ -126,6 +144,25 @@ class OpenSlot(unittest.TestCase):
                 time.sleep(TIMEOUT_S)
                 self.assertEqual([node for node, view in cluster.settle().items() if view.myself.owns(slot)], [target])
                 self.assertEqual(target.digests(), keys)
+
+    def test_a_paused_import_resumes_if_no_heartbeat_arrives(self) -> None:
+        """Without the IMPORTING mark, the keys that have moved would stay hidden. The script's minute passes without any sleep."""
+        for sleep, reason in (("", "has not accepted"), ("kill -s TERM 0", "interrupted by a signal")):
+            with self.subTest(reason), ExitStack() as stack:
+                self.miss_change_of_owner(stack, "partly-moved")
+                cluster, slot = self.state.cluster, self.state.slots[0]
+                _, target, owner = cluster.all
+                operator = self.create_operator(stack)
+                assert cluster.control
+                cutting_cli = CUTTING_CLI.format(control=cluster.control.socket.getpeername()[1], node=target.name)
+                done = self.run_with(operator, self.script(), {"redis-cli": cutting_cli, "sleep": f"#!/bin/sh\n{sleep}\n"})
+                self.assertRegex(done.stderr, f"Stopped: .*{reason}", done)
+                self.assertEqual((done.returncode, target.view().myself.open_slots), (1, {(slot, "<", owner.node_id)}), done)
+
+                cluster.control.call("SLOTSCOPE", "HEAL")
+                cluster.settle()
+                outcome = operator.perform(self.script(), "finish", accepts=False)
+                self.assertEqual((outcome.status, operator.report.violations), (0, []), outcome.output)
 
     def test_the_client_notices_a_cancelled_migration(self) -> None:
         with ExitStack() as stack:
