@@ -49,8 +49,8 @@ static void rewind_roles(Bands *self)
     model_primaries_at(model, self->anchor.seq, primaries);
     for (TraceRecord record; records_take_first(&roles, &record);) {
         Member *member = bands_member(self, record.host);
-        const Member *primary = bands_member(self, figure_host_of(model, primaries[record.host]));
         if (!member) continue;
+        const Member *primary = bands_member(self, figure_host_of(model, primaries[record.host]));
         model_shards_at(model, read, record.seq, shards);
         read = record.seq;
         /* A primary that a migration has drained joins another shard, as an ordinary replica. */
