@@ -31,7 +31,7 @@ cat >"$package/package.json" <<END
   "license": "MIT",
   "private": true,
   "bin": { "slotscope": "bin/slotscope.cjs" },
-  "engines": { "node": ">=20" }
+  "engines": { "node": ">=26" }
 }
 END
 (cd "$folder" && npm pack --silent --offline ./package >/dev/null)

@@ -82,8 +82,8 @@ export class Pool {
     shared?.bytes.set(memory.bytes(shared.at, shared.bytes.length));
     const data = { role: "pool", code, image, pool, isIsolated: !!isIsolated, shared, words } as const;
     const seats = Array.from({ length: Math.min(jobs, count) }, () => this.start(data));
-    for (let given = 0, taken = 0, cpu = cpuMs(); taken < count && !memory.exports.node_tick(pool); ) {
-      // Node.js 20 measures only the CPU time of the whole process, so the busy workers are charged equal shares.
+    for (let given = 0, taken = 0, cpu = cpuMs(); taken < count && !memory.exports.node_tick(pool);) {
+      // A worker's own CPU time needs the event loop, which is blocked here, so the busy workers are charged equal shares.
       const counter = Atomics.load(words, COUNTER),
         used = cpuMs() - cpu,
         busy = seats.filter((seat) => seat.task !== undefined);

@@ -70,7 +70,7 @@ class Run {
     for (const signal of SIGNALS) process.on(signal, this.listener);
     port1.on("message", (request: Request) => this.serve(request));
     const thread = new Worker(__filename, { workerData, transferList: [port2], resourceLimits: THREAD_LIMITS });
-    thread.on("error", (error) => {
+    thread.on("error", (error: Error) => {
       process.stderr.write(`slotscope: internal error: ${error.message}\n`);
       this.end(128 + SIGABRT);
     });

@@ -101,7 +101,7 @@ export async function unpackText(
     const reader = inPieces(bytes).pipeThrough(new DecompressionStream("deflate-raw")).getReader();
     const decoder = new TextDecoder("utf-8", { fatal: true });
     let text = "";
-    for (let size = 0; size <= SCRIPT_BYTES_MAX; ) {
+    for (let size = 0; size <= SCRIPT_BYTES_MAX;) {
       const { done, value } = await reader.read();
       text += decoder.decode(value, { stream: !done });
       if (done) return text.includes("\0") ? damaged : { text };

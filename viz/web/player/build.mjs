@@ -63,7 +63,7 @@ await build({
   outExtension: { ".js": ".mjs" },
   format: "esm",
   platform: "node",
-  target: "node18",
+  target: "node26",
   logLevel: "warning",
 });
 // The colours are those of the view, so that a page has them before the module has started (theme.ts).
