@@ -21,9 +21,10 @@ jobs:
       - name: Install what the scripts need to start
         run: |
           apt-get update -q
-          apt-get install -y -q --no-install-recommends ca-certificates git make
+          apt-get install -y -q --no-install-recommends bzip2 ca-certificates git make
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchain
       - run: make site SMALLEST=1
       - uses: actions/upload-pages-artifact@v5
         with:

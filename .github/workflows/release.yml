@@ -24,7 +24,7 @@ jobs:
           apt-get install -y -q --no-install-recommends bzip2 ca-certificates curl git make xz-utils
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
-      - uses: mamba-org/setup-micromamba@v3
+      - uses: ./.github/actions/toolchain
       - name: Check that the tag names the version
         if: github.ref_type == 'tag'
         run: |

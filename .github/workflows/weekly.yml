@@ -37,7 +37,7 @@ jobs:
           apt-get install -y -q --no-install-recommends bzip2 ca-certificates git make procps
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
-      - uses: mamba-org/setup-micromamba@v3
+      - uses: ./.github/actions/toolchain
       - run: .packaging/packages.sh test
       - run: make -k ${{ matrix.targets }}
       - name: Keep the input that a fuzzer has found
