@@ -13,7 +13,7 @@ import time
 from pathlib import Path
 
 DAYS_KEPT = 30
-C_INCLUDE = re.compile(rb'^[ \t]*#[ \t]*include(?:_next)?[ \t]*["<]([^">]+)', re.MULTILINE)
+C_INCLUDE = re.compile(rb'^[ \t]*#[ \t]*(?:include(?:_next)?|embed)[ \t]*["<]([^">]+)', re.MULTILINE)
 SHELL_INCLUDE = re.compile(rb"(?:shellcheck source=|(?:^|[\s;])(?:\.|source) +)([\w./-]+)")
 
 

@@ -18,7 +18,7 @@ from lint_record import Record, Sources
 
 FOLDERS = ("sim", "viz", "lua", "tests", "scenarios", "docs", ".ci", ".packaging")
 CPPCHECK = (
-    "cppcheck --quiet --std=c11 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability "
+    "build/tools/bin/cppcheck --quiet --std=c23 --inline-suppr --error-exitcode=1 -I. --enable=warning,portability "
     "--suppress=missingIncludeSystem --suppress=unknownMacro --suppress=nullPointerRedundantCheck"
 ).split()
 SLOW_CHECK = re.compile(rb"SIM_SLOW_CHECKS|SIM_ASSERT_SLOW")
@@ -57,9 +57,9 @@ def linters_of(files: list[str], flags: list[str]) -> list[Linter]:
     slow = [file for file in ending(".c") if SLOW_CHECK.search(Path(file).read_bytes())]
     compiler = ("--", "-xc", *flags, "-fno-caret-diagnostics")
     return [
-        Linter(["clang-tidy", "--quiet"], ending(".c"), ".clang-tidy", compiler),
+        Linter(["clang-tidy-22", "--quiet"], ending(".c"), ".clang-tidy", compiler),
         # The members of the large structs in headers are grouped by meaning, not by size.
-        Linter(["clang-tidy", "--quiet", "--checks=-clang-analyzer-optin.performance.Padding"], ending(".h"), ".clang-tidy", compiler),
+        Linter(["clang-tidy-22", "--quiet", "--checks=-clang-analyzer-optin.performance.Padding"], ending(".h"), ".clang-tidy", compiler),
         Linter(CPPCHECK, slow),
         Linter([*CPPCHECK, "-USIM_SLOW_CHECKS"], [file for file in ending(".c") if file not in slow]),
         Linter(["shellcheck", "--external-sources"], ending(".sh", ".ci/run"), ".shellcheckrc"),
@@ -70,7 +70,7 @@ def linters_of(files: list[str], flags: list[str]) -> list[Linter]:
 
 def include_folders(flags: list[str]) -> list[str]:
     """Asks the compiler where it looks for headers."""
-    done = subprocess.run(["clang", *flags, "-E", "-v", "-xc", "/dev/null"], capture_output=True, text=True, check=True)
+    done = subprocess.run(["clang-22", *flags, "-E", "-v", "-xc", "/dev/null"], capture_output=True, text=True, check=True)
     return done.stderr.partition("#include <...> search starts here:")[2].partition("End of search list.")[0].split()
 
 

@@ -20,7 +20,7 @@ refuse() {
 new_packages() {
     have=" "
     [ ! -f "$list" ] || have=" $(tr '\n' ' ' <"$list")"
-    [ "$(uname -s)" = Linux ] || have="$have binutils procps-ng util-linux "
+    [ "$(uname -s)" = Linux ] || have="$have gcc=16 binutils procps-ng util-linux "
     for package in $(rows conda "$@" | package_names); do
         case $have in *" $package "*) ;; *) echo "$package" ;; esac
     done

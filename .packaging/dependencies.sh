@@ -13,11 +13,27 @@ has_program() {
 
 find_modules='import importlib.util, sys; sys.exit(not all(map(importlib.util.find_spec, sys.argv[1].split(","))))'
 
+# installed_version CHECK: fails if the check names no version, or if its subject is not installed.
+installed_version() {
+    subject=${1#*:}
+    case $1 in
+    version:gcc*) ${CC:-gcc} -dumpversion ;;
+    version:node*) node -p process.versions.node ;;
+    library:*">="*) pkg-config --modversion "${subject%>=*}" ;;
+    *) return 1 ;;
+    esac 2>/dev/null
+}
+
 # passes CHECK
 passes() {
     name=${1#*:}
     case $1 in
     compiler) echo '#include <stdio.h>' | ${CC:-gcc} -E -x c - ;;
+    version:gcc*) # another compiler needs the parts of C23 that the sources use, of which #embed is the newest
+        printf '#if !defined __has_embed || (!defined __clang__ && __GNUC__ < %s)\n#error\n#endif\n' "${name#*>=}" |
+            ${CC:-gcc} -std=c23 --embed-dir=. -E -x c -
+        ;;
+    version:node*) version=$(installed_version "$1") && [ "${version%%.*}" -ge "${name#*>=}" ] ;;
     program:*) has_program "$name" ;;
     library:*">="*) pkg-config --atleast-version="${name#*>=}" "${name%>=*}" ;;
     library:*) pkg-config --exists "$name" ;;
@@ -26,7 +42,7 @@ passes() {
     system:*) command -p python3 -c "$find_modules" "$name" ;;
     python:*) passes "system:$name" || python3 -c "$find_modules" "$name" ;; # a version manager may hide the first
     decorations) [ -n "$(ls "$(pkg-config --variable=libdir libdecor-0)/libdecor")" ] ;;
-    sanitizers) ls "$(clang -print-runtime-dir)"/libclang_rt.asan* ;;
+    sanitizers) ls "$(clang-22 -print-resource-dir)"/lib/*/libclang_rt.asan* ;;
     *) return 1 ;;
     esac >/dev/null 2>&1
 }
@@ -65,14 +81,13 @@ rows() {
         }' "${table:?}"
 }
 
-# missing MANAGER GROUP...: those of these rows whose check fails. Installing the package of a library that is too old
+# missing MANAGER GROUP...: those of these rows whose check fails. Installing the package of something that is too old
 # would not help, so its row becomes "old:NAME>=VERSION - INSTALLED".
 missing() {
     rows "$@" | while read -r check packages; do
         if passes "$check" </dev/null; then continue; fi
-        library=${check#library:}
-        if [ "${check%>=*}" != "$check" ] && installed=$(pkg-config --modversion "${library%>=*}" 2>/dev/null); then
-            echo "old:$library - $installed"
+        if installed=$(installed_version "$check" </dev/null); then
+            echo "old:${check#*:} - $installed"
         else
             echo "$check $packages"
         fi

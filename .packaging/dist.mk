@@ -40,7 +40,7 @@ dist: zig-packages
 # The archive in an empty root, and its traces beside those of the ordinary build.
 .PHONY: test-dist
 test-dist: dist
-	$(Q)$(call zig_cache,$(STATIC)) $(call zig_cc,$(STATIC_TARGET)) -O2 -g1 -std=c17 $(POSIX) \
+	$(Q)$(call zig_cache,$(STATIC)) $(call zig_cc,$(STATIC_TARGET)) -O2 -g1 $(LANGUAGE) $(POSIX) \
 	  -o $(STATIC)/client tests/dist/client.c
 	@tests/dist/empty_root.sh $(OUT) build/dist $(STATIC)/client
 

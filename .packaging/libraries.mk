@@ -78,8 +78,9 @@ endef
 
 SOURCE_STAMP := $(if $(COMPILED),$(call source_stamp,$(COMPILED),$(OUT)))
 SOURCE_LIBS := $(call source_archives,$(COMPILED),$(OUT))
+LIBRARY_LANGUAGE := -std=gnu17# the libraries were written before C23
 # LUA_USE_POSIX: errors in Lua do not save the signal mask.
-COMPILE_LIBRARY = $(CC) -std=gnu17 -O2 -w -ffp-contract=off -DLUA_USE_POSIX $(CFLAGS)
+COMPILE_LIBRARY = $(CC) $(LIBRARY_LANGUAGE) -O2 -w -ffp-contract=off -DLUA_USE_POSIX $(CFLAGS)
 
 ifneq ($(COMPILED),)
 $(eval $(call source_rules,$(COMPILED),$(OUT),COMPILE_LIBRARY,AR))
@@ -110,7 +111,7 @@ LUAC := $(OUT)/libraries/luac
 $(OUT)/gen/api.inc build/web/gen/api.inc: $(LUAC)
 $(LUAC): $(SOURCE_STAMP)
 	@echo "compile $@"
-	$(Q)$(HOST_CC) -w -DLUA_USE_POSIX -o $@ $(SOURCE)/lua/src/luac.c $(addprefix $(SOURCE)/,$(FILES_lua)) -lm
+	$(Q)$(HOST_CC) $(LIBRARY_LANGUAGE) -w -DLUA_USE_POSIX -o $@ $(SOURCE)/lua/src/luac.c $(addprefix $(SOURCE)/,$(FILES_lua)) -lm
 else
 # The same redirection as in lua/host/lua_pow.h.
 SOURCE_LIBS += $(OUT)/lua54.a

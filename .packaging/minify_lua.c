@@ -29,8 +29,10 @@ int main(void)
     Text source = {0};
     Tokens tokens = {0};
     char block[4096];
-    while (!feof(stdin) && !ferror(stdin))
-        text_append_bytes(&source, block, (uint32_t)fread(block, 1, sizeof(block), stdin));
+    while (!feof(stdin) && !ferror(stdin)) {
+        size_t size = fread(block, 1, sizeof(block), stdin);
+        text_append_bytes(&source, block, (uint32_t)size);
+    }
     tokens_cut((Slice){text_chars(&source), source.size}, &tokens);
     print_tokens(&tokens, text_chars(&source));
     array_deinit(NULL, &tokens);

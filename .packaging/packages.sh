@@ -4,7 +4,7 @@
 #   .packaging/packages.sh            what `make` needs. It succeeds without the window's libraries and without fonts.
 #   .packaging/packages.sh TASK...    also these groups of the table, and the window's libraries. Some tasks do more:
 #       test, clients, no-skips  ioredis, node-redis and BullMQ from npm into build/npm (test: only where there is npm)
-#       tools                    the linters that Debian lacks, from conda-forge into build/tools
+#       tools                    the linters that Debian lacks or that must know C23, from conda-forge into build/tools
 #       drivers                  geckodriver, which Debian lacks too, into build/geckodriver
 #   .packaging/packages.sh --fonts    only prints Debian's packages of the fonts, for the .deb
 # The command in WHILE_INSTALLING runs beside apt. Its output and its errors are discarded, because the build repeats it.
@@ -113,7 +113,11 @@ report() {
     [ -z "$packages" ] || say "to install them: $(install_command "$packages")"
     unknown=$(printf '%s\n' "$required" "$view" | grep ' -$' || true)
     [ -z "$unknown" ] || say "no package is known on this system for: $(describe "$unknown")"
-    if printf '%s\n' "$required" "$view" | grep -q '^old:'; then
+    if echo "$required" | grep -q '^old:gcc'; then
+        say "name a newer compiler, as in \`make CC=gcc-16\`, or let .packaging/conda.sh build with that of conda-forge"
+    elif echo "$required" | grep -q ':node>='; then
+        say "install Node.js from https://nodejs.org"
+    elif printf '%s\n' "$required" "$view" | grep -q '^old:'; then
         say "upgrade these libraries, or let .packaging/conda.sh build with those of conda-forge"
     elif [ -n "$required$view" ] && [ "$manager" != conda ] && [ "$(id -u)" != 0 ]; then
         say "without root, .packaging/conda.sh builds in a conda-forge environment"
@@ -122,7 +126,7 @@ report() {
 
 find_missing "$@"
 wanted=$(names "$required" "$embedded" "$view" "$optional")
-if [ -n "$wanted" ] && may_install "$wanted"; then
+if [ -n "$wanted" ] && ! echo "$required" | grep -q '^old:' && may_install "$wanted"; then
     if [ -n "${WHILE_INSTALLING:-}" ]; then
         $WHILE_INSTALLING </dev/null >/dev/null 2>&1 &
         trap 'kill $! 2>/dev/null; exit 130' INT TERM # a command in the background ignores Ctrl-C
@@ -141,7 +145,7 @@ report
 # Libraries for Node.js, in the versions with which virtual nodes have been compared.
 npm_libraries() {
     [ -d build/npm/node_modules/bullmq ] ||
-        npm install --silent --no-save --no-package-lock --prefix build/npm "$@" ioredis@6.2.0 redis@6.4.0 bullmq@6.7.12
+        npm install --silent --no-save --no-package-lock --prefix build/npm "$@" ioredis@6.2.0 redis@6.4.0 bullmq@6.9.14
 }
 # from_conda_forge FOLDER PACKAGE...: the first package has a program of the same name
 from_conda_forge() {
@@ -157,7 +161,7 @@ for task; do
     test) # a real job queue is one of the tests, where there is npm and its registry answers
         if command -v npm >/dev/null 2>&1; then npm_libraries --fetch-retries=0 --fetch-timeout=10000 || true; fi
         ;;
-    tools) from_conda_forge build/tools ruff=0.16 actionlint=1.7 lua-language-server=3.17 ;;
+    tools) from_conda_forge build/tools cppcheck=2.20 ruff=0.16 actionlint=1.7 lua-language-server=3.17 ;;
     drivers) from_conda_forge build/geckodriver geckodriver=0.37 ;;
     esac
 done

@@ -18,7 +18,7 @@ build() {
 
 rm -rf "$folder"
 if ! $CC -Werror -fprofile-partial-training -fsyntax-only -x c /dev/null 2>/dev/null; then
-    echo "slotscope: profile-guided optimisation needs gcc 10 or later, so $CC builds without it"
+    echo "slotscope: profile-guided optimisation needs GCC, so $CC builds without it"
     build "" programs
     exit
 fi

@@ -40,7 +40,8 @@ function scan(file,    line, rest, is_header, has_macro, in_enum, words) {
     is_header = file !~ /\.c$/
     while ((getline line < file) > 0) {
         lines[file]++
-        if (!in_enum && line !~ /^[#}A-Za-z]/) continue
+        sub(/^\[\[[a-z_]+\]\] /, "", line)
+        if ((!in_enum && line !~ /^[#}A-Za-z]/) || line ~ /^static_assert/) continue
         sub(/ *\/\*.*/, "", line)
         if (line ~ /^#include/) {
             split(line, words, /[<">]/)

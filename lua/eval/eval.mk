@@ -91,7 +91,7 @@ $(OBJ)/lua/eval/%.o: EXTRA = $(LUA51_CFLAGS)
 # --- for the web ---
 
 $(eval $(call lua51_source_rules,$(WEB),$(WEB_STAMP),WEB_COMPILE_LUA51))
-WEB_COMPILE_LUA51 = $(WEB_CC) $(WEB_TARGET) $(WEB_COMMON)
+WEB_COMPILE_LUA51 = $(WEB_LIBRARY_CC) $(WEB_COMMON)
 WEB_EVAL_OBJ := $(call objects,$(call find,lua/eval),$(WEB)/obj) $(LUA51_SHARED:%=$(WEB)/obj/lua51/%.o)
 $(WEB_EVAL_OBJ): $(WEB)/obj/lua51/source_names.h
 $(WEB_EVAL_OBJ): WEB_LUA_FLAGS = $(call lua51_source_flags,$(WEB))

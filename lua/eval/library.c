@@ -29,7 +29,7 @@ static lua_Number with_fixed_nan(lua_Number number)
 }
 
 /* Replaces sprintf in Lua's virtual machine, which only formats numbers with it, so that NaN always prints alike. */
-int hook_sprintf(char *out, const char *format, ...)
+int hook_sprintf(char *out, [[maybe_unused]] const char *format, ...)
 {
     va_list args;
     va_start(args, format);

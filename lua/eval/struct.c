@@ -92,6 +92,7 @@ static void put_bytes(const Layout *layout, Text *out, uint64_t value, size_t si
     for (size_t i = 0; i < size; i++) {
         bytes[layout->big_endian ? size - 1 - i : i] = (char)(i < 8 ? value >> (8 * i) : 0);
     }
+    /* cppcheck-suppress uninitvar ; the loop has written these bytes */
     text_append_bytes(out, bytes, (uint32_t)size);
 }
 

@@ -4,7 +4,6 @@
 
 #include "sim/base/mem.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -3,7 +3,6 @@
 #ifndef HOST_POOL_H
 #define HOST_POOL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define POOL_STEP      16 /* block sizes are multiples of this */

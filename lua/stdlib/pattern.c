@@ -11,7 +11,6 @@
 
 #include <lauxlib.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <string.h>

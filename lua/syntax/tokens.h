@@ -6,8 +6,6 @@
 #include "sim/base/array.h"
 #include "sim/base/slice.h"
 
-#include <stdbool.h>
-
 typedef enum Kind {
     KIND_NAME,
     KIND_VALUE, /* a number or a string */

@@ -12,7 +12,7 @@ void assert_set_context(const AssertContext *context)
     current = context;
 }
 
-_Noreturn void assert_fail(const char *expression, const char *file, int line)
+[[noreturn]] void assert_fail(const char *expression, const char *file, int line)
 {
     fprintf(stderr, "slotscope: internal error: assertion %s failed (%s:%d)\n", expression, file,
             line);

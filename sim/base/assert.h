@@ -17,7 +17,7 @@ typedef struct AssertContext {
 /* Sets the context that failed assertions print. The pointer must stay valid until the next call; NULL clears it. */
 void assert_set_context(const AssertContext *context);
 
-_Noreturn void assert_fail(const char *expression, const char *file, int line);
+[[noreturn]] void assert_fail(const char *expression, const char *file, int line);
 
 #define SIM_ASSERT(condition) ((condition) ? (void)0 : assert_fail(#condition, __FILE__, __LINE__))
 

@@ -9,7 +9,6 @@
 #include "sim/base/bitset.h"
 #include "sim/base/mem.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define BITPOOL_BITS_MAX 16384

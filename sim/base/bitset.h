@@ -3,7 +3,6 @@
 #ifndef BASE_BITSET_H
 #define BASE_BITSET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define BITSET_WORDS(bits) (((bits) + 63) / 64)

@@ -2,7 +2,6 @@
 #ifndef BASE_BITSET_COMPARE_H
 #define BASE_BITSET_COMPARE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 static inline bool bitset_intersects(const uint64_t *a, const uint64_t *b, uint32_t word_count)

@@ -7,7 +7,6 @@
 #include "sim/base/wide.h"
 #include "sim/base/array.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define ONE          ((Wide){1, 0})

@@ -4,7 +4,6 @@
 #define BASE_ERROR_H
 
 #include <stdarg.h>
-#include <stdbool.h>
 
 typedef struct Error {
     char text[512]; /* names the invalid value, what is allowed, and the location; "" if no error */

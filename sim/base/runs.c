@@ -1,8 +1,6 @@
 /* runs.c -- This file finds and fills runs of equal values, in blocks of fixed length that compilers vectorise. */
 #include "sim/base/runs.h"
 
-#include <stdbool.h>
-
 #define BLOCK 32
 
 static bool is_block_of(const uint16_t *items, uint16_t value)

@@ -3,7 +3,6 @@
 #ifndef BASE_SLICE_H
 #define BASE_SLICE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -6,7 +6,6 @@
 #ifndef BASE_SPILL_H
 #define BASE_SPILL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

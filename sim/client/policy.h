@@ -3,7 +3,6 @@
 #ifndef CLIENT_POLICY_H
 #define CLIENT_POLICY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef enum PolicyId {

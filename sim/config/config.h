@@ -6,7 +6,6 @@
 #include "sim/base/error.h"
 #include "sim/config/rules.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CONFIG_TYPE_U32    uint32_t

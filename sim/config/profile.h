@@ -7,7 +7,6 @@
 
 #include "sim/base/error.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define PROFILE_NAME_SIZE 32

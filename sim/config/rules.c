@@ -37,8 +37,8 @@ static const RuleRow ROWS[] = {
 #undef ALWAYS
 };
 
-_Static_assert(ARRAY_LENGTH(ROWS) == RULE_COUNT, "one row a rule");
-_Static_assert(RULE_COUNT <= RULES_MAX, "raise RULES_MAX");
+static_assert(ARRAY_LENGTH(ROWS) == RULE_COUNT, "one row a rule");
+static_assert(RULE_COUNT <= RULES_MAX, "raise RULES_MAX");
 
 /* The longest result of rules_text(): all rules are switched. */
 typedef struct LongestText {
@@ -48,11 +48,11 @@ typedef struct LongestText {
 #undef RULE
 } LongestText;
 
-_Static_assert(sizeof(LongestText) <= RULES_TEXT_SIZE, "raise RULES_TEXT_SIZE");
+static_assert(sizeof(LongestText) <= RULES_TEXT_SIZE, "raise RULES_TEXT_SIZE");
 
 /* Older traces number the rules that existed when they were written. */
 #define HEX_RULE_COUNT (RULE_SAVE_RENAMES + 1)
-_Static_assert(HEX_RULE_COUNT == 58, "add rules at the end of rules.def");
+static_assert(HEX_RULE_COUNT == 58, "add rules at the end of rules.def");
 
 static const RuleRow *row_of(Rule rule)
 {

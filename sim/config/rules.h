@@ -8,7 +8,6 @@
 #include "sim/base/error.h"
 #include "sim/config/profile.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define RULES_MAX 256

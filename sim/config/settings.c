@@ -35,7 +35,7 @@ static const Setting settings[] = {
 #undef SETTING
 };
 
-_Static_assert(ARRAY_LENGTH(settings) <= SETTINGS_MAX, "raise SETTINGS_MAX");
+static_assert(ARRAY_LENGTH(settings) <= SETTINGS_MAX, "raise SETTINGS_MAX");
 
 /* A scenario can switch on a rule in a version that lacks it. These directives come with it. */
 static const struct {

@@ -11,7 +11,6 @@
 #include "sim/base/slice.h"
 #include "sim/config/rules.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define SETTING_IMMUTABLE 1   /* CONFIG SET cannot change the directive */

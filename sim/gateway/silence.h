@@ -3,8 +3,6 @@
 #ifndef GATEWAY_SILENCE_H
 #define GATEWAY_SILENCE_H
 
-#include <stdbool.h>
-
 /* Makes a listening socket ignore connection attempts, or accept them again. On Linux a socket filter drops the SYNs.
  * Elsewhere, or if the filter needs privileges, connections are accepted but get no replies. */
 void silence_set(int listener, bool is_silent);

@@ -8,7 +8,6 @@
 #include "sim/base/ids.h"
 #include "sim/plan/create_steps.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 
 #define SWAPS_PER_NODE  500

@@ -252,7 +252,7 @@ static bool read_part(Reading *reading, uint8_t mark)
     case RDB_EXPIRY_MS: reading->expire_ms = bytes_get_u64(in); break;
     case RDB_EXPIRY_S: reading->expire_ms = (uint64_t)bytes_get_u32(in) * 1000; break;
     case RDB_DATABASE: reading->database = (uint32_t)rdb_get_length(in); break;
-    case RDB_SLOT_SIZES: rdb_get_length(in); /* fall through */
+    case RDB_SLOT_SIZES: rdb_get_length(in); [[fallthrough]];
     case RDB_SIZES:
         rdb_get_length(in);
         rdb_get_length(in);

@@ -4,8 +4,6 @@
 #ifndef SERVER_UNSIMULATED_H
 #define SERVER_UNSIMULATED_H
 
-#include <stdbool.h>
-
 typedef struct Request Request;
 
 /* Replies with an error and returns true if the request uses an option that is not simulated. */

@@ -10,7 +10,7 @@
     const char *function(TYPE value)                                                               \
     {                                                                                              \
         static const char *const words[] = {VALUES(ENUM_WORD)};                                    \
-        _Static_assert(ARRAY_LENGTH(words) == COUNT, "one word for each value of " #TYPE);         \
+        static_assert(ARRAY_LENGTH(words) == COUNT, "one word for each value of " #TYPE);          \
         return (size_t)value < ARRAY_LENGTH(words) ? words[value] : "?";                           \
     }
 

@@ -12,7 +12,7 @@
 #define FORM_BITMAP 0
 #define RUN_MAX     (2 * VARINT16_MAX) /* bytes of one encoded run of consecutive members */
 
-_Static_assert(2 + 2 * NODES_MAX <= UINT16_MAX, "the code of a gap has 16 bits");
+static_assert(2 + 2 * NODES_MAX <= UINT16_MAX, "the code of a gap has 16 bits");
 
 /* --- encoding --- */
 

@@ -6,7 +6,6 @@
 #ifndef TRACE_OBSERVED_H
 #define TRACE_OBSERVED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/base/ids.h"

@@ -17,7 +17,7 @@ static const TypeRow rows[] = {
 #undef TRACE_EVENT
 };
 
-_Static_assert(ARRAY_LENGTH(rows) == TRACE_TYPE_COUNT, "one row for each type");
+static_assert(ARRAY_LENGTH(rows) == TRACE_TYPE_COUNT, "one row for each type");
 
 int trace_type_level(TraceType type)
 {

@@ -8,7 +8,6 @@
 
 #include "sim/base/time.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CORE_USUAL         1000 /* the default speed of a core: 130,000 GETs a second */

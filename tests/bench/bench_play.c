@@ -192,6 +192,7 @@ static bool time_reload(Player *player)
     Wall *wall = &player->shell.wall;
     double parts[PART_COUNT];
     char path[] = "/tmp/bench-reload-XXXXXX";
+    /* NOLINTNEXTLINE(clang-analyzer-unix.StdCLibraryFunctions): fdopen fails if mkstemp has failed */
     FILE *copy = fdopen(mkstemp(path), "w");
     if (!copy) return false;
     *wall = (Wall){.milliseconds = wall_ms, .state = player};

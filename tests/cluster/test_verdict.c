@@ -656,6 +656,7 @@ static void errors_and_their_counts_are_explained(void)
     fixture_kill(&fixture, 0, false);
     real_receive(&fixture, conn, PACE, NULL);
 
+    /* cppcheck-suppress uninitvar ; real_report fills it */
     report_describe_errors(&report, real_report(&fixture, &report), 1, &lines);
 
     CU_ASSERT_PTR_NOT_NULL(strstr(lines.chars, "3 failed attempts; 1 hit a connection"));

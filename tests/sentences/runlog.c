@@ -403,6 +403,7 @@ RunLog *runlog_create(const Sim *original, const Moments *moments)
 {
     const Trace *trace = sim_trace(original);
     RunLog *log = calloc(1, sizeof(*log));
+    SIM_ASSERT(log != NULL);
     SimConfig config = sim_config_of(trace);
     Text texts = {0};
     config.scripts = original->config.scripts;

@@ -16,6 +16,7 @@ static CountedKey *need_key(RunLog *log, Slice name)
 {
     uint64_t hash = crc64_of(name.chars, name.size);
     if (!log->key_index) log->key_index = calloc(INDEX_SIZE, sizeof(uint32_t));
+    SIM_ASSERT(log->key_index != NULL);
     uint32_t at = (uint32_t)hash % INDEX_SIZE;
     for (; log->key_index[at] > 0; at = (at + 1) % INDEX_SIZE)
         if (log->keys.keys.items[log->key_index[at] - 1].hash == hash)

@@ -6,7 +6,6 @@
 #ifndef SUPPORT_DEPTH_H
 #define SUPPORT_DEPTH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>

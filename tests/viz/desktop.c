@@ -20,6 +20,7 @@ const char *desktop_put_bytes(const char *name, const char *bytes, size_t size)
 {
     FILE *file = fopen(desktop_path(name), "wb");
     CU_ASSERT_PTR_NOT_NULL_FATAL(file);
+    /* NOLINTNEXTLINE(clang-analyzer-unix.Stream): the assertion ends the test */
     CU_ASSERT_EQUAL(fwrite(bytes, 1, size, file), size);
     fclose(file);
     return desktop.path;

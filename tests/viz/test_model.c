@@ -12,7 +12,7 @@
 
 void test_model_suite(void);
 
-_Static_assert(MODEL_CLOCK_BASE_MS == NODE_CLOCK_BASE_MS, "the view reads the nodes' clock");
+static_assert(MODEL_CLOCK_BASE_MS == NODE_CLOCK_BASE_MS, "the view reads the nodes' clock");
 
 /* Three shards on n1..n3, n4..n6 their replicas, all agree and serve. */
 static Story three_shards(void)

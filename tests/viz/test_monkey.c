@@ -95,6 +95,7 @@ static void each_seed(const char *screen, Play *play)
     const char *only = getenv("MONKEY_SCREEN");
     uint64_t first = 1, last = 1;
     if (only && strcmp(only, screen) != 0) return;
+    /* NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): a developer gives the seeds */
     if (wanted && sscanf(wanted, "%" SCNu64 "..%" SCNu64, &first, &last) == 1) {
         last = first;
         first = 1;
@@ -509,6 +510,7 @@ static void write_file(const char *path, const void *bytes, size_t size)
 {
     FILE *file = fopen(path, "wb");
     CU_ASSERT_PTR_NOT_NULL_FATAL(file);
+    /* NOLINTNEXTLINE(clang-analyzer-unix.Stream): the assertion ends the test */
     CU_ASSERT_EQUAL(fwrite(bytes, 1, size, file), size);
     fclose(file);
 }

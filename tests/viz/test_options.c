@@ -16,7 +16,7 @@ typedef struct Parsed {
 /* `command` is split at spaces. */
 static bool parse(Parsed *parsed, const char *command)
 {
-    char *argv[32], *rest;
+    char *argv[32] = {0}, *rest;
     int argc = 0;
     command_line_deinit(&parsed->line);
     snprintf(parsed->arguments, sizeof(parsed->arguments), "%s", command);

@@ -41,7 +41,7 @@ static const SetupRow rows[SETUP_ROWS] = {
     {"node_timeout", "Node timeout", 1, {"1s", "5s", "15s"}, {"1 s", "5 s", "15 s"}},
     {"start", "Start with", 0, {"cluster", "empty"}, {"A running cluster", "Empty nodes"}}};
 
-_Static_assert(PROFILE_COUNT <= CHOICES, "raise CHOICES");
+static_assert(PROFILE_COUNT <= CHOICES, "raise CHOICES");
 
 bool free_play_is_named(const char *scenario)
 {

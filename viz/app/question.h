@@ -3,7 +3,6 @@
 #ifndef APP_QUESTION_H
 #define APP_QUESTION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct App App;

@@ -2,7 +2,6 @@
 #ifndef CLI_PROMPT_H
 #define CLI_PROMPT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Are both standard input and standard output terminals? */

@@ -6,17 +6,20 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The lines of scenarios/course.txt. The Makefile embeds them, because the browser build cannot read the file. */
-static const char *const lines[] = {
-#include "course.inc"
+/* These files are embedded, because the browser build cannot read them. */
+static const uint8_t course_text[] = {
+#embed "scenarios/course.txt" suffix(, 0)
+};
+static const uint8_t free_play[] = {
+#embed "scenarios/drills/free-play.lua" suffix(, 0)
+};
+static const uint8_t empty_nodes[] = {
+#embed "scenarios/drills/empty-nodes.lua" suffix(, 0)
 };
 
 static void read_embedded(Syllabus *syllabus)
 {
-    Text text = {0};
-    for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) text_append(&text, "%s\n", lines[i]);
-    bool is_valid = syllabus_read(syllabus, "course.txt", text_chars(&text), NULL);
-    text_deinit(&text);
+    bool is_valid = syllabus_read(syllabus, "course.txt", (const char *)course_text, NULL);
     SIM_ASSERT(is_valid);
     SIM_ASSERT(syllabus->chapters.count <= COURSE_CHAPTERS_MAX);
     SIM_ASSERT(syllabus->entries.count <= COURSE_NUMBER_MAX);
@@ -78,9 +81,8 @@ bool course_is_free_play(const char *path, const char *text)
 {
     static const struct {
         const char *file, *text;
-    } shipped[] = {
-#include "free_play.inc"
-    };
+    } shipped[] = {{"free-play.lua", (const char *)free_play},
+                   {"empty-nodes.lua", (const char *)empty_nodes}};
     for (size_t i = 0; i < ARRAY_LENGTH(shipped); i++) {
         if (strcmp(shipped[i].file, text_file_name(path)) == 0)
             return strcmp(shipped[i].text, text) == 0;

@@ -5,7 +5,6 @@
 #ifndef COURSE_COURSE_H
 #define COURSE_COURSE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define COURSE_NUMBER_MAX   99u

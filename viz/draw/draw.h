@@ -10,7 +10,6 @@
 #include "sim/base/array.h"
 #include "sim/base/text/text.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef uint32_t Color; /* 0xRRGGBBAA; alpha 0 draws nothing */

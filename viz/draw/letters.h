@@ -8,7 +8,6 @@
 
 #include "sim/base/slice.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define LETTER_BEGINS 1u /* flags a byte that begins a character, not a combining mark or joiner */

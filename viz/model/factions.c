@@ -227,7 +227,7 @@ static void derive_host(Model *model, HostId id)
 typedef struct Tally {
     uint64_t digits[NODE_SET_WORDS][DIGITS];
 } Tally;
-_Static_assert(HOSTS_MAX < 1 << DIGITS, "a count has too few digits");
+static_assert(HOSTS_MAX < 1 << DIGITS, "a count has too few digits");
 
 static void tally_add(Tally *tally, const uint64_t *set, uint32_t words)
 {

@@ -11,7 +11,6 @@
 #include "sim/base/text/text.h"
 #include "viz/os/pool.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -26,23 +26,22 @@ $(NPM)/obj/%.o: %.c $(WEB_STAMP) $(call source_stamp,zstd,$(NPM))
 	@echo "compile $< for Node.js$(progress)"
 	$(Q)$(WEB_CC) $(WEB_FLAGS) -DSLOTSCOPE_NPM -Iviz/node/include $(call source_includes,zstd) -c -o $@ $<
 $(NPM)/obj/viz/os/program.o: build/gen/commit.inc
-$(NPM)/obj/viz/os/new_scenario.o: build/gen/templates.inc
-$(NPM)/obj/viz/cli/classroom/grade_zip.o: build/gen/notices.inc
 
 # The host provides the functions that host.h declares, so only those may stay undefined.
+# Clang gives main the name __main_argc_argv, which Emscripten does not know.
 $(NPM)/runtime.js: $(NPM_OBJ) $(NPM_SHARED) $(NPM_LIBRARIES) viz/node/host.h
 	@echo "link $@"
 	$(Q)rm -f $(NPM)/shared.a && $(WEB_AR) qcs $(NPM)/shared.a $(NPM_SHARED)
 	$(Q)grep -oE 'js_[a-z_]+\(' viz/node/host.h | sed 's/\(.*\)(/LibraryManager.library.\1 = function() { abort(); };/' >$(NPM)/imports.js
 	$(Q)NODE_PATH=/usr/share/nodejs emcc -O1 -s ASSERTIONS=0 -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 \
 	  -s ENVIRONMENT=node -s FILESYSTEM=0 -s WASM_BIGINT -s INVOKE_RUN=0 -s WASM_ASYNC_COMPILATION=0 -s NODEJS_CATCH_EXIT=0 \
-	  -s NODEJS_CATCH_REJECTION=0 -s EXPORTED_FUNCTIONS=_main,_malloc,_free,_sbrk,_fflush --js-library $(NPM)/imports.js \
-	  -o $@ $(NPM_OBJ) $(NPM)/shared.a $(NPM_LIBRARIES)
+	  -s NODEJS_CATCH_REJECTION=0 -s EXPORTED_FUNCTIONS=_malloc,_free,_sbrk,_fflush --js-library $(NPM)/imports.js \
+	  -Wl,--export=__main_argc_argv -o $@ $(NPM_OBJ) $(NPM)/shared.a $(NPM_LIBRARIES)
 
 $(NPM)/slotscope.cjs: $(wildcard viz/node/host/*) | $(WEB)/player.js
 	@echo "bundle $@"
 	$(Q)rm -rf $(NPM_HOST) && mkdir -p $(@D) && cp -Rp viz/node/host $(NPM_HOST)
-	$(Q)$(WEB)/player/node_modules/.bin/esbuild $(NPM_HOST)/main.ts --bundle --platform=node --target=node20 --log-level=warning \
+	$(Q)$(WEB)/player/node_modules/.bin/esbuild $(NPM_HOST)/main.ts --bundle --platform=node --target=node26 --log-level=warning \
 	  '--banner:js=#!/usr/bin/env node' --outfile=$@
 
 $(NPM)/slotscope-%.tgz: $(NPM)/runtime.js $(NPM)/slotscope.cjs $(WEB_PLAYER) .packaging/npm.sh
@@ -62,6 +61,6 @@ test-wine: npm-package build/windows/node.exe
 	@$(MAKE) $(SUB) programs
 	@xvfb-run -a tests/npm/wine.sh $(NPM_JOBS) --wine build/windows
 build/windows/node.exe:
-	CONDA_OVERRIDE_WIN=10 micromamba create --quiet --yes --prefix $(CURDIR)/$(@D) --platform win-64 --channel conda-forge nodejs=20.20 python=3.12
+	CONDA_OVERRIDE_WIN=10 micromamba create --quiet --yes --prefix $(CURDIR)/$(@D) --platform win-64 --channel conda-forge nodejs=26 python=3.12
 
 -include $(shell find $(NPM)/obj -name '*.d' 2>/dev/null)

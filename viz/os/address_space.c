@@ -3,7 +3,6 @@
 #define _DEFAULT_SOURCE 1 /* makes <sys/mman.h> define MAP_ANONYMOUS */
 #include "viz/os/address_space.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/mman.h>
 #include <sys/resource.h>

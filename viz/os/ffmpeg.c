@@ -21,7 +21,7 @@ extern char **environ;
 
 #define ARGUMENTS_MAX 48u
 #define SAMPLES_MS    (FFMPEG_SAMPLES_MAX * FFMPEG_FRAME_MS)
-_Static_assert(SAMPLES_MS == 4000 && FFMPEG_FRAME_MS == 40, "the commands below name these times");
+static_assert(SAMPLES_MS == 4000 && FFMPEG_FRAME_MS == 40, "the commands below name these times");
 
 #define READ_PIPE "ffmpeg -nostdin -v error -y -f matroska -i pipe:0 "
 /* ffmpeg's options for MP4 and WebM: a constant frame rate and the BT.709 colour space, which all players support. The
@@ -102,8 +102,8 @@ static int wait_for_exit(Ffmpeg *ffmpeg)
 static bool refuse(Ffmpeg *ffmpeg, int status, Error *err)
 {
     char cause[512] = "";
-    rewind(ffmpeg->messages);
-    if (fgets(cause, sizeof(cause), ffmpeg->messages)) cause[strcspn(cause, "\r\n")] = '\0';
+    if (fseek(ffmpeg->messages, 0, SEEK_SET) == 0 && fgets(cause, sizeof(cause), ffmpeg->messages))
+        cause[strcspn(cause, "\r\n")] = '\0';
     else if (WIFSIGNALED(status)) snprintf(cause, sizeof(cause), "%s", strsignal(WTERMSIG(status)));
     else snprintf(cause, sizeof(cause), "it ended early, with status %d", WEXITSTATUS(status));
     bool lacks_encoder = strstr(cause, "Unknown encoder") || strstr(cause, "Unrecognized option");
@@ -119,7 +119,7 @@ static bool refuse(Ffmpeg *ffmpeg, int status, Error *err)
 static bool has_reported_error(Ffmpeg *ffmpeg)
 {
     char line[512];
-    rewind(ffmpeg->messages);
+    if (fseek(ffmpeg->messages, 0, SEEK_SET) != 0) return true;
     while (fgets(line, sizeof(line), ffmpeg->messages))
         if (strstr(line, "Error ")) return true;
     return false;

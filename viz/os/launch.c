@@ -114,7 +114,8 @@ static bool receive_variables(int pipe)
     return is_complete;
 }
 
-static _Noreturn void become_command(const Launch *launch, const char *const *words, uint32_t count)
+[[noreturn]] static void become_command(const Launch *launch, const char *const *words,
+                                        uint32_t count)
 {
     signal(SIGPIPE, SIG_DFL); /* main() ignores SIGPIPE and SIGXFSZ; the command must not */
     signal(SIGXFSZ, SIG_DFL);
@@ -136,7 +137,7 @@ static void close_pipes(Launch *launch)
     launch->output = -1;
 }
 
-static _Noreturn void become_guard(int pipe, Launch *launch)
+[[noreturn]] static void become_guard(int pipe, Launch *launch)
 {
     Text nothing = {0};
     close(launch->start);

@@ -5,8 +5,6 @@
 #include "viz/os/scenarios.h"
 #include "viz/os/wrong_file.h"
 
-#include "templates.inc" /* the texts LUA_crash and so on, and LUA_slotscope */
-
 #include <string.h>
 #include <sys/stat.h>
 
@@ -20,11 +18,27 @@ static const char editor_settings[] = "{\n"
                                       "  \"diagnostics.disable\": [\"need-check-nil\"]\n"
                                       "}\n";
 
+static const uint8_t declarations[] = {
+#embed "lua/api/slotscope.d.lua" suffix(, 0)
+};
+static const uint8_t crash[] = {
+#embed "lua/templates/crash.lua" suffix(, 0)
+};
+static const uint8_t partition[] = {
+#embed "lua/templates/partition.lua" suffix(, 0)
+};
+static const uint8_t reshard[] = {
+#embed "lua/templates/reshard.lua" suffix(, 0)
+};
+static const uint8_t lesson[] = {
+#embed "lua/templates/lesson.lua" suffix(, 0)
+};
+
 static const ScenarioTemplate templates[] = {
-    {"crash", "a primary crashes, and its replica takes over", LUA_crash},
-    {"partition", "a partition cuts off a primary and its client", LUA_partition},
-    {"reshard", "a fourth shard joins while a client writes", LUA_reshard},
-    {"lesson", "a lesson with a figure and a question", LUA_lesson},
+    {"crash", "a primary crashes, and its replica takes over", (const char *)crash},
+    {"partition", "a partition cuts off a primary and its client", (const char *)partition},
+    {"reshard", "a fourth shard joins while a client writes", (const char *)reshard},
+    {"lesson", "a lesson with a figure and a question", (const char *)lesson},
 };
 
 const ScenarioTemplate *scenario_template(uint32_t index)
@@ -63,10 +77,10 @@ static bool write_declarations(const char *scenario, Error *err)
     Text path = {0}, old = {0};
     bool ok = output_make_folder(beside(scenario, LIBRARY_FOLDER, &path), err);
     const char *file = beside(scenario, LIBRARY_FOLDER "/slotscope.d.lua", &path);
-    if (ok && !is_taken(file)) ok = file_write(file, LUA_slotscope, strlen(LUA_slotscope), err);
+    if (ok && !is_taken(file)) ok = file_write(file, declarations, sizeof(declarations) - 1, err);
     else if (ok)
-        ok = (file_read_head(file, sizeof(LUA_slotscope), &old) &&
-              strcmp(text_chars(&old), LUA_slotscope) == 0) ||
+        ok = (file_read_head(file, sizeof(declarations), &old) &&
+              strcmp(text_chars(&old), (const char *)declarations) == 0) ||
              error_set(err, "%s is from another version; delete it before the next `slotscope new`",
                        file);
     text_deinit(&path);

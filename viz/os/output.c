@@ -346,6 +346,7 @@ void output_remove_staging(const char *path)
     DIR *directory = lstat(path, &about) == 0 && S_ISDIR(about.st_mode) ? opendir(path) : NULL;
     if (!directory) return;
     for (const struct dirent *entry; (entry = readdir(directory)) != NULL;)
+        /* NOLINTNEXTLINE(clang-analyzer-unix.StdCLibraryFunctions): an open folder has a descriptor */
         unlinkat(dirfd(directory), entry->d_name, 0);
     closedir(directory);
     rmdir(path);

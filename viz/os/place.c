@@ -38,7 +38,7 @@ static int own_descriptor(const char *path)
         if (strncmp(path, folders[i], strlen(folders[i])) != 0) continue;
         const char *base = path + strlen(folders[i]);
         size_t digits = strspn(base, "0123456789");
-        if (digits > 0 && digits < 9 && base[digits] == '\0') return atoi(base);
+        if (digits > 0 && digits < 9 && base[digits] == '\0') return (int)strtol(base, NULL, 10);
     }
     return -1;
 }

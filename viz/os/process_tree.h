@@ -8,7 +8,6 @@
 
 #include "sim/base/array.h"
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 typedef ARRAY_OF(pid_t) Pids;

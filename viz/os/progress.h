@@ -5,7 +5,6 @@
 #ifndef OS_PROGRESS_H
 #define OS_PROGRESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct Progress {

@@ -81,7 +81,7 @@ static bool file_write(SpillFile *file, uint64_t offset, const void *bytes, size
     return segment && spill_file_write(segment->descriptor, offset - segment->start, bytes, size);
 }
 
-static _Noreturn void fail_to_read(const char *reason)
+[[noreturn]] static void fail_to_read(const char *reason)
 {
     fprintf(stderr,
             "slotscope: cannot read the records of the run from its temporary file: %s; "

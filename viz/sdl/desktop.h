@@ -7,8 +7,6 @@
 
 #include <SDL.h>
 
-#include <stdbool.h>
-
 /* Sets the application ID (Wayland) and WM_CLASS (X11), by which a desktop finds slotscope.desktop and its icon. */
 void desktop_identify(void);
 

@@ -182,7 +182,7 @@ static bool on_key(EventState *state, const SDL_KeyboardEvent *event, Input *inp
 
 static bool on_text(const EventState *state, const SDL_TextInputEvent *event, Input *input)
 {
-    _Static_assert(sizeof(input->text) >= sizeof(event->text), "a text event fits into an Input");
+    static_assert(sizeof(input->text) >= sizeof(event->text), "a text event fits into an Input");
     if (is_command(state->held)) return false;
     input->kind = INPUT_TEXT;
     input->key = state->key;

@@ -5,7 +5,6 @@
 #include "sim/base/hash/hash.h"
 #include "sim/base/mem.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #define BUCKETS 4096u /* a power of two; a busy frame has about 2,000 masks */

@@ -4,7 +4,7 @@
  * move before one of its causes. */
 #include "viz/text/narrate_internal.h"
 
-_Static_assert(LINE_KIND_COUNT <= 64, "a set of kinds is one word");
+static_assert(LINE_KIND_COUNT <= 64, "a set of kinds is one word");
 
 #define KIND(NAME) ((uint64_t)1 << LINE_##NAME)
 #define MARKS      (KIND(FAILED) | KIND(REPLACED) | KIND(FAIL_HEARD))

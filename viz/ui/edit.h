@@ -7,7 +7,6 @@
 
 #include "sim/base/array.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define EDIT_SIZE 1024u /* bytes of a line, its NUL included */

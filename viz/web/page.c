@@ -16,8 +16,8 @@
 
 /* viz/web/player/painter.ts reads the draw list in place. */
 #define IS_AT(field, word)                                                                         \
-    _Static_assert(offsetof(DrawItem, field) == 4 * (word), "painter.ts knows where " #field " i"  \
-                                                            "s")
+    static_assert(offsetof(DrawItem, field) == 4 * (word), "painter.ts knows where " #field " i"   \
+                                                           "s")
 IS_AT(rect, 1);
 IS_AT(radius, 5);
 IS_AT(fill, 8);
@@ -29,7 +29,7 @@ IS_AT(face, 18);
 IS_AT(first, 21);
 IS_AT(columns, 23);
 IS_AT(shade, 25);
-_Static_assert(sizeof(DrawItem) == 4 * 26, "painter.ts knows the size of an item");
+static_assert(sizeof(DrawItem) == 4 * 26, "painter.ts knows the size of an item");
 
 #define BUSY_MS_MAX 8000 /* for which a script with a watchdog may block the page */
 

@@ -6,16 +6,18 @@
 WEB := build/web
 WEB_LIBRARIES := lua lua51 cjson lzf xxhash utf8proc# compiled from their sources (.packaging/libraries.mk)
 WEB_STAMP := $(call source_stamp,$(WEB_LIBRARIES),$(WEB))
-WEB_CC := clang
+# The Clang of Debian's Emscripten lacks C23. It compiles only the libraries, because Lua's setjmp must match its runtime.
+WEB_LIBRARY_CC = clang $(WEB_TARGET) $(LIBRARY_LANGUAGE)
+WEB_CC := $(CLANG) -mcpu=mvp# Emscripten's linker does not know the features that a newer Clang turns on
 WEB_AR := emar
 # Asked once, and only when something is compiled for the web.
 WEB_TARGET = $(eval WEB_TARGET := $$(shell emcc --cflags 2>/dev/null))$(WEB_TARGET)
 WEB_LUA_FLAGS = $(call source_includes,lua)
 # Our code is compiled for size, which decides how soon a page opens. The libraries are compiled for speed.
-WEB_COMMON = -std=gnu17 -Os -DNDEBUG -ffp-contract=off $(POSIX) -w
-WEB_FLAGS = $(WEB_TARGET) $(WEB_COMMON) -I. -I$(WEB)/gen -Ibuild/gen $(WEB_LUA_FLAGS) \
+WEB_COMMON = -Os -DNDEBUG -ffp-contract=off $(POSIX) -w
+WEB_FLAGS = $(WEB_TARGET) $(WEB_COMMON) $(LANGUAGE) -I$(WEB)/gen -Ibuild/gen $(WEB_LUA_FLAGS) \
   $(call source_includes,$(filter-out lua,$(WEB_LIBRARIES))) -MMD -MP
-WEB_COMPILE_LIBRARY = $(WEB_CC) $(WEB_TARGET) $(WEB_COMMON) -O2
+WEB_COMPILE_LIBRARY = $(WEB_LIBRARY_CC) $(WEB_COMMON) -O2
 # SMALLEST=1 runs wasm-opt and zopfli, which take two minutes on one core and save 7% of the download.
 SMALLEST ?= $(IS_FULL)
 SIZE_STAMP := $(WEB)/size-$(if $(SMALLEST),smallest,default).stamp
@@ -54,9 +56,6 @@ $(WEB)/obj/viz/%.o: WEB_FLAGS += -Dpow=elementary_pow
 # These do not run for each event of a simulation, so their size matters even more than their speed.
 $(foreach folder,viz lua sim/analysis sim/twin sim/config sim/rdb,$(WEB)/obj/$(folder)/%.o): WEB_FLAGS += -Oz
 $(WEB)/obj/lua/host/api.o: $(WEB)/gen/api.inc
-$(WEB)/obj/lua/classroom/exam/exam.o: $(EXAM_SCRIPTS:%=build/gen/%.inc)
-$(WEB)/obj/$(REPAIR)/repair_shell.o: build/gen/repair_helpers.inc
-$(WEB)/obj/viz/course/course.o: build/gen/course.inc build/gen/free_play.inc
 
 $(eval $(call source_rules,$(WEB_LIBRARIES),$(WEB),WEB_COMPILE_LIBRARY,WEB_AR))
 

@@ -15,27 +15,19 @@
 #define RECENT    (10 * SIM_SEC)      /* what the alarm covers */
 #define LONGEST   (15 * 60 * SIM_SEC) /* of a repair */
 
-_Static_assert(EXAM_CHOICES == EXAM_CAUSES * EXAM_HOSTS, "a choice is a cause with a node");
+static_assert(EXAM_CHOICES == EXAM_CAUSES * EXAM_HOSTS, "a choice is a cause with a node");
 
-static const char *const night[] = {
-#include "night.inc"
-    NULL,
+static const uint8_t night[] = {
+#embed "lua/classroom/exam/night.lua" suffix(, 0)
 };
-static const char *const faults_1[] = {
-#include "faults_1.inc"
-    NULL,
+static const uint8_t faults_1[] = {
+#embed "lua/classroom/exam/faults_1.lua" suffix(, 0)
 };
-static const char *const faults_2[] = {
-#include "faults_2.inc"
-    NULL,
+static const uint8_t faults_2[] = {
+#embed "lua/classroom/exam/faults_2.lua" suffix(, 0)
 };
 
 /* --- the night --- */
-
-static void append_source(const char *const *lines, Text *out)
-{
-    for (; *lines; lines++) text_append(out, "%s", *lines);
-}
 
 /* A field of a Lua table: whether the flags of the command rule out a change of data or configuration. */
 static void append_command(const CommandRow *row, Text *out)
@@ -63,12 +55,10 @@ static Script *begin_night(const Exam *exam, Error *err)
     Text source = {0};
     ScriptOptions options = {
         .seed = exam->seed, .has_level = true, .level = 1, .reproduce = "slotscope exam"};
-    text_append(&source, "local plan = (function(...)\n");
-    append_source(exam->rules == EXAM_RULES_1 ? faults_1 : faults_2, &source);
-    text_append(&source, "end)(");
+    text_append(&source, "local plan = (function(...)\n%send)(",
+                exam->rules == EXAM_RULES_1 ? faults_1 : faults_2);
     if (exam->rules == EXAM_RULES_2) append_arguments(exam, &source);
-    text_append(&source, ")\n");
-    append_source(night, &source);
+    text_append(&source, ")\n%s", night);
     Script *script = script_create("night.lua", text_chars(&source), source.size, &options, err);
     text_deinit(&source);
     return script;

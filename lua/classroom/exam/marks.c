@@ -13,7 +13,7 @@ uint32_t exam_price(ExamLook look)
     return look_prices[look];
 }
 
-_Static_assert(EXAM_MOST - EXAM_CAUSE_WRONG < EXAM_PASS, "passing needs the right diagnosis");
+static_assert(EXAM_MOST - EXAM_CAUSE_WRONG < EXAM_PASS, "passing needs the right diagnosis");
 
 int exam_wrong_price(const Exam *exam)
 {

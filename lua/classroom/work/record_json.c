@@ -23,7 +23,7 @@ static const char *const kind_names[] = {[WORK_PREDICTION] = "prediction",
                                          [WORK_COMMAND] = "command",
                                          [WORK_LUA] = "lua",
                                          [WORK_REWIND] = "rewind"};
-_Static_assert(ARRAY_LENGTH(kind_names) == WORK_KIND_COUNT, "each kind has a name");
+static_assert(ARRAY_LENGTH(kind_names) == WORK_KIND_COUNT, "each kind has a name");
 
 /* --- the checksum, whose input is part of the format --- */
 

@@ -485,7 +485,7 @@ static const struct {
 #include "sim/analysis/check/check_rules.def"
 #undef CHECK_RULE
 };
-_Static_assert(sizeof(ROWS) / sizeof(ROWS[0]) == CHECK_RULE_COUNT, "one row a rule");
+static_assert(sizeof(ROWS) / sizeof(ROWS[0]) == CHECK_RULE_COUNT, "one row a rule");
 
 const char *check_rule_name(CheckRule rule)
 {

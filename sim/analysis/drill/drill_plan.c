@@ -53,7 +53,7 @@ bool drill_read_names(const char *words, const char *const *names, uint32_t coun
 /* Reads the kinds from `first` to before `end`. */
 static bool read_range(const char *words, uint32_t first, uint32_t end, uint32_t *kinds, Error *err)
 {
-    const char *names[DRILL_KINDS];
+    const char *names[DRILL_KINDS] = {0};
     uint32_t bits = 0;
     for (uint32_t i = 0; i < end - first; i++) {
         names[i] = all_kinds[first + i].word;

@@ -21,7 +21,7 @@ typedef enum Verb {
     VERB_COUNT
 } Verb;
 /* The verbs up to VERB_QUESTION share one bit, because each is alone in its episode. */
-_Static_assert(VERB_COUNT - VERB_QUESTION <= 64, "a set of verbs is one word");
+static_assert(VERB_COUNT - VERB_QUESTION <= 64, "a set of verbs is one word");
 #define VERB_BIT(verb) (UINT64_C(1) << ((verb) > VERB_QUESTION ? (verb)-VERB_QUESTION : 0))
 
 typedef enum Sentence {
@@ -88,7 +88,7 @@ typedef struct Harm {
     CauseQuery query;
     Blame blame;
 } Harm;
-_Static_assert(RECORDED_COUNT <= 64, "a set of forms is one word");
+static_assert(RECORDED_COUNT <= 64, "a set of forms is one word");
 
 /* The result of the last diagnosis, and the number of events and the recorded obstacle at that time. */
 typedef struct Diagnosed {

@@ -27,10 +27,10 @@ typedef enum What {
 #undef COUNT
         WHAT_END
 } What;
-_Static_assert(WHAT_END <= 1 << WHAT_BITS, "a key has no place for all that is counted");
+static_assert(WHAT_END <= 1 << WHAT_BITS, "a key has no place for all that is counted");
 
 #define OF_CLIENT (1u << 12) /* added to the HostId in a counter's key if the host is a client */
-_Static_assert(HOSTS_MAX <= OF_CLIENT, "a key has no place for all machines");
+static_assert(HOSTS_MAX <= OF_CLIENT, "a key has no place for all machines");
 
 typedef struct Rhythm { /* the timing of a workload, from the operations that have ended */
     /* `rests` is true while the workload is idle, and `records_rests` if the trace records that at all. */

@@ -11,8 +11,6 @@
 #include "sim/base/array.h"
 #include "sim/base/time.h"
 
-#include <stdbool.h>
-
 #define TALLY_TICK     (SIM_SEC / 8)
 #define TALLY_KEY_BITS 28
 #define TALLY_PLACES   1024u

@@ -30,7 +30,7 @@ typedef enum Kind {
     KIND_COUNT
 } Kind;
 
-_Static_assert(KIND_COUNT <= FINDING_KINDS_MAX, "each kind has a place in report_list_kinds");
+static_assert(KIND_COUNT <= FINDING_KINDS_MAX, "each kind has a place in report_list_kinds");
 
 /* Types with the same id are adjacent. */
 static const FindingType TYPES[KIND_COUNT] = {

@@ -3,7 +3,6 @@
 
 #include "sim/base/text/utf8.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 void emphasis_escape(Slice plain, Text *out)

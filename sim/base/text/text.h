@@ -8,7 +8,6 @@
 #include "sim/base/time.h"
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A growable, NUL-terminated string. All zero is empty; `chars` is then NULL, so read it with text_chars. */

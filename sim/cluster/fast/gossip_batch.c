@@ -39,7 +39,7 @@ typedef struct Tables {
  * assuming that it describes `node` as healthy. `second` counts from Derived.heard_base_s. */
 static inline uint32_t take_second(const Tables *tables, uint32_t node, uint32_t second)
 {
-    _Static_assert(HEARD_CLOSED == UINT16_MAX && REPORT_COLUMN_NONE == UINT16_MAX, "all bits");
+    static_assert(HEARD_CLOSED == UINT16_MAX && REPORT_COLUMN_NONE == UINT16_MAX, "all bits");
     uint32_t known = tables->heard[node], column = tables->column_of[node];
     second &= -(uint32_t)(second < tables->second_end);
     tables->heard[node] = (uint16_t)(second > known ? second : known);

@@ -9,7 +9,7 @@
 /* The node flags that a packed gossip entry can hold: all that a node with an address can have after its handshake. */
 #define PACKED_FLAGS 0x0F0Fu
 
-_Static_assert(HEADER_WORDS <= 56 && sizeof(Msg) % WORD_SIZE == 0, "a bit for each word");
+static_assert(HEADER_WORDS <= 56 && sizeof(Msg) % WORD_SIZE == 0, "a bit for each word");
 
 /* Returns gossip entry `index` of the message's own array. Its flags are 0 if the message stores none (BriefEntry). */
 static inline GossipEntry own_entry(const Msg *msg, uint32_t index)

@@ -6,7 +6,6 @@
 #include "sim/base/array.h"
 #include "sim/base/slice.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct Request Request;

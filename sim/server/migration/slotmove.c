@@ -29,7 +29,7 @@ static const char *const state_words[] = {
     [SLOTMOVE_FAILED] = "failed",
     [SLOTMOVE_CANCELLED] = "cancelled",
 };
-_Static_assert(ARRAY_LENGTH(state_words) == SLOTMOVE_STATE_COUNT, "one word a state");
+static_assert(ARRAY_LENGTH(state_words) == SLOTMOVE_STATE_COUNT, "one word a state");
 
 static const char FLUSHED[] = "Data was flushed";
 

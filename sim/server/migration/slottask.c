@@ -33,7 +33,7 @@ const char *const slottask_words[] = {
     [TASK_COMPLETED] = "completed",
     [TASK_CANCELED] = "canceled",
 };
-_Static_assert(ARRAY_LENGTH(slottask_words) == TASK_STATE_COUNT, "one word a state");
+static_assert(ARRAY_LENGTH(slottask_words) == TASK_STATE_COUNT, "one word a state");
 
 uint64_t slottask_now_ms(const Server *server, const NodeEnv *env)
 {

@@ -142,6 +142,7 @@ static inline uint32_t join(WriteRun *series, uint32_t count, WriteRun run)
         run.flags |= series[at].flags & (WRITE_REPLACES | WRITE_COPIED);
         for (count--; at < count; at++) series[at] = series[at + 1];
     }
+    /* cppcheck-suppress objectIndex ; `series` points into an array */
     series[count] = run;
     series[0].flags |= creates;
     return count + 1;

@@ -7,8 +7,6 @@
 #include "sim/base/array.h"
 #include "sim/base/ids.h"
 
-#include <stdbool.h>
-
 /* Records that a client has created a key that is not known to have been deleted before. */
 typedef struct KeyCreation {
     uint64_t key;

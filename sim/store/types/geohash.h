@@ -4,7 +4,6 @@
 #ifndef STORE_GEOHASH_H
 #define STORE_GEOHASH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct Place {

@@ -8,7 +8,6 @@
 
 #include "sim/base/mem.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct RankTree {

@@ -198,7 +198,7 @@ Trace *trace_open(ByteWriter *bytes, const char *name, TraceRefusal *refuse, Err
     return trace;
 }
 
-static _Noreturn void refuse_file(const TraceFile *file, const Error *err)
+[[noreturn]] static void refuse_file(const TraceFile *file, const Error *err)
 {
     if (file) file->refuse(text_chars(&file->name), err);
     assert_fail(err->text, __FILE__, __LINE__);
@@ -258,8 +258,8 @@ void trace_file_keyframe(const Trace *trace, uint32_t index, TraceState *state)
 }
 
 /* The record is refused once more, for the reason. */
-static _Noreturn void refuse_record(const Trace *trace, TraceState *state,
-                                    const TraceRecord *record)
+[[noreturn]] static void refuse_record(const Trace *trace, TraceState *state,
+                                       const TraceRecord *record)
 {
     Error reason = {{0}}, err = {{0}};
     state_apply(state, record, &reason);

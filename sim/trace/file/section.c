@@ -23,7 +23,7 @@ static const struct {
     {"INDX", "index"},     {"END.", "end"},
 };
 
-_Static_assert(ARRAY_LENGTH(sections) == SECTION_COUNT, "one row for each section");
+static_assert(ARRAY_LENGTH(sections) == SECTION_COUNT, "one row for each section");
 
 /* --- writing --- */
 

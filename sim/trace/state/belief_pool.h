@@ -10,8 +10,6 @@
 #include "sim/base/array.h"
 #include "sim/base/ids.h"
 
-#include <stdbool.h>
-
 /* What the process of one host believes of one node. Unless `known`, `primary` is NODE_NONE and the rest is zero. */
 typedef struct Belief {
     uint64_t epoch; /* configEpoch */

@@ -13,7 +13,6 @@
 #include "sim/base/time.h"
 #include "sim/trace/enums.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct FlightState { /* a message in flight */

@@ -92,7 +92,7 @@ static void reshape(TraceState *state, uint32_t host_stride, uint32_t node_strid
     state->node_stride = node_stride;
     state->beliefs = mem_alloc(state->mem, beliefs_size(state));
     state->is_spare_blank = true;
-    _Static_assert(BELIEF_BLANK == 0, "new memory is blank");
+    static_assert(BELIEF_BLANK == 0, "new memory is blank");
     if (old.nodes.count > 0) {
         for (uint32_t i = 0; i < old.hosts.count; i++) {
             memcpy(row_of(state, i), row_of(&old, i), old.nodes.count * sizeof(BeliefCell));

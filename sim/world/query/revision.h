@@ -10,7 +10,6 @@
 #include "sim/base/ids.h"
 #include "sim/trace/record.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct Sim Sim;

@@ -18,7 +18,8 @@ static uint32_t tag_of(uint16_t slot)
     static uint32_t tags[SLOT_COUNT], next = 1;
     for (; tags[slot] == 0; next++) {
         char digits[16];
-        tags[keyslot_of(digits, (uint32_t)snprintf(digits, sizeof(digits), "%u", next))] = next;
+        int size = snprintf(digits, sizeof(digits), "%u", next);
+        tags[keyslot_of(digits, (uint32_t)size)] = next;
     }
     return tags[slot];
 }

@@ -177,7 +177,7 @@ static void harm(Sweep *sweep, HostId host)
         kind = COUNT_FREEZE;
         fixture_command(&sweep->fixture, CMD_FREEZE, host);
         break;
-    case 3: kind = COUNT_POWER; /* fall through */
+    case 3: kind = COUNT_POWER; [[fallthrough]];
     default: fixture_kill(&sweep->fixture, host, kind == COUNT_POWER);
     }
     sweep->counts[kind]++;

@@ -8,7 +8,9 @@ set -- build
 . tests/e2e/wants.sh
 export LINT_RECORD="$work/record"
 
-mkdir -p first/sim first/.ci system bin && cd first && cp "$root/.clang-tidy" . && : >.ci/exempt.txt || exit 1
+mkdir -p first/sim first/.ci first/build/tools/bin system && cd first && cp "$root/.clang-tidy" . && : >.ci/exempt.txt || exit 1
+cppcheck=build/tools/bin/cppcheck
+ln -s "$root/$cppcheck" $cppcheck
 echo '#define LIMIT 4' >../system/limit.h
 printf '#include <limit.h>\nenum { SIZE = LIMIT };\n' >sim/inner.h
 echo '#include "sim/inner.h"' >sim/outer.h
@@ -50,10 +52,10 @@ finds ../system/limit.h '#error another version' 'another version'
 lints 0 ' 4 of 6 files' -DOPTION
 echo '# changed' >>.clang-tidy
 lints 0 ' 4 of 6 files'
+rm $cppcheck
 # shellcheck disable=SC2016 # the variables are those of the script
-printf '#!/bin/sh\n[ "$1" != --version ] || exec echo 99\nexec %s "$@"\n' "$(command -v cppcheck)" >../bin/cppcheck
-chmod +x ../bin/cppcheck
-PATH=$work/bin:$PATH
+printf '#!/bin/sh\n[ "$1" != --version ] || exec echo 99\nexec "%s" "$@"\n' "$root/$cppcheck" >$cppcheck
+chmod +x $cppcheck
 lints 0 ' 2 of 6 files'
 
 LINT_RECORD=/dev/null/record

@@ -44,7 +44,7 @@ compare() {
 trace gcc-O2 "$out/slotscope" 7
 for build; do
     case $build in
-    clang-O2) compare clang-O2 build/same/clang-O2/slotscope OUT=build/same/clang-O2 WARN=-w CC=clang ;;
+    clang-O2) compare clang-O2 build/same/clang-O2/slotscope OUT=build/same/clang-O2 WARN=-w CC=clang-22 ;;
     *) compare "$build" "build/$build/slotscope" MODE="$build" ;;
     esac
 done

@@ -27,7 +27,9 @@ mock apt-get 'echo "$@" >>asked
 for word; do [ ! -f "fails-$word" ] || { echo "E: $word failed"; exit 100; }; done
 for word; do for file in $(grep -lsx -- "$word" absent/*); do rm "$file"; done; done'
 mock micromamba 'echo "$@" >>"$WORK/asked"; [ "$1" != create ] || mkdir -p "$SLOTSCOPE_CONDA/conda-meta"'
-for program in gcc make ar luac5.4 dnf pacman brew; do mock $program :; done
+mock gcc '[ -f old/gcc ] || exit 0; case $1 in -dumpversion) cat old/gcc ;; -std=*) exit 1 ;; esac'
+mock node 'cat old/node 2>/dev/null || echo 26.0.0'
+for program in make ar luac5.4 dnf pacman brew; do mock $program :; done
 
 # system UID PROGRAM...: a complete system that also has these programs
 system() {
@@ -79,6 +81,22 @@ echo 1.34.2 >old/libuv
 ends 1 packages
 says "missing: libuv 1.40 or later (this system has 1.34.2)"
 says "upgrade these libraries"
+
+# An old compiler is refused before anything is installed. Only some tasks need Node.js.
+system 0 apt-get
+echo 14 >old/gcc && lacks libuv libuv1-dev
+ends 1 packages
+says "missing: gcc 16 or later (this system has 14)"
+says ".packaging/conda.sh"
+runs_nothing "with an old compiler"
+system 0 apt-get node
+ends 1 packages web
+omits "node 26"
+echo 24.21.0 >old/node
+ends 0 packages
+ends 1 packages web
+says "node 26 or later (this system has 24.21.0)"
+says "install Node.js from"
 
 # As root, apt installs at once.
 system 0 apt-get
@@ -158,7 +176,7 @@ asked '^install .* libzstd-dev$'
 # conda.sh creates its environment once, and adds to it only what a target needs.
 in_conda() { $isolated WORK="$work" SLOTSCOPE_CONDA="$work/env" "$top/.packaging/conda.sh" "$@"; }
 ends 0 in_conda install PREFIX=/opt
-asked '^create .* conda-forge c-compiler .* sdl2 .* font-inter'
+asked '^create .* conda-forge gcc=16 .* sdl2 .* font-inter'
 asked '^run .* make install PREFIX=/opt$'
 ends 0 in_conda
 [ "$(cut -d ' ' -f 1 asked)" = run ] || fail "the environment is changed again: $(cat asked)"

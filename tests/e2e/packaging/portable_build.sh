@@ -24,8 +24,7 @@ chmod +x "$work/bin/luac"
 generate() (
     PATH=$work/$1:$work/bin
     out=$work/$1-out
-    set -- "$out/gen/api.inc" "$out/gen/night.inc" "$out/gen/notices.inc" "$out/gen/course.inc" "$out/gen/suites.inc" \
-        "$out/gen/units.mk"
+    set -- "$out/gen/api.inc" "$out/gen/suites.inc" "$out/gen/units.mk"
     make SHELL="$(command -v sh)" OUT="$out" WEB="$out/web" LTO= FROM_SOURCE= LUAC=luac API_SRC=lua/api/drill.lua "$@" >/dev/null &&
         cat "$@" && sh .packaging/version.sh && sh .packaging/packages.sh --fonts
 )

@@ -30,7 +30,7 @@ static const Part parts_of_valkey[] = {
     {"target_owner_log", "success", true},
     {"source_done_log", "success", false},
 };
-_Static_assert(sizeof(parts_of_redis) == sizeof(parts_of_valkey), "one loop for both");
+static_assert(sizeof(parts_of_redis) == sizeof(parts_of_valkey), "one loop for both");
 
 static const Figure figures[] = {
     {"all keys are there", "snapshot_done", VERDICT_MEDIAN},

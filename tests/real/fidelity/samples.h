@@ -5,8 +5,6 @@
 
 #include "sim/base/array.h"
 
-#include <stdbool.h>
-
 typedef struct Samples {
     ARRAY_OF(double) values;
 } Samples;

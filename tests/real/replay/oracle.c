@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-static _Noreturn void give_up(const char *sentence, const char *name)
+[[noreturn]] static void give_up(const char *sentence, const char *name)
 {
     fprintf(stderr, "oracle: %s %s; run the program from the top of the checkout\n", sentence,
             name);

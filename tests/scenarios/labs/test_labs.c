@@ -45,6 +45,7 @@ static void play_all(const char *lab, uint64_t seed, const char *profile)
     FILE *plays = fopen(path, "r");
     CU_ASSERT_PTR_NOT_NULL_FATAL(plays);
     bool is_playing = false;
+    /* NOLINTNEXTLINE(clang-analyzer-unix.Stream): the assertion ends the test */
     for (int line = 1; fgets(step, sizeof(step), plays); line++) {
         step[strcspn(step, "\n")] = '\0';
         if (step[0] == '=') is_playing = step[1] == '=' || seed_count() > 0;

@@ -31,7 +31,7 @@ static void churn(Mem *mem, Block *blocks, Rng *rng, uint32_t size_max)
         block->size = 1 + rng_below(rng, size_max);
         block->bytes = mem_alloc(mem, block->size);
         EXPECT_EQ_IN("zeroed", is_filled(block, 0), true);
-        EXPECT_EQ_IN("aligned", (uintptr_t)block->bytes % _Alignof(max_align_t), 0);
+        EXPECT_EQ_IN("aligned", (uintptr_t)block->bytes % alignof(max_align_t), 0);
         block->fill = (unsigned char)(1 + rng_below(rng, 255));
         memset(block->bytes, block->fill, block->size);
     }

@@ -158,8 +158,8 @@ static void check_shell(const Text texts[TEXTS])
         quote_shell(&command, whole(&texts[i]));
     }
     CU_ASSERT_PTR_NULL(strpbrk(text_chars(&command), "\033\r"));
-    FILE *shell =
-        popen(text_chars(&command), "r"); /* NOLINT(cert-env33-c): the shell is the reader */
+    /* NOLINTNEXTLINE(bugprone-command-processor): the shell is the reader */
+    FILE *shell = popen(text_chars(&command), "r");
     CU_ASSERT_PTR_NOT_NULL_FATAL(shell);
     size_t size = fread(printed, 1, sizeof(printed) - 1, shell), at = 0;
     CU_ASSERT_EQUAL(pclose(shell), 0);

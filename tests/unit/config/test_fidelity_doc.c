@@ -4,7 +4,6 @@
 
 #include <CUnit/CUnit.h>
 #include <glob.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>

@@ -77,6 +77,7 @@ static void released_profiles_keep_their_rules(void)
     CU_ASSERT_PTR_NOT_NULL_FATAL(file);
     for (Profile profile = 0; profile < PROFILE_COUNT; profile++) {
         do {
+            /* NOLINTNEXTLINE(clang-analyzer-unix.Stream): the assertion ends the test */
             if (!fgets(pinned, sizeof(pinned), file)) pinned[0] = '\0';
         } while (pinned[0] == '#');
         pinned[strcspn(pinned, "\n")] = '\0';

@@ -14,7 +14,7 @@
 /* A key is visited up to four times when it is loaded, and a slice can end one load or save and begin the next. */
 #define VISITS_MAX ((uint64_t)8 * SLICE_KEYS)
 
-_Static_assert(VISITS_MAX < SHARD_KEYS, "one pass over a keyspace must exceed the bound");
+static_assert(VISITS_MAX < SHARD_KEYS, "one pass over a keyspace must exceed the bound");
 
 void test_key_slices_suite(void);
 

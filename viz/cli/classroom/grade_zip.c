@@ -84,10 +84,17 @@ static bool add_program(Zip *zip, Error *err)
 
 /* --- notices --- */
 
+/* The static program contains other libraries, so its build names another file. */
+#ifndef RUNTIME_NOTICES
+#define RUNTIME_NOTICES "docs/notices/autograder.txt"
+#endif
+
 static void add_notices(Zip *zip, bool has_loader)
 {
-    static const char *const lines[] = {
-#include "notices.inc"
+    static const uint8_t notices[] = {
+#embed "LICENSE" suffix(, '\n', )
+#embed "docs/notices/program.txt" suffix(, '\n', )
+#embed RUNTIME_NOTICES suffix(, '\n')
     };
     static const char *const of_system[][2] = {
         {"/usr/share/common-licenses/LGPL-2.1", "licenses/LGPL-2.1.txt"},
@@ -95,10 +102,7 @@ static void add_notices(Zip *zip, bool has_loader)
         {"/usr/share/doc/libuv1/copyright", "licenses/libuv.txt"},
         {"/usr/share/doc/libzstd1/copyright", "licenses/libzstd.txt"},
     };
-    Text text = {0};
-    for (size_t i = 0; i < ARRAY_LENGTH(lines); i++) text_append(&text, "%s", lines[i]);
-    zip_add(zip, "NOTICES.txt", text_chars(&text), text.size, false);
-    text_deinit(&text);
+    zip_add(zip, "NOTICES.txt", notices, sizeof(notices), false);
     for (size_t i = 0; has_loader && i < ARRAY_LENGTH(of_system); i++) {
         ByteWriter bytes = {0};
         if (file_read(of_system[i][0], PROGRAM_MOST, &bytes, NULL))

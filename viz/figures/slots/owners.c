@@ -8,8 +8,7 @@
 #define WIDE_SLOTS    96u /* a range of fewer slots is narrow, and is drawn wider than to scale */
 #define NARROW_STRIDE 64u
 
-_Static_assert(SLOT_COUNT / WIDE_SLOTS + SLOT_COUNT / NARROW_STRIDE < SLOT_RUNS_MAX,
-               "all runs fit");
+static_assert(SLOT_COUNT / WIDE_SLOTS + SLOT_COUNT / NARROW_STRIDE < SLOT_RUNS_MAX, "all runs fit");
 
 void slots_runs(SlotRuns *runs, const HostId hosts[SLOT_COUNT])
 {
@@ -143,6 +142,7 @@ void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (model->holder_host[slot] != HOST_NONE) owners->slots[model->holder_host[slot]]++;
     }
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every host has such a number */
     for (HostId host = 0; host < model->hosts.count; host++) {
         bool counts = is_candidate(owners, input, host);
         bool is_actor = counts && (figure_has_actor(input, host) || bitset_has(wanted, host));
@@ -153,6 +153,7 @@ void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_
     uint32_t most = room < OWNERS_MAX ? room : OWNERS_MAX;
     if ((total > actors || actors > most) && most > 1) most--;
     for (uint32_t rank = RANK_MAX + 1; rank > 0; rank--)
+        /* cppcheck-suppress uninitvar ; the entry of each host is set */
         take_evenly(owners, model, ranks, rank, most - owners->count);
     owners->others = total - owners->count;
 }

@@ -3,7 +3,7 @@
 /** What the WebAssembly module exports; viz/node/host.h describes the functions that begin with node_. */
 export interface Exports {
   memory: WebAssembly.Memory;
-  main(count: number, words: number): number;
+  __main_argc_argv(count: number, words: number): number;
   malloc(size: number): number;
   free(at: number): void;
   sbrk(more: number): number;

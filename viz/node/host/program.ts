@@ -62,7 +62,7 @@ export class Program {
     for (const [i, at] of [...words.map((word) => memory.allocate(word)), 0].entries())
       memory.setWord(list + 4 * i, at);
     try {
-      return memory.exports.main(words.length, list);
+      return memory.exports.__main_argc_argv(words.length, list);
     } catch (error) {
       if (!(error instanceof Exit)) throw error;
       memory.exports.fflush(0);

@@ -14,7 +14,7 @@
 #include <stdio.h>
 
 #define BIT(kind) (UINT64_C(1) << CMD_##kind)
-_Static_assert(CMD_KIND_COUNT <= 64, "a set of command kinds is one word");
+static_assert(CMD_KIND_COUNT <= 64, "a set of command kinds is one word");
 
 typedef struct Settings {
     NodeConfig config;

@@ -141,6 +141,7 @@ static ListEntry read_row(Lists *lists, const NodeList *list, const TwinRow *row
                  .epoch = row->epoch,
                  .flags = row->flags,
                  .primary = primary == TWIN_NO_NODE ? NODE_NONE : (NodeId)primary,
+                 /* cppcheck-suppress nullPointer ; is_repeated implies `earlier` */
                  .addr = is_repeated ? earlier->belief.addr
                                      : lists_read_address(lists, row->address, (NodeId)row->node)};
     if (row->range_count > 0) {

@@ -112,6 +112,7 @@ void recorded_append_template(const RecordedCause *cause, const char *text, cons
         if (own->flags & FLAG_REPLICA) roles[i] = HOST_REPLICA;
         if (state->hosts.items[i].status == PROCESS_NEVER) roles[i] = HOST_IDLE;
     }
+    /* cppcheck-suppress uninitvar ; the entry of each host is set */
     clause_append(&cause->data, text, state, roles, out);
 }
 

@@ -90,6 +90,7 @@ void side_close(Side *side)
     DIR *folder = opendir(side->folder);
     if (!folder) return;
     for (const struct dirent *file = readdir(folder); file; file = readdir(folder))
+        /* NOLINTNEXTLINE(clang-analyzer-unix.StdCLibraryFunctions): an open folder has a descriptor */
         unlinkat(dirfd(folder), file->d_name, 0);
     closedir(folder);
     rmdir(side->folder);

@@ -6,7 +6,6 @@
 #ifndef APP_LOOK_AHEAD_H
 #define APP_LOOK_AHEAD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct App App;

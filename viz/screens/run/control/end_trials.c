@@ -7,7 +7,7 @@
 
 #define WORK_MS 12U /* the wall time between two checks for input */
 
-_Static_assert(ALTERNATIVES_SHOWN <= BRANCH_VARIANTS, "the branch screen offers every change");
+static_assert(ALTERNATIVES_SHOWN <= BRANCH_VARIANTS, "the branch screen offers every change");
 
 typedef struct EndTrials {
     Trials trials;
