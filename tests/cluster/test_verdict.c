@@ -656,8 +656,8 @@ static void errors_and_their_counts_are_explained(void)
     fixture_kill(&fixture, 0, false);
     real_receive(&fixture, conn, PACE, NULL);
 
-    /* cppcheck-suppress uninitvar ; real_report fills it */
-    report_describe_errors(&report, real_report(&fixture, &report), 1, &lines);
+    const ReportedClient *client = real_report(&fixture, &report);
+    report_describe_errors(&report, client, 1, &lines);
 
     CU_ASSERT_PTR_NOT_NULL(strstr(lines.chars, "3 failed attempts; 1 hit a connection"));
     CU_ASSERT_PTR_NOT_NULL(strstr(lines.chars, "1 distinct request"));

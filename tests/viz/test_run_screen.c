@@ -162,8 +162,8 @@ static void free_play_never_stands_still(void)
 static void a_scripted_run_never_stands_still(void)
 {
     static const char *const faults[] = {"c.n1:kill()", "isolate(c.n1) wait '4s' heal()",
-                                         "c:reshard { slots = 900, from = c.n1, to = c.n2, "
-                                         "background = true } wait '200ms' c.n1:kill()"};
+                                         ("c:reshard { slots = 900, from = c.n1, to = c.n2, "
+                                          "background = true } wait '200ms' c.n1:kill()")};
     for (size_t i = 0; i < ARRAY_LENGTH(faults); i++) {
         char script[400];
         snprintf(

@@ -107,7 +107,7 @@ char *shaper_make_valid(const char *chars)
 {
     char *valid = g_utf8_make_valid(chars, -1);
     GString *text = g_string_sized_new(strlen(valid));
-    for (const char *at = valid; *at != '\0'; at = g_utf8_next_char(at)) {
+    for (char *at = valid; *at != '\0'; at = g_utf8_next_char(at)) {
         gunichar c = g_utf8_get_char(at);
         bool is_noncharacter = (c >= 0xFDD0 && c <= 0xFDEF) || (c & 0xFFFE) == 0xFFFE;
         g_string_append_unichar(text, is_noncharacter ? 0xFFFD : c);

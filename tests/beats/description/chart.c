@@ -33,7 +33,7 @@ static double reported(const Sentence *sentence, TraceText name)
         if (trace_text_equal(record.u.REPORT.name, name))
             return number_in(figure_text(record.u.REPORT.value).chars);
     }
-    return NAN;
+    return (double)NAN;
 }
 
 /* The bars that the script has asked for, with the results that it has reported. */
@@ -72,13 +72,13 @@ static double value_of(const Sentence *sentence, const char *name)
     Sentence fields = {.state = sentence->state};
     Result result;
     if (!sentence_match(&fields, "\"*\", \"*\"", name) && !sentence_match(&fields, "\"*\"", name))
-        return NAN;
+        return (double)NAN;
     for (uint32_t i = 0; read_result(sentence, i, &result); i++) {
         if (strcmp(result.label.chars, fields.texts[0]) == 0 &&
             strcmp(result.series.chars, fields.texts[1]) == 0)
             return result.value;
     }
-    return NAN;
+    return (double)NAN;
 }
 
 static bool is_rounded(const char *text, double value)
@@ -103,7 +103,7 @@ static bool bar_is(const Sentence *sentence)
 static bool curve_passes(const Sentence *sentence)
 {
     enum { STARTS, RISES, FALLS, STAYS };
-    Result point, before = {.value = NAN};
+    Result point, before = {.value = (double)NAN};
     for (uint32_t i = 0; read_result(sentence, i, &point); i++, before = point) {
         if (strcmp(point.label.chars, sentence->texts[1]) != 0) continue;
         uint32_t verb = isnan(before.value)          ? STARTS
@@ -213,7 +213,7 @@ static bool measure_spans(const Sentence *sentence)
     SimTime start = time_at(sentence, 0), now = sentence->checker->model->time;
     for (SimSpan span = metrics_tick(sentence->checker->index->measure); start + span <= now;
          span *= 2) {
-        double lowest = INFINITY, highest = 0;
+        double lowest = HUGE_VAL, highest = 0;
         for (SimTime from = start; from + span <= now; from += span) {
             double value = measured(sentence, from, span);
             lowest = fmin(lowest, value);

@@ -139,8 +139,8 @@ static const char *const scripts[] = {
     "local a, b = @e, @n return {@e, @e}",
     "local a = @s local b = a return a .. b .. @n",
     "local a, b = @n, 0 for i = 1, @i do b = b + i * a end return b .. ''",
-    "local a = {} for i = @i, @i * 3, 0.5 do if #a > 20 then break end a[#a + 1] = i .. '' end "
-    "return a",
+    ("local a = {} for i = @i, @i * 3, 0.5 do if #a > 20 then break end a[#a + 1] = i .. '' end "
+     "return a"),
     /* "a" has no value here: letters of an address would differ */
     "local all = {} for w in string.gmatch(@s, @p) do all[#all + 1] = w end return all",
     "local a = {3, 1, @i, 2, @i} table.sort(a, function(x, y) return x > y end) return a",

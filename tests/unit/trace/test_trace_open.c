@@ -290,11 +290,12 @@ static void add_peers(Trace *trace, NodeId first, NodeId end, uint32_t epochs)
         trace_append(trace, &(TraceRecord){.type = TRACE_PEER_ADDED,
                                            .cause = 1,
                                            .u.PEER_ADDED = {.peer = peer, .addr = peer + 1U}});
-        trace_append(trace, &(TraceRecord){.type = TRACE_PEER_UP, .u.PEER_UP = {peer, true}});
+        trace_append(
+            trace, &(TraceRecord){.type = TRACE_PEER_UP, .u.PEER_UP = {.peer = peer, .up = true}});
         for (uint64_t i = 0; i < epochs; i++)
             trace_append(trace, &(TraceRecord){.type = TRACE_PEER_EPOCH,
                                                .cause = 1,
-                                               .u.PEER_EPOCH = {peer, i * i * i}});
+                                               .u.PEER_EPOCH = {.peer = peer, .epoch = i * i * i}});
     }
 }
 
@@ -328,11 +329,12 @@ static void invalid_belief_of_time_zero_is_refused(void)
                          "already known");
     check_refused_belief((TraceRecord){.type = TRACE_PEER_ADDED, .u.PEER_ADDED.peer = HOST_COUNT},
                          "peer 200 is not defined");
-    check_refused_belief((TraceRecord){.type = TRACE_PEER_SLOTS, .u.PEER_SLOTS = {2, 1}},
-                         "slots 1 is not defined");
     check_refused_belief(
-        (TraceRecord){.type = TRACE_PEER_PRIMARY, .u.PEER_PRIMARY = {2, HOST_COUNT}},
-        "primary 200 is not defined");
+        (TraceRecord){.type = TRACE_PEER_SLOTS, .u.PEER_SLOTS = {.peer = 2, .slots = 1}},
+        "slots 1 is not defined");
+    check_refused_belief((TraceRecord){.type = TRACE_PEER_PRIMARY,
+                                       .u.PEER_PRIMARY = {.peer = 2, .primary = HOST_COUNT}},
+                         "primary 200 is not defined");
 }
 
 /* The records fill several blocks, and some epochs are too large for the shortcut that reads them (file_check.h). */

@@ -173,7 +173,7 @@ static void describe_column(const Chart *self, Measure measure, const char *verb
 static void describe_measure(const Chart *self, Measure measure)
 {
     uint32_t changes[COLUMNS_MAX], stated = 0;
-    double lowest = INFINITY, most = 0;
+    double lowest = HUGE_VAL, most = 0;
     for (uint32_t i = 0; i < self->past; i++) {
         lowest = fmin(lowest, self->columns[i].values[measure]);
         most = fmax(most, self->columns[i].values[measure]);

@@ -17,7 +17,7 @@ FigureText bands_stall_text(const Bands *self)
     SimTime last = moves > 0 ? migration->moves.items[moves - 1].time : migration->begin.time;
     TraceRecord record;
     for (size_t i = 0; i < ARRAY_LENGTH(types); i++) {
-        Records records = figure_records(self->input, types[i], migration->begin.seq);
+        Records records = figure_records(self->input, (int)types[i], migration->begin.seq);
         if (records_take_last(&records, &record) && record.time > last) last = record.time;
     }
     if (now < last + STALL_LEAST) return (FigureText){""};

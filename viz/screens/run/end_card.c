@@ -362,7 +362,7 @@ static void draw_single(Diagram *diagram, const RunScreen *screen, const ResultT
     bool has_chart = table->result.impact.has_requests && room.h > needed + 70;
     Rect figures = has_chart ? rect_take_top(&room, needed)
                              : rect_inset(room, 0, fmaxf(room.h - needed, 0) / 2);
-    float height = figures.h / CELL_COUNT;
+    float height = figures.h / (float)CELL_COUNT;
     for (uint32_t i = 0; i < CELL_COUNT; i++) {
         const ResultCell *cell = &table->rows[0].cells[i];
         Rect rect =
