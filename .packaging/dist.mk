@@ -32,6 +32,7 @@ static: zig-packages
 dist: export OPTIMIZE := full
 dist: zig-packages
 	@$(MAKE) --no-print-directory site
+	@$(MAKE) $(SUB) programs
 	@$(MAKE) --no-print-directory npm-package
 	@$(MAKE) --no-print-directory deb
 	@$(MAKE) --no-print-directory static
