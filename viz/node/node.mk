@@ -60,7 +60,8 @@ test-wine: npm-package build/windows/node.exe
 	@.packaging/packages.sh wine
 	@$(MAKE) $(SUB) programs
 	@xvfb-run -a tests/npm/wine.sh $(NPM_JOBS) --wine build/windows
+# This takes the newest Node.js for Windows that the channel has, which can be older than the package requires.
 build/windows/node.exe:
-	CONDA_OVERRIDE_WIN=10 micromamba create --quiet --yes --prefix $(CURDIR)/$(@D) --platform win-64 --channel conda-forge nodejs=26 python=3.12
+	CONDA_OVERRIDE_WIN=10 micromamba create --quiet --yes --prefix $(CURDIR)/$(@D) --platform win-64 --channel conda-forge nodejs python=3.12
 
 -include $(shell find $(NPM)/obj -name '*.d' 2>/dev/null)
