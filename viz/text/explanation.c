@@ -21,7 +21,7 @@ static void find_clusters(const Trace *trace, const TraceState *state, Explanati
     for (uint16_t number = 0; number < count; number++) {
         ExplainedCluster cluster = {0};
         bool has_slots = false;
-        /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every host has such a number */
+        /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
         for (HostId host = 0; host < state->hosts.count; host++) {
             if (cluster_of[host] != number) continue;
             bitset_add(cluster.hosts, host);
@@ -32,7 +32,7 @@ static void find_clusters(const Trace *trace, const TraceState *state, Explanati
     }
     if (explanation->clusters.count > 1) return;
     ExplainedCluster all = {0};
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every host has such a number */
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < state->hosts.count; host++) {
         if (state->hosts.items[host].status != PROCESS_NEVER) bitset_add(all.hosts, host);
     }

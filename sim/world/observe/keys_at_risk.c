@@ -341,7 +341,7 @@ static void count_host(RiskCount *count, HostId number)
 static uint64_t hash_claims(RiskCount *count, uint64_t *slots)
 {
     uint64_t hash = HASH_START, unserved[SLOT_WORDS_ALL];
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every host has such a number */
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (count->host = 0; count->host < count->sim->hosts.count; count->host++) {
         const Host *host = world_host(count->sim, count->host);
         const Claim *claim = &count->claims[count->host];

@@ -130,7 +130,7 @@ static bool is_in_other_cluster(const Sentence *sentence, HostId host)
 {
     const TraceState *state = sentence->state;
     bool has_drawn_node = false;
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every host has such a number */
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId drawn = 0; drawn < state->hosts.count; drawn++) {
         NodeId node = state->hosts.items[drawn].node;
         if (!diagram_find(sentence->still, OBJECT_NODE, drawn, NULL)) continue;

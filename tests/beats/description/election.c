@@ -235,7 +235,7 @@ static bool is_in_quorums(const Sentence *sentence, HostId voter, HostId none)
     static const char *const frames[] = {"solid frame", "dashed frame"};
     for (uint32_t i = 0; i < ARRAY_LENGTH(frames); i++) {
         uint32_t drawn = 0, framed = 0;
-        /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every host has such a number */
+        /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
         for (HostId host = 0; host < sentence->state->hosts.count; host++) {
             drawn += diagram_find(sentence->still, OBJECT_NODE, host, NULL) != NULL;
             framed += is_in_frame(sentence, host, frames[i]);

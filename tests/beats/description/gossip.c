@@ -385,7 +385,7 @@ static bool hides_truth(const Sentence *sentence)
 {
     const DiagramObject *table = diagram_find(sentence->still, OBJECT_SHAPE, HOST_NONE, "reports");
     FigureInput options = reading_options(sentence);
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every host has such a number */
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < sentence->state->hosts.count; host++) {
         const DiagramObject *node = diagram_find(sentence->still, OBJECT_NODE, host, NULL);
         if (node && !(table && rect_contains(table->bounds, rect_center(node->bounds))))

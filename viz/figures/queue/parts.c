@@ -83,7 +83,7 @@ void queue_describe_all(const Queue *self, const char *verb, const char *plural,
                              plural, object);
         return;
     }
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every host has such a number */
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < model->hosts.count; host++) {
         if (figure_has_node(self->input, host))
             description_add(description, (Statement){TOPIC_EVENTS, describe_host(model, host), verb,

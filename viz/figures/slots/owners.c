@@ -142,7 +142,7 @@ void slots_choose_owners(Owners *owners, const FigureInput *input, const uint64_
     for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
         if (model->holder_host[slot] != HOST_NONE) owners->slots[model->holder_host[slot]]++;
     }
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every host has such a number */
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < model->hosts.count; host++) {
         bool counts = is_candidate(owners, input, host);
         bool is_actor = counts && (figure_has_actor(input, host) || bitset_has(wanted, host));

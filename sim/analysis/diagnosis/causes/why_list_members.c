@@ -33,7 +33,7 @@ static void find_lone_node(Findings *findings)
 static bool lists_same_slots(const Survey *survey, NodeId node)
 {
     uint64_t listed[SLOT_WORDS] = {0};
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every node has such a number */
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most NODES_MAX */
     for (NodeId other = 0; other < survey->node_count; other++)
         slots_add(listed, input_slots(survey->input, survey_belief(survey, node, other)->slots));
     for (uint32_t i = 0; i < SLOT_WORDS; i++) {

@@ -18,7 +18,7 @@ void matrix_deinit(Matrix *matrix)
 void matrix_find_groups(const Matrix *matrix, uint16_t *group_of)
 {
     Acquaintance *nodes = mem_alloc(NULL, matrix->rows * sizeof(*nodes));
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every node has such a number */
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most NODES_MAX */
     for (NodeId i = 0; i < matrix->rows; i++) nodes[i] = (Acquaintance){i, matrix_row(matrix, i)};
     clusters_find(nodes, matrix->rows, matrix->rows, group_of);
     mem_free(NULL, nodes, matrix->rows * sizeof(*nodes));

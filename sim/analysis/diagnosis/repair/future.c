@@ -24,7 +24,7 @@ static bool is_migration_stuck(const TraceState *state, BranchWatch *watch, bool
             bitset_add(watch->migrating, state->nodes.items[mark->peer].host);
         }
     }
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every host has such a number */
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < state->hosts.count; host++) {
         Reason block = state->hosts.items[host].observed.reasons[DECISION_BLOCK];
         HostId target = block.id == REASON_MIGRATE ? state_host_of(state, block.peer) : HOST_NONE;

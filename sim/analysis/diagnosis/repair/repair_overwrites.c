@@ -31,7 +31,7 @@ static void add(Walk *walk, const Action *action, NodeId kept, NodeId erased)
 NodeId overwrites_operand(const Survey *survey, const Action *action)
 {
     const char *id = strrchr(action->line, ' ') + 1;
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every node has such a number */
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most NODES_MAX */
     for (NodeId node = 0; node < survey->node_count; node++) {
         if (strncmp(survey->input->state.nodes.items[node].id, id, NODE_ID_SIZE) == 0) return node;
     }

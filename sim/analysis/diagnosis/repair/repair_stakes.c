@@ -233,7 +233,7 @@ Stakes stakes_of_plan(const Plan *plan, const Survey *survey)
 {
     Weighing weighing = {.survey = survey, .overwrites = overwrites_of_plan(plan, survey)};
     uint64_t keys;
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): every node has such a number */
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most NODES_MAX */
     for (NodeId node = 0; node < survey->node_count; node++) {
         if (shard_copy_keys(survey, node, &keys) && keys > weighing.typical)
             weighing.typical = keys;
