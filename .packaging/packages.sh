@@ -19,6 +19,7 @@ fi
 PATH=$PATH:${SBIN_PATH-/usr/sbin:/sbin} # an ordinary user's PATH lacks sshd and nft
 manager=$(package_manager)
 declined=build/declined-packages # optional packages that the user does not want to be asked about again
+gcc_remedy="name a newer compiler, as in \`make CC=gcc-16\`, or let .packaging/conda.sh build with that of conda-forge"
 
 say() { echo "slotscope: $*" >&2; }
 refuse() {
@@ -61,10 +62,21 @@ apt_install() {
     [ -z "$1" ] || $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends $1
 }
 
+# On a system without a compiler, only the package lists show whether the GCC of apt is new enough.
+refuse_old_gcc_package() {
+    minimum=$(echo "$required" | sed -n 's/^version:gcc>=\([0-9]*\) .*/\1/p')
+    [ -n "$minimum" ] || return 0
+    offered=$(apt-cache show --no-all-versions gcc 2>/dev/null | sed -n 's/^Version: [0-9]*:\([0-9]*\).*/\1/p')
+    [ "${offered:-$minimum}" -lt "$minimum" ] || return 0
+    say "missing: gcc $minimum or later (apt offers $offered)"
+    refuse "$gcc_remedy"
+}
+
 # apt-get installs all or nothing, so a package that it cannot get must not keep out more important ones.
 install_missing() {
-    say "installing the missing packages: $1"
     $sudo apt-get update -q -o Acquire::Retries=1 || say "some package lists could not be updated; using the old ones"
+    refuse_old_gcc_package
+    say "installing the missing packages: $1"
     tried=
     for packages in "$1" "$(names "$required" "$embedded" "$view")" "$(names "$required")"; do
         [ "$packages" != "$tried" ] || continue
@@ -114,7 +126,7 @@ report() {
     unknown=$(printf '%s\n' "$required" "$view" | grep ' -$' || true)
     [ -z "$unknown" ] || say "no package is known on this system for: $(describe "$unknown")"
     if echo "$required" | grep -q '^old:gcc'; then
-        say "name a newer compiler, as in \`make CC=gcc-16\`, or let .packaging/conda.sh build with that of conda-forge"
+        say "$gcc_remedy"
     elif echo "$required" | grep -q ':node>='; then
         say "install Node.js from https://nodejs.org"
     elif printf '%s\n' "$required" "$view" | grep -q '^old:'; then
@@ -144,8 +156,11 @@ report
 
 # Libraries for Node.js, in the versions with which virtual nodes have been compared.
 npm_libraries() {
-    [ -d build/npm/node_modules/bullmq ] ||
-        npm install --silent --no-save --no-package-lock --prefix build/npm "$@" ioredis@6.2.0 redis@6.4.0 bullmq@6.9.14
+    versions='ioredis@6.2.0 redis@6.4.0 bullmq@6.9.14' record=build/npm/node_modules/.versions
+    [ "$(cat $record 2>/dev/null)" != "$versions" ] || return 0
+    # shellcheck disable=SC2086 # several packages
+    npm install --silent --no-save --no-package-lock --prefix build/npm "$@" $versions || return
+    echo "$versions" >$record
 }
 # from_conda_forge FOLDER PACKAGE...: the first package has a program of the same name
 from_conda_forge() {

@@ -13,7 +13,7 @@ unset CC CONDA_PREFIX FROM_SOURCE MAMBA_EXE CONDA_EXE
 cd "$work" || exit 1
 mkdir tools mocks prefix prefix/src prefix/src/liblzf prefix/libdecor prefix/libdecor/plugins-1
 : >prefix/src/liblzf/lzf_c.c
-for tool in awk cat dirname env grep ls mkdir rm tr uname; do ln -s "$(command -v $tool)" tools/; done
+for tool in awk cat dirname env grep ls mkdir rm sed tr uname; do ln -s "$(command -v $tool)" tools/; done
 
 mock() { printf '#!/bin/sh\n%s\n' "$2" >"mocks/$1" && chmod +x "mocks/$1"; }
 # A library or font is missing if absent/NAME exists. That file names the package whose installation removes it.
@@ -26,8 +26,10 @@ mock sudo 'echo "sudo $1" >>asked; exec "$@"'
 mock apt-get 'echo "$@" >>asked
 for word; do [ ! -f "fails-$word" ] || { echo "E: $word failed"; exit 100; }; done
 for word; do for file in $(grep -lsx -- "$word" absent/*); do rm "$file"; done; done'
+mock apt-cache 'echo "Version: 4:$(cat offered-gcc).2.0-3"'
+mock npm 'echo "$@" >>asked; [ ! -f fails-npm ] && mkdir -p build/npm/node_modules/bullmq'
 mock micromamba 'echo "$@" >>"$WORK/asked"; [ "$1" != create ] || mkdir -p "$SLOTSCOPE_CONDA/conda-meta"'
-mock gcc '[ -f old/gcc ] || exit 0; case $1 in -dumpversion) cat old/gcc ;; -std=*) exit 1 ;; esac'
+mock gcc '[ ! -f absent/gcc ] || exit 127; [ -f old/gcc ] || exit 0; case $1 in -dumpversion) cat old/gcc ;; -std=*) exit 1 ;; esac'
 mock node 'cat old/node 2>/dev/null || echo 26.0.0'
 for program in make ar luac5.4 dnf pacman brew; do mock $program :; done
 
@@ -97,6 +99,32 @@ ends 0 packages
 ends 1 packages web
 says "node 26 or later (this system has 24.21.0)"
 says "install Node.js from"
+
+# Without a compiler, nothing is installed unless apt offers one that is new enough.
+system 0 apt-get apt-cache
+lacks gcc gcc && lacks libuv libuv1-dev
+echo 14 >offered-gcc
+ends 1 packages
+says "missing: gcc 16 or later (apt offers 14)"
+says ".packaging/conda.sh"
+! grep -q '^install' asked || fail "with an old compiler in apt: runs $(cat asked)"
+echo 16 >offered-gcc
+ends 0 packages
+asked '^install .*recommends gcc libc6-dev libuv1-dev$'
+
+# Libraries from npm are installed again until they have the pinned versions.
+system 0 apt-get node npm
+sed -n 's/^no-skips[^ ]* program:\([^ ]*\) .*/\1/p' "$top/.packaging/dependencies.txt" | while read -r program; do
+    ln mocks/make "bin/$program"
+done
+mkdir -p build/npm/node_modules/bullmq
+touch fails-npm
+ends 1 packages no-skips
+rm fails-npm
+ends 0 packages no-skips
+asked '^install .* bullmq@'
+ends 0 packages no-skips
+runs_nothing "with the pinned libraries"
 
 # As root, apt installs at once.
 system 0 apt-get
