@@ -51,11 +51,11 @@ bool origin_read_up_to(Origin *origin, const CommandLine *line, size_t text_size
 {
     Error err = {{0}};
     const OptionValue *until = &line->values[OPTION_UNTIL];
-    *origin = (Origin){.goal = {.until = until->given ? until->number : SIM_TIME_MAX,
+    *origin = (Origin){.settings = line->settings.items,
+                       .setting_count = line->settings.count,
+                       .goal = {.until = until->given ? until->number : SIM_TIME_MAX,
                                 .limit = until->given ? RUN_LIMIT_NONE : RUN_LIMIT_ANALYSIS,
                                 .remedy = RUN_REMEDY_UNTIL}};
-    for (uint32_t i = 0; i < line->settings.count; i++)
-        origin->settings[origin->setting_count++] = line->settings.items[i];
     if (!cli_find_file(line, "a scenario (.lua) or a trace", &origin->path)) return false;
     if (!read_source(origin, text_size_max, &err)) {
         cli_refuse("%s", err.text);

@@ -10,7 +10,8 @@ typedef struct Origin {
     Text path;
     Text reproduce;    /* the `slotscope run` command that reproduces one run */
     ByteWriter source; /* the scenario's Lua source, followed by a NUL */
-    ScriptSetting settings[RUN_SETTINGS_MAX];
+    /* Borrowed from the command line, so a run may outlive the copy of an Origin from which it was created. */
+    const ScriptSetting *settings;
     uint32_t setting_count;
     uint64_t seed;
     RunGoal goal; /* how far to run: to --until, or else to the end within a time limit */
