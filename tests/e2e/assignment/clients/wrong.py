@@ -41,10 +41,10 @@ class HashesCharacters(Reference):
 class OmitsLastSlot(Reference):
     omitted = (5460, 10922, 16383)
 
-    def start(self) -> None:
-        super().start()
+    def load_map(self) -> None:
+        super().load_map()
         for slot in self.omitted:
-            del self.owners[slot]
+            self.owners.pop(slot, None)
 
 
 class OmitsFirstSlot(OmitsLastSlot):
