@@ -23,8 +23,7 @@ bool like_is_meant(const Recording *recording, uint32_t index)
         if (i == index) time = command.time;
         if (command.time != time || command.kind == CMD_FORM) break;
     }
-    if (command.kind == CMD_FORM && command.time == time)
-        is_meant = strstr(command.text.chars, " id ") != NULL;
+    if (command.kind == CMD_FORM && command.time == time) is_meant = formplan_is_twin(command.text);
     text_deinit(&texts);
     return is_meant;
 }

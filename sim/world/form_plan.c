@@ -190,6 +190,11 @@ bool formplan_has_keys(Slice text)
     return scan_has(text, " keys ");
 }
 
+bool formplan_is_twin(Slice text)
+{
+    return scan_has(text, " id ");
+}
+
 void formplan_deinit(FormPlan *plan)
 {
     array_deinit(NULL, &plan->nodes);

@@ -32,6 +32,7 @@ typedef struct DiagnosisInput {
     const Sim *sim;             /* NULL unless the input is from a simulator */
     const HostHistory *history; /* by HostId; NULL if the input is from a simulator */
     Histories own_histories;    /* holds `history`, unless that is borrowed */
+    bool has_twin;      /* the run has a copy of a real cluster, whose keys are not the real ones */
     bool has_acl_users; /* the run has ACL users, so its trace hides the replication passwords */
 
     const struct Future *future; /* what a branch of the simulator has done; NULL without one */
@@ -63,6 +64,12 @@ static inline bool input_has_process(const DiagnosisInput *input, HostId host)
 {
     ProcessStatus status = input_host(input, host)->status;
     return status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN;
+}
+
+static inline bool input_is_valkey(const DiagnosisInput *input, HostId host)
+{
+    return profile_row(rules_release(&input->details[host].rules))->release.product ==
+           PRODUCT_VALKEY;
 }
 
 NodeMs input_clock_at(SimTime time, int32_t offset_ms); /* what a clock with this offset shows */

@@ -10,6 +10,7 @@
 #include "sim/config/conffile.h"
 #include "sim/config/ports.h"
 #include "sim/config/settings.h"
+#include "sim/world/form_plan.h"
 
 #include <stdio.h>
 
@@ -42,6 +43,7 @@ typedef struct CommandReader {
     Rules rules; /* the version-specific behaviour that hosts added from now on get */
     PublishedHosts published;
     uint32_t operations;
+    bool has_twin;
     Slices words;
     Text scratch;
 } CommandReader;
@@ -140,6 +142,7 @@ static void take_command(CommandReader *reader, const Command *command)
     CommandKind kind = command->kind;
     if (kind == CMD_HOST_ADD || kind == CMD_CLIENT_ADD) add_host(reader, command);
     if (kind == CMD_RULES) take_rules(reader, command);
+    if (kind == CMD_FORM) reader->has_twin |= formplan_is_twin(command->text);
     if (kind == CMD_OPERATION) {
         OperationNews news = command->u.operation.news;
         if (news == OPERATION_BEGINS) reader->operations++;
@@ -189,7 +192,7 @@ static const CommandReader *read_until(Histories *histories, const Trace *trace,
             rules_profile(PROFILE_DEFAULT, &reader->rules, NULL);
     }
     uint64_t kinds = BIT(HOST_ADD) | BIT(CLIENT_ADD) | BIT(WRITE_CONF) | BIT(OPERATION) |
-                     BIT(PUBLISH) | BIT(WORKLOAD_ADD);
+                     BIT(PUBLISH) | BIT(WORKLOAD_ADD) | BIT(FORM);
     if (reads_settings) kinds |= BIT(RULES) | BIT(CALL) | BIT(START) | BIT(KILL);
     Text texts = {0};
     for (; reader->next < trace_command_count(trace); reader->next++) {
@@ -240,6 +243,7 @@ void input_read_commands(DiagnosisInput *input, Histories *histories, SimTime un
     const HostSettings unknown = {
         .live.config = config_default(), .rules = reader->rules, .started_at = SIM_TIME_NEVER};
     input->operations = reader->operations;
+    input->has_twin = reader->has_twin;
     for (uint32_t i = 0; i < reader->published.count; i++) {
         if (reader->published.items[i].host < input->state.hosts.count)
             array_push(NULL, &input->published, reader->published.items[i]);
