@@ -123,8 +123,29 @@ void survey_find_members(Survey *survey, const uint64_t *hosts)
 
 /* --- roles and slots --- */
 
+/* Returns whether the entry lists a slot that no other node has claimed so far. */
+static bool has_unclaimed_slot(const Survey *survey, const Belief *belief, NodeId node)
+{
+    const uint64_t *slots = input_slots(survey->input, belief->slots);
+    for (EACH_SLOT(slot, slots)) {
+        if (survey->owner[slot] == NODE_NONE || survey->owner[slot] == node) return true;
+    }
+    return false;
+}
+
+/* Breaks a tie of epochs. A promoted replica that has missed some slots of its primary lists none for it, although the
+ * other nodes still do. In any other tie, Survey.witness represents the majority side. */
+static bool is_preferred(const Survey *survey, NodeId observer, NodeId node, const Belief *best)
+{
+    const Belief *belief = survey_belief(survey, observer, node);
+    if ((belief->slots == SLOTS_EMPTY) != (best->slots == SLOTS_EMPTY) &&
+        has_unclaimed_slot(survey, best->slots == SLOTS_EMPTY ? belief : best, node))
+        return best->slots == SLOTS_EMPTY;
+    return observer == survey->witness;
+}
+
 /* Returns the entry for `node` with the highest epoch in the tables of the nodes on one side of a partition (NODE_NONE:
- * of all nodes), or NULL. A tie goes to Survey.witness, the node that represents the majority side. */
+ * of all nodes), or NULL. */
 static const Belief *recall(const Survey *survey, NodeId side, NodeId node)
 {
     const Belief *best = NULL;
@@ -134,7 +155,7 @@ static const Belief *recall(const Survey *survey, NodeId side, NodeId node)
         const Belief *belief = survey_belief(survey, observer, node);
         if (!belief->known) continue;
         if (!best || belief->epoch > best->epoch ||
-            (belief->epoch == best->epoch && observer == survey->witness))
+            (belief->epoch == best->epoch && is_preferred(survey, observer, node, best)))
             best = belief;
     }
     return best;
