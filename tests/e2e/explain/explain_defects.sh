@@ -97,7 +97,7 @@ with_version() {
     explains 1 lists.txt
 }
 with_version slot-lost-after-failover ''
-says 'consistent with the known defect .lost-slot.' 'does not show the version' 'ADDSLOTSRANGE 7365 7365.*DELSLOTSRANGE 7365 7365'
+says 'consistent with the known defect .lost-slot.' 'does not show the version' 'ADDSLOTSRANGE 7365 7365.* if keeps_claiming_bit [^;]*; then [^;]*DELSLOTSRANGE 7365 7365'
 for version in 7.0.13 7.2.3; do
     with_version slot-lost-after-failover redis_version:$version
     says 'consistent with the known defect .lost-slot. of Redis 7.0.13 to 7.2.3. After'
@@ -214,9 +214,9 @@ for file in "$root"/scenarios/defects/*.lua; do
     holds "no run has $id" test $named -gt 0
 done
 
-# unrepaired ID PROFILE FIELD: a run that ends before its repair, and its lists with that version and with Redis 7.0.
+# unrepaired ID PROFILE FIELD [FOLDER]: a run that ends before its repair, and its lists with that version and with Redis 7.0.
 unrepaired() {
-    sed '/^-- The repair/,$d' "$root/scenarios/defects/$1.lua" >state.lua
+    sed '/^-- The repair/,$d' "${4-$root/scenarios/defects}/$1.lua" >state.lua
     echo 'for _, n in ipairs(c.nodes) do print(n.ip .. ":6379> CLUSTER NODES") print(n:nodes()) end' >>state.lua
     for seed in $(seq 40); do
         wants 0 run state.lua --profile "$2" --seed "$seed"
@@ -250,6 +250,17 @@ suspects sub-replica 'redis_version:7.2.8 redis_version:8.0.2' 'redis_version:7.
 remains stale-open-slot valkey-9.1 valkey_version:9.1.0 open-slot 'SETSLOT 0 STABLE'
 remains slot-on-replica redis-8.6 redis_version:8.6.2 wrong-owner 'CLUSTER DELSLOTS'
 suspects slot-on-replica 'redis_version:7.4.7 valkey_version:9.0.3' 'redis_version:7.2.4 valkey_version:7.2.7'
+# A replica of Valkey refuses DELSLOTS and SETSLOT.
+for way in missed setslot; do
+    unrepaired slot-on-replica-$way valkey-9.1 valkey_version:9.1.5 "$root/tests/real/defects"
+    [ $way = missed ] || echo 'promoted:setslot(0, "stable")' >>state.lua # finishing that import would correct the map too
+    explains 1 state.lua --profile valkey-9.1 --seed "$seed"
+    says 'Correct the slot map.* Tested.*CLUSTER BUMPEPOCH'
+    lacks DELSLOTS
+    explains 1 lists.txt
+    says 'send .CLUSTER BUMPEPOCH. to the owner'
+    lacks 'DELSLOTS\|SETSLOT \.\.\.'
+done
 for id in stale-role unelected-primary; do
     unrepaired $id redis-8.6 redis_version:8.6.2
     diagnoses 'none replica-disconnected' state.lua --profile redis-8.6 --seed "$seed"

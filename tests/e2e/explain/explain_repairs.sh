@@ -121,18 +121,43 @@ explains 1 open.txt versions.txt
 says '1\. Finish migrating'
 lacks 'Cancel migrating'
 
-# The target is not guessed. It is unknown if the source names a node that is down, even if another one imports the slot.
+# A twin's target starts without the keys that the real one has, so its run cannot show that cancelling is harmless.
+for n in 1 2 3; do info $n '# Keyspace' db0:keys=50000,expires=0; done >keys.txt
+wants 0 twin open.txt keys.txt -o twin.lua
+echo 'expect(c.n1:call("CLUSTER COUNTKEYSINSLOT 1") > 0)' >>twin.lua
+wants 0 run twin.lua
+explains 1 twin.lua
+says '1\. Finish migrating'
+lacks 'Cancel migrating'
+
+# A target that is down has been replaced by a primary with a higher epoch, which the script confirms.
 down() { sed "s/^\($(id 2) [^ ]*\) master - 0 \(.*\) connected.*/\1 master,fail - 1699999990000 \2 disconnected/; s/ 10923-16383/ 5461-16383/"; }
 for mark in '' " [1-<-$(id 1)]"; do
     { node 1 " [1->-$(id 2)]"; node 3 "$mark"; node 4; } | down >state.txt
     explains 1 state.txt
+    says '1\. Finish migrating slot 1' '2\. Bring back 10.7.0.2:6379' "check_down 10.7.0.2:6379 .*check_successor $(id 2) 10.7.0.3:6379 1 1 "
+    # Without such a primary the target is unknown, even if another one imports the slot.
+    sed 's/ 2 disconnected/ 9 disconnected/' state.txt >latest.txt
+    explains 1 latest.txt
     says 'Bring back 10.7.0.2:6379' 'Decide about slot 1.* Its target is unknown: 10.7.0.2:6379 does not answer'
     lacks 'Finish migrating'
 done
 # A node with a new ID answers at the address of the target.
-{ node 1 " [1->-$(id 2)]"; node 3; node 4; } | down | sed "s/^$(id 2) [^ ]* master,fail/$(id 2) :0@0 master,fail,noaddr/" >state.txt
+sed "s/^$(id 2) [^ ]* master,fail/$(id 2) :0@0 master,fail,noaddr/" latest.txt >state.txt
 explains 1 state.txt
 says 'Its target is unknown: .* has lost its address to another node'
+# Valkey has redirected the migration itself. Its former target would take the shard back after the migration, so it returns first.
+{ node 1 " [1->-$(id 3)]"; node 3 " [1-<-$(id 1)]"; node 4; info 3 valkey_version:9.1.0 role:master; } | down >state.txt
+explains 1 state.txt
+says '1\. Bring back 10.7.0.2:6379' '2\. Finish migrating slot 1.* If 10.7.0.2:6379 returns afterwards'
+# Only the promoted replica, node 3, lists no slot for the former primary. The order of the lists does not matter.
+remaining() { node "$1" | down | if [ "$1" = 3 ]; then cat; else sed 's/ 2 disconnected/& 0-9/'; fi | sed 's/ 0-5460/ 10-5460/'; }
+for order in '1 3 4' '3 1 4' '4 1 3'; do
+    { for n in $order; do remaining "$n"; done; echo 'Could not connect to Redis at 10.7.0.2:6379: Connection refused'; } >state.txt
+    explains 1 state.txt
+    says '10.7.0.3:6379 has probably replaced it' '1\. Give the remaining slots of 10.7.0.2:6379 to 10.7.0.3:6379 This' \
+        "check_successor $(id 2) 10.7.0.3:6379 0 9 " '2\. Bring back 10.7.0.2:6379.* check_returning 10.7.0.2:6379 0 9 '
+done
 # --cluster check names no peers, so it shows the target only if one node imports the slot.
 check() {
     echo '>>> Performing Cluster Check (using node 10.7.0.1:6379)'

@@ -250,7 +250,7 @@ class Changes(unittest.TestCase):
         reshard = "c:reshard { slots = 600, from = c.n2, to = c.n1, background = true } wait '150ms' c.n2:freeze() wait '12s' c.n2:thaw()"
         head = "profile 'redis-8.6' " + cluster().replace("keys = 90", "keys = 20000")
         text = self.explain(head + reshard + " wait '9s'")[0]
-        self.assertIn("It loses no key of this run. In another cluster, the same steps can leave keys behind.", text)
+        self.assertRegex(text, r"Cancel migrating[^.]* Tested: it takes [\d.]+ m?s\. It loses no key of this run\.")
         self.assertNotIn("abandons data", text)
 
     def test_a_change_is_dropped_if_the_script_fails_or_hangs(self) -> None:

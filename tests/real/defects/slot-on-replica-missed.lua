@@ -24,6 +24,6 @@ wait "20s"
 report("slot on replica", observer:owner(0) == promoted and promoted:primary() == c.n1 and 1 or 0)
 
 -- The repair
-if observer:owner(0) ~= c.n3 then observer:call "CLUSTER DELSLOTS 0" end
+if observer:owner(0) ~= c.n3 then c.n3:call "CLUSTER BUMPEPOCH" end
 wait "1s"
 expect(wait_until(function() return observer:owner(0) == c.n3 end, "1min") and c:check(), "the nodes agree")

@@ -18,7 +18,7 @@ wait "25s"
 report("slot on replica", observer:owner(0) == c.n2 and c.n2:primary() == promoted and 1 or 0)
 
 -- The repair
-if observer:owner(0) ~= c.n1 then observer:call "CLUSTER DELSLOTS 0" end
+if observer:owner(0) ~= c.n1 then c.n1:call "CLUSTER BUMPEPOCH" end
 promoted:setslot(0, "stable")
 wait "1s"
 expect(wait_until(function() return observer:owner(0) == c.n1 end, "1min") and c:check(), "the nodes agree")

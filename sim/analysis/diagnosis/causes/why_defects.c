@@ -249,7 +249,7 @@ static void find_slot_on_replica(const Survey *survey, History *history, Cause *
         uint64_t slots[SLOT_WORDS];
         if (!defect_list_replica_slots(survey->input, host, replica, slots)) continue;
         text_append(name_suspect(cause, DEFECT_SLOT_ON_REPLICA, release),
-                    "The replica %s would then keep %s in that table until `CLUSTER DELSLOTS`. A "
+                    "The replica %s would then keep %s in that table until a repair. A "
                     "failover can briefly leave the same list.",
                     NAME(survey, replica), words_slots(slots).chars);
         return;

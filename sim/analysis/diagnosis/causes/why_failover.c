@@ -1,6 +1,7 @@
 /* why_failover.c -- This file finds out why no replica replaces a failed primary, or why none has yet (findings.h). */
 #include "sim/analysis/diagnosis/causes/findings.h"
 #include "sim/analysis/diagnosis/lists/lists.h"
+#include "sim/analysis/diagnosis/repair/successor.h"
 
 #include "sim/base/text/duration.h"
 
@@ -138,7 +139,15 @@ static void find_no_replica(Findings *findings, NodeId primary, bool has_voters)
         array_push(NULL, &named, replica);
     }
     Nodes replicas = {.items = named.items + 1, .count = named.count - 1};
-    if (replicas.count == 0 && has_voters && stops_other_primaries(survey, primary)) {
+    uint64_t slots[SLOT_WORDS] = {0};
+    HostId successor = successor_find_partial(survey->input, primary, slots);
+    if (successor != HOST_NONE) {
+        findings_add(findings, CAUSE_NO_REPLICA, LASTS | DECISIVE, &named,
+                     "%s has no replica, and still has %s. %s has probably replaced it without "
+                     "knowing all its slots.",
+                     NAME(survey, primary), words_slots(slots).chars,
+                     NAME(survey, input_host(survey->input, successor)->node));
+    } else if (replicas.count == 0 && has_voters && stops_other_primaries(survey, primary)) {
         findings_add(findings, CAUSE_NO_REPLICA, LASTS | DECISIVE, &named,
                      "%s is marked FAIL and has no replica. The other primaries stop too "
                      "(`cluster-require-full-coverage yes`).",

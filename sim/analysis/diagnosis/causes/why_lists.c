@@ -175,12 +175,18 @@ static void find_wrong_owners(Findings *findings, NodeId node)
     uint64_t slots[SLOT_WORDS] = {0};
     if (!list_wrong_owners(survey, node, slots)) return;
     findings->is_uncertain |= !findings->has_obstacle;
+    /* A replica refuses SETSLOT, and in Valkey also DELSLOTS. */
+    Release release = lists_release(survey->input->lists, node);
+    const char *remedy = "send `CLUSTER BUMPEPOCH` to the owner";
+    if (survey->nodes[node].is_primary)
+        remedy = "name the owner there with `CLUSTER SETSLOT ... NODE`";
+    else if (release.major > 0 && release.product == PRODUCT_REDIS)
+        remedy = "remove the entry there with `CLUSTER DELSLOTS`";
     findings_add(findings, CAUSE_WRONG_OWNER, PASSES, NODES(node),
                  "%s redirects %s to a node that does not claim %s. The next heartbeats of that "
-                 "node and of the owner should correct that. If new lists still show it, name the "
-                 "owner there with `CLUSTER SETSLOT ... NODE`.",
+                 "node and of the owner should correct that. If new lists still show it, %s.",
                  NAME(survey, node), words_slots(slots).chars,
-                 bitset_count(slots, SLOT_WORDS) == 1 ? "it" : "them");
+                 bitset_count(slots, SLOT_WORDS) == 1 ? "it" : "them", remedy);
 }
 
 static void find_lone_marks(Findings *findings)

@@ -40,6 +40,7 @@ typedef enum SlotStep {
     SLOT_STEP_NONE,       /* the action is not about an open slot */
     SLOT_STEP_CORRECTION, /* SETSLOT NODE, to name the true owner at a node that imports the slot */
     SLOT_STEP_PLAIN,
+    SLOT_STEP_REDIRECTION, /* SETSLOT MIGRATING, to replace a target that is down by its successor `other` */
     SLOT_STEP_RELEASE, /* SETSLOT STABLE at a node whose leftover keys of the slot have been moved */
     SLOT_STEP_HANDOVER, /* SETSLOT NODE, to pass the slot from the source `other` to the target */
     SLOT_STEP_ABANDON   /* SETSLOT STABLE that leaves keys on a node that does not own the slot */
@@ -55,6 +56,11 @@ typedef struct Action {
     SlotStep slot_step;
     bool
         is_guess; /* the nodes do not show that `other` is the target, so only a trial can confirm it */
+    /* The node that gets the slots, or the keys of a slot, is taken to have replaced `former` (successor.h). */
+    bool is_for_successor;
+    NodeId former;
+    bool
+        clears_claiming_bit; /* it is a DELSLOTS that only releases with the defect lost-slot need */
     bool may_miss_owner; /* the input does not show that `other` lists `host` as the slot's owner */
     SimSpan after;       /* when the action is due, counted from the start of the repair */
 } Action;
@@ -241,6 +247,7 @@ bool remedy_stands_for(const Remedy *remedy, const Remedy *other);
 bool plans_cover(const Plans *plans, const Plan *plan);
 bool plan_starts_node(const Plan *plan);
 bool plan_includes(const Plan *plan, const Plan *part);
+bool plan_has_action(const Plan *plan, ActionKind kind, const char *command);
 bool plan_has_harm(const Plan *plan, Harm harm);
 void plan_append_title(const Plan *plan, Text *out);
 /* Times an untested plan, with a pause after each action, and another after each remedy of at least `least_harm`. */

@@ -111,6 +111,7 @@ static void confirm_absent(RepairScript *script, const Action *action)
     NodeId operand =
         action_sends(action, "CLUSTER FORGET") ? overwrites_operand(survey, action) : NODE_NONE;
     if (operand != NODE_NONE) confirm_down(script, operand, action->host);
+    if (action->is_for_successor) confirm_down(script, action->former, action->host);
     if (action_sends(action, "CLUSTER FAILOVER"))
         confirm_shard_down(script, survey->nodes[script_node_at(script, action->host)].primary,
                            action->host);
@@ -191,6 +192,7 @@ bool checks_write_proofs(RepairScript *script, const Remedy *remedy)
         text_append(shell_call(&script->shell, "check_empty"), "%s", AT(script, newcomer));
     }
     if (assigns) slot_checks_write_assignment(script, remedy);
+    slot_checks_write_returns(script, remedy);
     return script->shell.body.size > size;
 }
 
@@ -296,6 +298,17 @@ static void wait_for_operand(RepairScript *script, const Action *action)
         wait_until_slotless(script, action->host, node);
 }
 
+/* Only old releases of Redis need DELSLOTS at a replica, and Valkey refuses it. The input may not show the release. */
+static void write_unassignment(RepairScript *script, const Action *action)
+{
+    text_append(shell_line(&script->shell), "if keeps_claiming_bit %s; then",
+                HOST(script, action->host));
+    script->shell.depth++;
+    checks_write_command(script, action);
+    script->shell.depth--;
+    text_append(shell_line(&script->shell), "fi");
+}
+
 void checks_write_action(RepairScript *script, const Action *action)
 {
     if (needs_identity(action)) checks_identify(script, action->host);
@@ -305,6 +318,7 @@ void checks_write_action(RepairScript *script, const Action *action)
     wait_for_operand(script, action);
     if (action_sends(action, "CLUSTER FAILOVER")) write_failover(script, action);
     else if (action->kind == ACTION_FIX_COVERAGE) slot_checks_write_fix(script, action);
+    else if (action->clears_claiming_bit) write_unassignment(script, action);
     else if (action_calls_redis(action)) checks_write_command(script, action);
     else write_outside_redis(script, action);
 }

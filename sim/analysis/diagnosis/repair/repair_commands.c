@@ -11,10 +11,7 @@
 
 const char *action_program(const DiagnosisInput *input)
 {
-    bool is_valkey =
-        input->lists &&
-        profile_row(rules_release(&input->details[0].rules))->release.product == PRODUCT_VALKEY;
-    return is_valkey ? "valkey-cli" : "redis-cli";
+    return input->lists && input_is_valkey(input, 0) ? "valkey-cli" : "redis-cli";
 }
 
 bool action_calls_redis(const Action *action)

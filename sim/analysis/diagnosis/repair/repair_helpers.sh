@@ -12,7 +12,7 @@
 
 # start_repair: clears the variables of the script, so that none of the calling shell can answer a question.
 start_repair() {
-  risks='' answer='' accepted='' disputed='' full='' evicting='' node_timeout='' total=0
+  risks='' answer='' accepted='' disputed='' full='' evicting='' replaced='' timed_out='' node_timeout='' total=0
   reported=$(date +%s)
   trap 'abort_repair "interrupted by a signal"' HUP INT TERM
 }
@@ -145,6 +145,12 @@ info_field() {
 # list_databases: prints the databases that have keys in the saved INFO.
 list_databases() {
   printf '%s\n' "$info" | sed -n 's/^db\([0-9]*\):.*/\1/p'
+}
+
+# keeps_claiming_bit NODE: succeeds if it is Redis before 7.2.4, where a new owner does not clear the not-claiming bit.
+keeps_claiming_bit() {
+  read_info "$1"
+  case $(info_field redis_version) in 7.0.* | 7.2.[0-3]) ;; *) false ;; esac
 }
 
 # check_has_keys NODE COUNT: stops if the node has less than half as many keys.
@@ -323,15 +329,52 @@ add_revealed_risks() {
   add_stray_risks "become readable again, even if they are outdated or clients have deleted them${1-}"
 }
 
-# check_assigned NODE RANGES...: saves a risk for each node that has keys in the slots which this node will get.
-check_assigned() {
+# check_abandoned NODE RANGES...: saves a risk for each other node that has keys in the slots which this node will get.
+check_abandoned() {
   select_strays "$@"
   add_stray_risks 'are lost to clients'
-  accepted="$accepted $(echo "$found" | awk '{ printf "%s@%s ", $1, $2 }')" owner=$1
+  accepted="$accepted $(echo "$found" | awk '{ printf "%s@%s ", $1, $2 }')"
+}
+
+# check_assigned NODE RANGES...: saves a risk for each node that has keys in the slots which this node will get.
+check_assigned() {
+  check_abandoned "$@"
+  owner=$1
   shift
   select_strays none "$@"
   found=$(echo "$found" | awk -v owner="$owner" '$2 == owner')
   add_revealed_risks ''
+}
+
+# check_returning NODE RANGES...: saves a risk for each node that has keys in the slots of this primary, which is down.
+check_returning() {
+  select_strays "$@"
+  add_stray_risks "stay hidden, and are lost unless $1 has them too"
+}
+
+# is_promoted NODE ID: succeeds if the node is in the shard of that ID. Redis 7.0 shows only that it has been a replica.
+is_promoted() {
+  read_info "$1"
+  case $(info_field redis_version) in
+    7.0.*) [ "$(info_field second_repl_offset)" -gt 0 ] ;;
+    *) query_node "$1" --raw CLUSTER SHARDS | awk -v own="$(query_node "$1" --raw CLUSTER MYID)" -v id="$2" '
+      $0 == "slots" { shard++ } { of[$0] = shard } END { exit of[own] != of[id] }' ;;
+  esac
+}
+
+# check_successor ID NODE RANGES...: stops unless the node has replaced the primary with that ID.
+# It must have keys of that primary in these slots, or else no node may have any.
+check_successor() {
+  former=$1 successor=$2
+  shift 2
+  check_node "$successor" "^$former [^ ]* master.*connected *$"
+  if select_strays none "$@"; then
+    echo "$found" | grep -F " $successor " >/dev/null ||
+      abort_repair "the keys are not on $successor, but on $(echo "$found" | awk '{ print $2 " (slot " $1 ")"; exit }')"
+  else
+    is_promoted "$successor" "$former" || abort_repair "nothing shows that $successor has replaced node $former"
+  fi
+  replaced="$replaced $former>$(query_node "$successor" --raw CLUSTER MYID)" || abort_repair
 }
 
 # check_holders RANGES...: saves a risk for each node with keys in these slots, and stops if a slot has two.
@@ -419,8 +462,8 @@ check_marks() {
 # check_direction SLOT SOURCE TARGET: stops unless the source owns the slot, lists the target as a working primary,
 # and migrates the slot to no other shard. Sets $direction to "target" if its mark names the target itself.
 check_direction() {
-  list=$(query_node "$2" CLUSTER NODES </dev/null) || abort_repair
-  direction=$(echo "$list" | describe_slot "$1" | awk -v target="$(node_id "$3")" '
+  list=$(query_node "$2" CLUSTER NODES) || abort_repair
+  direction=$(echo "$list" | describe_slot "$1" | awk -v target="$(node_id "$3")" -v replaced="$replaced" '
     { primary[$1] = $3 }
     $1 == target && $2 ~ /master/ && index($2 ",", "fail,") == 0 { works = 1 }
     $2 ~ /myself/ { owns = $4 == "owner"; for (i = 5; i <= NF; i++) if ($i ~ /^>/) peer = substr($i, 2) }
@@ -429,7 +472,7 @@ check_direction() {
       else if (works == 0) print "failed"
       else if (peer == "") print "none"
       else if (peer == target) print "target"
-      else if (primary[peer] == target) print "replica"
+      else if (primary[peer] == target || index(replaced, peer ">" target)) print "replica"
       else print peer
     }')
   case $direction in
@@ -463,8 +506,7 @@ learn_owner() {
     / </ { imports = 1 }
     $4 == "owner" && $1 != id && $2 ~ /^master(,fail\?)?(,nofailover)?$/ { is_former = 1 }
     END { exit imports == 0 || is_former == 0 }' || return 0
-  read_info "$3"
-  case $(info_field redis_version) in 7.0.* | 7.2.[0-3]) ;; *) return 0 ;; esac
+  keeps_claiming_bit "$3" || return 0
   check_marks "$1"
   echo "  Waiting until $3 lists $2 as the owner of slot $1"
   (
@@ -503,10 +545,25 @@ count_keys() {
   [ "$left" != 0 ]
 }
 
-# query_keys COMMAND [OPTIONS]: sends the source this command for each key in $keys.
+# query_keys NODE COMMAND [OPTIONS]: sends the command for each key in $keys, and prints the numbers that it replies.
+# A key that a client has just deleted gets 0. It fails after any other error.
 query_keys() {
-  printf '%s\n' "$keys" | awk -v command="$1" -v options="${2-}" '{ print "ASKING"; print command, $0, options }' |
-    query_node "$from" -n "$db" --no-raw
+  printf '%s\n' "$keys" | awk -v command="$2" -v options="${3-}" '{ print "ASKING"; print command, $0, options }' |
+    query_node "$1" -n "$db" --no-raw | awk -v n="$(printf '%s\n' "$keys" | grep -c .)" '
+      /^.(integer|nil|error. ASK)/ { printf "%.0f\n", $2; n-- } END { exit n != 0 }'
+}
+
+# keep_existing NODE: reduces $keys to those that the node has.
+keep_existing() {
+  [ -n "$keys" ] || return 0
+  exists=$(query_keys "$1" EXISTS) &&
+    keys=$(printf '%s\n' "$exists" "$keys" | awk '/^"/ { if (has[++n] == 1) print; next } { has[NR] = $0 }')
+}
+
+# keep_duplicates NODE: reduces $keys to those that both this node and the source have.
+# The source comes second, or a key that a client deletes there and creates at the node would seem to be on both.
+keep_duplicates() {
+  keep_existing "$1" && keep_existing "$from"
 }
 
 # read_timeout: saves the shortest cluster-node-timeout of the primaries, in milliseconds.
@@ -523,10 +580,7 @@ read_timeout() {
 # MIGRATE blocks both nodes, so this stops at a key that would take a quarter of the node timeout at 20 MB/s.
 measure_keys() {
   read_timeout
-  # A key that a client has just deleted gets the size 0.
-  sizes=$(query_keys 'MEMORY USAGE' 'SAMPLES 1000' |
-    awk -v n="$count" '/^.(integer|nil|error. ASK)/ { printf "%.0f\n", $2; n-- } END { exit n != 0 }') ||
-    abort_repair "cannot measure the keys of slot $slot on $from"
+  sizes=$(query_keys "$from" 'MEMORY USAGE' 'SAMPLES 1000') || abort_repair "cannot measure the keys of slot $slot on $from"
   sized=$(printf '%s\n' "$sizes" "$keys" |
     awk -v n="$count" 'NR <= n + 0 { size[NR] = $0; next } { print size[NR - n], $0 }')
   size=$(echo "$sizes" | awk '{ n += $1 } END { printf "%.0f", n }')
@@ -568,6 +622,15 @@ check_hidden() {
   add_revealed_risks '. Where a key exists twice, the hidden copy is lost'
 }
 
+# check_timeouts: saves a risk if the target has keys of the slot, and a MIGRATE of the source has ever timed out.
+# No command distinguishes a key that has moved from the late copy of a deleted one.
+check_timeouts() {
+  case $timed_out in *" $from "*) return 0 ;; esac
+  [ -n "$(info_field errorstat_IOERR)" ] && select_strays none "$slot" "$slot" || return 0
+  timed_out="$timed_out $from "
+  add_risk "An earlier MIGRATE of $from has timed out, so $to can have keys that clients have deleted since. They stay readable"
+}
+
 # check_migration SLOT SOURCE TARGET: confirms that this migration is open, and checks its first keys.
 # The later keys are checked as they move, because no command lists a slot in pieces.
 check_migration() {
@@ -584,6 +647,7 @@ check_migration() {
   esac
   wait_for node_serves "$from"
   read_info "$from"
+  check_timeouts
   for db in $(list_databases); do
     # The target comes first, or a key that leaves the source between the two lists would seem to be on both.
     list_keys "$to" 1
@@ -597,39 +661,98 @@ check_migration() {
   done
 }
 
-# send_keys OPTIONS COUNT: sends the keys in $sized in batches of at most COUNT, and prints each batch that got BUSYKEY.
+# migrate_and_pause COMMAND: sends a MIGRATE, and prints the replies. If it times out, writes to the source stay paused.
+# A frozen target still stores the keys afterwards, so a key that a client deleted meanwhile would return.
+migrate_and_pause() {
+  trap '' HUP INT TERM
+  reply=$(printf '%s\n' PING MULTI "$1" "CLIENT PAUSE $pause WRITE" EXEC | query_node "$from" -n "$db" --no-raw 2>&1)
+  case $reply in
+    *"1) (error) IOERR"*) ;;
+    *"1) "*) query_node "$from" CLIENT UNPAUSE >/dev/null || return ;;
+  esac
+  printf '%s\n' "$reply"
+}
+
+# delete_late_copies NODE: deletes the copies that the node has stored of keys which are still on the source.
+# It first closes the connections on which further ones can arrive.
+delete_late_copies() {
+  clients=$(query_node "$1" CLIENT LIST TYPE normal) || return
+  for id in $(printf '%s\n' "$clients" | awk -v source=" addr=${from%:*}:" '
+    / cmd=restore-asking / || index($0, source) && / cmd=(NULL|auth|select) / { print substr($1, 4) }'); do
+    query_node "$1" CLIENT KILL ID "$id" || return
+  done
+  keys=$(printf '%s\n' "$sized" | cut -d ' ' -f 2-)
+  keep_duplicates "$1" && { [ -z "$keys" ] || query_keys "$1" DEL; }
+}
+
+# recover_from_timeout BATCH: keeps the writes to the source paused until the target has no late copy.
+# If a replica is promoted meanwhile, it becomes the target, so that no client is redirected to the former one.
+recover_from_timeout() {
+  printf '  %s\n' "$to has not answered MIGRATE in time. Writes to $from wait until it answers or is replaced." \
+    "If this script ends first, they resume within $((pause / 1000)) s. Then do not delete these keys yet: $1"
+  replicas=$(echo "$list" | awk -v id="$(node_id "$to")" '$4 == id { printf "%s ", $1 }')
+  deadline=$(($(date +%s) + ${WAIT_SECONDS:-600}))
+  while renewed=$(date +%s) && query_node "$from" CLIENT PAUSE "$pause" WRITE >/dev/null || abort_repair; do
+    check_node "$from" myself,master
+    successor=$(query_node "$from" CLUSTER NODES |
+      awk -v ids="$replicas" '$3 ~ /master/ && index(ids, $1) { sub(/@.*/, "", $2); print $1, $2; exit }')
+    holder=${successor#* }
+    [ -z "$holder" ] || query_node "$holder" CLUSTER SETSLOT "$slot" IMPORTING "$(node_id "$from")" >/dev/null
+    holder=${holder:-$to}
+    [ -n "$(ping_node "$holder")" ] && delete_late_copies "$holder" >/dev/null 2>&1 && break
+    [ "$renewed" -lt "$deadline" ] || abort_to_diagnose "$to has not answered within ${WAIT_SECONDS:-600} s"
+  done
+  [ $(($(date +%s) - renewed)) -lt $((pause / 1000)) ] || abort_to_diagnose "the pause ended before $holder answered"
+  query_node "$from" CLIENT UNPAUSE >/dev/null || abort_repair
+  echo "  Writes to $from have resumed, and no deleted key can return"
+  [ -n "$successor" ] || return 0
+  query_node "$from" CLUSTER SETSLOT "$slot" MIGRATING "${successor% *}" >/dev/null || abort_repair
+  abort_to_diagnose "$holder has replaced $to"
+}
+
+# send_batch BYTES BATCH: sends one MIGRATE, and fails if the other keys must be listed again first.
 # A frozen target blocks the source until MIGRATE times out, so that timeout is a quarter of the node timeout.
+send_batch() {
+  check_redirect "$slot" "$owner" "$to"
+  pause=$((node_timeout + 10000))
+  # The command is piped in, which keeps the password out of the list of processes. If the source has just frozen,
+  # the PING holds the command back until the source has resumed, and has heard whether it was replaced.
+  command="MIGRATE ${to%:*} ${to##*:} '' $db $((node_timeout > 4 ? node_timeout / 4 : 1)) $replace $auth KEYS $2"
+  # Clients cannot delete stray keys. Expired keys have no size, and only a MIGRATE outside a transaction removes them.
+  if [ "$from" = "$owner" ] && [ "$1" != 0 ]; then
+    reply=$(migrate_and_pause "$command") || abort_repair
+  else
+    reply=$(printf '%s\n' PING "$command" | query_node "$from" -n "$db" --no-raw 2>&1)
+  fi
+  case $reply in
+    *"1) (error) IOERR"*) recover_from_timeout "$2"; false ;;
+    *"(error) TRYAGAIN"* | *"(error) ASK "* | *BUSYKEY*) ;;
+    *"(error) OOM"*) abort_repair "$from refuses transactions, so raise its maxmemory" ;;
+    *"(error)"*) abort_repair "MIGRATE has failed ($(printf '%s\n' "$reply" | sed -n '/(error)/ { s/.*(error) //p; q; }'))" ;;
+    *"1) OK"* | *"1) NOKEY"*) ;;
+    *QUEUED*) abort_repair "$from has not answered EXEC" ;;
+    PONG?OK* | PONG?NOKEY*) ;;
+    *) abort_repair "MIGRATE has failed ($reply)" ;;
+  esac
+}
+
+# send_keys: sends the keys in $sized in batches of at most 100. A batch stays behind if one of its keys has just gone.
 send_keys() {
-  printf '%s\n' "$sized" | awk -v most="$2" -v limit=$((node_timeout * 1000)) '
-    n == most + 0 || n && sum + $1 > limit + 0 { print ""; n = sum = 0 }
-    { n++; sum += $1; printf "%s", substr($0, length($1) + 1) }
-    END { print "" }' | while read -r batch; do
-    check_redirect "$slot" "$owner" "$to"
-    # The command is piped in, which keeps the password out of the list of processes. If the source has just frozen,
-    # the PING holds the command back until the source has resumed, and has heard whether it was replaced.
-    command="MIGRATE ${to%:*} ${to##*:} '' $db $((node_timeout > 4 ? node_timeout / 4 : 1)) $1 KEYS $batch"
-    reply=$(printf '%s\n' PING "$command" | query_node "$from" -n "$db" 2>&1)
-    reply=${reply#PONG?}
-    case $reply in
-      *OK | *NOKEY) ;;
-      *BUSYKEY*) printf '%s\n' "$batch" ;;
-      *IOERR*)
-        printf '  %s can still store these keys, so a deleted one can return: %s\n' "$to" "$batch" >&2
-        abort_to_diagnose "$to has not answered MIGRATE in time"
-        ;;
-      *) abort_repair "MIGRATE has failed ($reply)" ;;
-    esac
+  printf '%s\n' "$sized" | sort -n | awk -v limit=$((node_timeout * 1000)) '
+    n == 100 || n && (sum + $1 > limit + 0 || sum == 0 && $1 > 0) { printf "%.0f%s\n", sum, batch; n = sum = 0; batch = "" }
+    { n++; sum += $1; batch = batch substr($0, length($1) + 1) }
+    END { printf "%.0f%s\n", sum, batch }' | while read -r bytes batch; do
+    send_batch "$bytes" "$batch" </dev/null || break
   done
 }
 
-# resolve_duplicates OPTIONS: finds the keys that the target already has. It deletes stray copies, and asks about others.
-# MIGRATE reports only its first error, so a key counts as a duplicate only if it alone has got BUSYKEY.
+# resolve_duplicates: finds the keys that the target already has. It deletes stray copies, and asks about others.
 resolve_duplicates() {
-  keys=$(send_keys "$1" 1) || exit
+  keep_duplicates "$to" || abort_repair "cannot compare the keys of slot $slot on $from and $to"
   if [ "$from" = "$owner" ]; then
     add_duplicate_risk "$keys"
   elif [ -n "$keys" ]; then
-    query_keys DEL | grep integer >/dev/null || abort_repair
+    query_keys "$from" DEL >/dev/null || abort_repair
   fi
 }
 
@@ -643,22 +766,22 @@ transfer_keys() {
     echo "  Moving $left keys of slot $slot from $from to $to"
     wait_for node_serves "$from"
     wait_for node_serves "$to"
-    most=1
+    most=1 has_stalled=''
     while list_keys "$from" "$most"; do
       measure_keys
       check_memory "$size"
+      case $from/$disputed in "$owner/"*" $slot "*) replace=REPLACE ;; *) replace=''; resolve_duplicates ;; esac
       if [ -n "$risks" ]; then
         read_marks
         ask_operator
         check_marks "$slot" "$marks"
         continue
       fi
-      case $from/$disputed in "$owner/"*" $slot "*) replace=REPLACE ;; *) replace='' ;; esac
-      refused=$(send_keys "$replace $auth" 100) || exit
-      [ -z "$refused" ] || resolve_duplicates "$auth"
+      send_keys || exit
       previous=$left
       count_keys || break
-      [ "$left" -lt "$previous" ] || [ -n "$risks" ] || abort_to_diagnose "$from still has keys of slot $slot"
+      [ "$left" -lt "$previous" ] || [ -z "$has_stalled" ] || abort_to_diagnose "$from still has keys of slot $slot"
+      if [ "$left" -lt "$previous" ]; then has_stalled=''; else has_stalled=yes; fi
       report_progress "$left keys of slot $slot remain on $from"
     done
   done

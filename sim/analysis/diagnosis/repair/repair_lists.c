@@ -334,6 +334,8 @@ static void propose(Proposals *all, const Remedies *offered)
         proposal_rescue_replica(begin(all, SCOPE_LAST_COPY, primary, APPROACH_REPLACE), primary);
         keep(all);
     }
+    proposal_restore_former_targets(begin(all, SCOPE_FORMER_TARGET, 0, APPROACH_RESTORE));
+    keep(all);
     for (Approach approach = 0; approach < APPROACH_COUNT; approach++) {
         if (survey_has_lost_owner(survey)) {
             end_outage(begin(all, SCOPE_OUTAGE, 0, approach), offered);
@@ -361,7 +363,7 @@ static CauseKind cause_of(const Proposal *proposal)
                      : CAUSE_KIND_COUNT;
 }
 
-/* Keys can move only while their owner serves, and their target has memory. During an outage, changes of membership
+/* Keys can move only while their owner serves and accepts transactions, and their target has memory. During an outage, changes of membership
  * wait for the next diagnosis. */
 static bool is_possible_now(const Proposal *proposal)
 {
@@ -373,9 +375,10 @@ static bool is_possible_now(const Proposal *proposal)
         bool is_blocked = survey->nodes[action->host].blocked_slot < SLOT_COUNT;
         if (survey_state(survey, action->host)->state != STATE_OK && !is_blocked) return false;
         for (EACH_CAUSE(cause, proposal->planner.diagnosis)) {
-            if (action->kind == ACTION_MIGRATE_KEYS && cause->kind == CAUSE_MEMORY_FULL &&
-                cause->hosts.items[0] == action->other)
-                return false;
+            if (action->kind != ACTION_MIGRATE_KEYS || cause->kind != CAUSE_MEMORY_FULL) continue;
+            HostId full = cause->hosts.items[0];
+            bool queues = rule_on(&survey->input->details[full].rules, RULE_MULTI_WHEN_FULL);
+            if (full == action->other || (full == action->host && !queues)) return false;
         }
     }
     return true;

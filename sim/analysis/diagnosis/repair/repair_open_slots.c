@@ -4,6 +4,7 @@
  * refuses to work while a primary is down (§9.14). */
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/analysis/diagnosis/repair/repair_remedies.h"
+#include "sim/analysis/diagnosis/repair/successor.h"
 #include "sim/rdb/rdb_version.h"
 
 /* Returns the primary's IMPORTING or MIGRATING mark for the slot, or NULL. If the input does not name the other node of
@@ -44,28 +45,11 @@ static HostId find_importer(const Planner *planner, uint16_t slot, HostId source
     return HOST_NONE;
 }
 
-/* Guesses which node has replaced a primary that is down, which no node table records. It picks the primary with the
- * highest epoch, which was promoted last. */
-static HostId guess_successor(const Planner *planner, HostId source, NodeId node)
-{
-    const Belief *former = state_belief(planner->state, source, node);
-    HostId best = HOST_NONE;
-    uint64_t epoch = former->epoch;
-    if (former->slots != SLOTS_EMPTY || epoch == 0) return HOST_NONE;
-    for (EACH_MEMBER(host, planner)) {
-        if (runs(planner, host) && self_of(planner, host)->primary == node) return HOST_NONE;
-        if (host == source || !is_primary(planner, host) || self_of(planner, host)->epoch <= epoch)
-            continue;
-        best = host;
-        epoch = self_of(planner, host)->epoch;
-    }
-    return best;
-}
-
 /* The primary that has the keys which have already moved. */
 typedef struct Target {
     HostId host;     /* HOST_NONE if there is none */
     bool is_unknown; /* the marks do not show which it is, so `host` is a guess */
+    NodeId former;   /* the target that `host` has replaced, or NODE_NONE */
 } Target;
 
 static Target find_target(const Planner *planner, uint16_t slot, HostId source)
@@ -73,14 +57,18 @@ static Target find_target(const Planner *planner, uint16_t slot, HostId source)
     const OpenSlotState *mark = find_mark(planner, source, slot);
     HostId importer = find_importer(planner, slot, source, HOST_NONE);
     if (!mark || mark->importing || mark->peer == host_of(planner, source)->node)
-        return (Target){importer, find_importer(planner, slot, source, importer) != HOST_NONE};
+        return (Target){importer, find_importer(planner, slot, source, importer) != HOST_NONE,
+                        NODE_NONE};
+    uint64_t slots[SLOT_WORDS] = {0};
+    bitset_add(slots, slot);
+    HostId successor = successor_find(planner->input, mark->peer, slots, source);
+    if (successor != HOST_NONE) return (Target){successor, false, mark->peer};
     HostId named = planner->state->nodes.items[mark->peer].host;
     bool is_replaced = host_of(planner, named)->node != mark->peer;
     if (primary_of(planner, named) != HOST_NONE) named = primary_of(planner, named);
     if (is_primary(planner, named))
-        return (Target){named == source ? HOST_NONE : named, is_replaced};
-    return (Target){importer != HOST_NONE ? importer : guess_successor(planner, source, mark->peer),
-                    true};
+        return (Target){named == source ? HOST_NONE : named, is_replaced, NODE_NONE};
+    return (Target){importer, true, NODE_NONE};
 }
 
 static bool has_version(const DiagnosisInput *input, HostId host)
@@ -134,6 +122,7 @@ typedef struct Closing {
     HostId owner, target; /* each may be HOST_NONE */
     HostId keeper; /* the node that ends up with all the slot's keys; HOST_NONE if none move */
     bool is_target_unknown;
+    NodeId former_target; /* the node that the target has replaced, or NODE_NONE */
 } Closing;
 
 /* Closes the slot at each node that neither keeps it nor claims it; the newer claim ends the latter. In a real cluster,
@@ -172,13 +161,14 @@ static void close_at_all(Planner *planner, Closing closing)
 static Closing find_closing(const Planner *planner, uint16_t slot)
 {
     HostId owner = claimant_of(planner, slot);
-    Target target = {.host = HOST_NONE};
+    Target target = {.host = HOST_NONE, .former = NODE_NONE};
     if (owner != HOST_NONE) target = find_target(planner, slot, owner);
     return (Closing){.slot = slot,
                      .owner = owner,
                      .target = target.host,
                      .keeper = target.host,
-                     .is_target_unknown = target.is_unknown};
+                     .is_target_unknown = target.is_unknown,
+                     .former_target = target.former};
 }
 
 bool remedies_lack_target(const Planner *planner, uint16_t slot)
@@ -233,6 +223,8 @@ static void finish(Planner *planner, uint16_t slot)
                                  .number = slot,
                                  .slot_step = SLOT_STEP_PLAIN,
                                  .is_guess = closing.is_target_unknown,
+                                 .is_for_successor = closing.former_target != NODE_NONE,
+                                 .former = closing.former_target,
                                  .may_miss_owner = may_miss_owner});
     close_at_others(planner, closing);
     for (int is_source = 0; is_source <= 1; is_source++) {
@@ -242,32 +234,23 @@ static void finish(Planner *planner, uint16_t slot)
     }
 }
 
-/* Returns whether the simulator shows keys of the slot on the host, or on its disk if it is down. */
-static bool has_keys(const Planner *planner, HostId host, uint16_t slot)
-{
-    KeyMarks keys = {0};
-    bool has_any = false;
-    if (input_has_process(planner->input, host))
-        sim_mark_keys(planner->input->sim, host, NULL, &keys);
-    else sim_mark_saved_keys(planner->input->sim, host, NULL, &keys);
-    for (EACH_ITEM(KeyMark, key, &keys)) has_any |= key->slot == slot;
-    array_deinit(NULL, &keys);
-    return has_any;
-}
-
 /* Cancelling hides the keys that have moved, and clients then write to a source that lacks them. So no target may have
- * keys, which only a simulator can know. If the owner has none either, as in a twin, finishing must be impossible. */
+ * keys, which only a simulator can know, and not for the real cluster behind a twin. If the owner has none either,
+ * finishing must be impossible. */
 static bool may_cancel(const Planner *planner, uint16_t slot)
 {
     Closing closing = find_closing(planner, slot);
-    if (!planner->input->sim || closing.owner == HOST_NONE) return false;
+    uint64_t slots[SLOT_WORDS] = {0};
+    if (!planner->input->sim || planner->input->has_twin || closing.owner == HOST_NONE)
+        return false;
+    bitset_add(slots, slot);
     const OpenSlotState *mark = find_mark(planner, closing.owner, slot);
     for (EACH_MEMBER(host, planner)) {
         bool is_target = (mark && mark->peer == host_of(planner, host)->node) ||
                          may_have_keys(planner, host, slot, closing.owner, closing.target);
-        if (is_target && has_keys(planner, host, slot)) return false;
+        if (is_target && successor_has_keys(planner->input, host, slots)) return false;
     }
-    return !can_finish(planner, slot) || has_keys(planner, closing.owner, slot);
+    return !can_finish(planner, slot) || successor_has_keys(planner->input, closing.owner, slots);
 }
 
 static void cancel(Planner *planner, const uint64_t *slots)
@@ -293,6 +276,21 @@ void remedies_finish(Planner *planner, const uint64_t *slots)
     remedy_begin(planner, HARM_SETTING, "finish migrating %s", words_slots(possible).chars);
     for (EACH_SLOT(slot, possible)) correct_owners(planner, slot);
     for (EACH_SLOT(slot, possible)) finish(planner, slot);
+}
+
+void remedies_redirect(Planner *planner, NodeId former, HostId successor)
+{
+    for (EACH_MEMBER(host, planner)) {
+        for (EACH_ITEM(OpenSlotState, mark, &host_of(planner, host)->open_slots)) {
+            if (mark->peer != former || mark->importing || host == successor ||
+                claimant_of(planner, mark->slot) != host)
+                continue;
+            set_slot(planner, successor, mark->slot, "IMPORTING", host);
+            Action *action = set_slot(planner, host, mark->slot, "MIGRATING", successor);
+            action->slot_step = SLOT_STEP_REDIRECTION;
+            action->other = successor;
+        }
+    }
 }
 
 void remedies_close_slots(Planner *planner, HostId host)

@@ -147,6 +147,16 @@ bool plan_has_harm(const Plan *plan, Harm harm)
     return false;
 }
 
+bool plan_has_action(const Plan *plan, ActionKind kind, const char *command)
+{
+    for (EACH_REMEDY(remedy, plan)) {
+        for (EACH_ACTION(action, remedy)) {
+            if (action->kind == kind && action_sends(action, command)) return true;
+        }
+    }
+    return false;
+}
+
 /* Warns of replicas whose unique data is overwritten. A count of lost keys does not show that they had newer values. */
 static void warn_of_unique_copies(const Plan *plan, const Survey *survey, Text *warning)
 {
@@ -162,15 +172,6 @@ static void warn_of_unique_copies(const Plan *plan, const Survey *survey, Text *
     array_deinit(NULL, &overwrites);
 }
 
-/* A test with keys has shown that this run has none at stake, so the warning is then only about other clusters. */
-static void warn_of_abandoned_data(Repair *repair)
-{
-    text_append(&repair->warning, "%s%s", repair->warning.size > 0 ? " " : "",
-                repair->had_keys
-                    ? "In another cluster, the same steps can leave keys behind."
-                    : "This repair abandons data. A real cluster that has keys there loses them.");
-}
-
 static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *survey, bool is_tested)
 {
     Repair repair = {.is_tested = is_tested, .takes = plan->takes};
@@ -182,8 +183,9 @@ static void add_repair(Diagnosis *diagnosis, const Plan *plan, const Survey *sur
     stakes_deinit(&stakes);
     if (is_tested) loss_describe(&plan->loss, survey, &repair);
     if (is_tested && plan->loss.keys == 0) warn_of_unique_copies(plan, survey, &repair.warning);
-    if (repair.loss.size == 0 && plan_has_harm(plan, HARM_ABANDON_DATA))
-        warn_of_abandoned_data(&repair);
+    if (repair.loss.size == 0 && !repair.had_keys && plan_has_harm(plan, HARM_ABANDON_DATA))
+        text_append(&repair.warning, "%s%s", repair.warning.size > 0 ? " " : "",
+                    "This repair abandons data. A real cluster that has keys there loses them.");
     array_push(NULL, &diagnosis->repairs, repair);
 }
 

@@ -13,31 +13,21 @@ static void add_sentence(Text *text, bool applies, const char *sentence)
     if (applies) text_append(text, "%s%s", text->size > 0 ? " " : "", sentence);
 }
 
-static bool has_action(const Plan *plan, ActionKind kind, const char *command)
-{
-    for (EACH_REMEDY(remedy, plan)) {
-        for (EACH_ACTION(action, remedy)) {
-            if (action->kind == kind && action_sends(action, command)) return true;
-        }
-    }
-    return false;
-}
-
 /* Appends what the plan can lose, with at most `shown` stakes. Without any, it says what its script checks. */
 static void append_loss(const Plan *plan, const Stakes *stakes, uint32_t shown, Text *out)
 {
     stakes_append(stakes, shown, out);
     if (stakes->count > 0) return;
-    add_sentence(out, has_action(plan, ACTION_CALL, "CLUSTER SETSLOT"),
+    add_sentence(out, plan_has_action(plan, ACTION_CALL, "CLUSTER SETSLOT"),
                  "The lists do not show keys. The script searches for hidden or duplicate "
                  "keys, and asks before it moves one.");
     add_sentence(out,
-                 has_action(plan, ACTION_FIX_COVERAGE, "") ||
-                     has_action(plan, ACTION_CALL, "CLUSTER ADDSLOTS"),
+                 plan_has_action(plan, ACTION_FIX_COVERAGE, "") ||
+                     plan_has_action(plan, ACTION_CALL, "CLUSTER ADDSLOTS"),
                  "The lists do not show keys. The script asks first if these slots have any.");
     add_sentence(out,
-                 has_action(plan, ACTION_ADD_REPLICA, "") ||
-                     has_action(plan, ACTION_CALL, "CLUSTER MEET"),
+                 plan_has_action(plan, ACTION_ADD_REPLICA, "") ||
+                     plan_has_action(plan, ACTION_CALL, "CLUSTER MEET"),
                  "The script asks unless the joining node is empty.");
     add_sentence(out, out->size == 0, "These commands write no key.");
 }
@@ -48,21 +38,26 @@ static void describe_warnings(const Proposal *proposal, Text *warning)
     bool may_resume = false;
     for (EACH_NODE(node, &proposal->survey->members))
         may_resume |= shard_copy_may_be_frozen(proposal->survey, node);
-    add_sentence(warning, may_resume && has_action(plan, ACTION_START, ""),
+    add_sentence(warning, may_resume && plan_has_action(plan, ACTION_START, ""),
                  "A node that is only frozen or cut off still has all its keys: resume it, and "
                  "do not restart it.");
     add_sentence(warning, plan_has_harm(plan, HARM_TAKEOVER), TAKEOVER_WARNING);
-    add_sentence(warning, has_action(plan, ACTION_CALL, "CLUSTER SETSLOT"),
+    add_sentence(warning, plan_has_action(plan, ACTION_CALL, "CLUSTER SETSLOT"),
                  "Make sure that no reshard is still running.");
-    add_sentence(warning, has_action(plan, ACTION_FIX_COVERAGE, ""),
+    add_sentence(warning,
+                 plan_has_action(plan, ACTION_CALL, "CLUSTER ADDSLOTS") &&
+                     plan_has_action(plan, ACTION_CALL, "CLUSTER FORGET"),
+                 "Without `FORGET`, a restart of the former owner would delete these keys (defect "
+                 "`lost-slot`).");
+    add_sentence(warning, plan_has_action(plan, ACTION_FIX_COVERAGE, ""),
                  "Each slot goes to the primary that has its keys, or else to a random one.");
-    add_sentence(warning, has_action(plan, ACTION_CALL, "CONFIG SET maxmemory"),
+    add_sentence(warning, plan_has_action(plan, ACTION_CALL, "CONFIG SET maxmemory"),
                  "Make sure that the machine has that much memory.");
     add_sentence(warning,
                  diagnosis_has(proposal->planner.diagnosis, CAUSE_FORGOTTEN) &&
-                     has_action(plan, ACTION_CALL, "CLUSTER MEET"),
+                     plan_has_action(plan, ACTION_CALL, "CLUSTER MEET"),
                  "Wait until 60 s after the `FORGET`, or the nodes can drop it again.");
-    add_sentence(warning, has_action(plan, ACTION_CALL, "CONFIG SET"),
+    add_sentence(warning, plan_has_action(plan, ACTION_CALL, "CONFIG SET"),
                  "`CONFIG SET` lasts only until a restart.");
 }
 

@@ -11,6 +11,7 @@ typedef enum RepairScope {
     SCOPE_LAST_COPY, /* a disconnected replica may have the only copy of some data */
     SCOPE_OUTAGE,    /* some slots have lost their primary */
     SCOPE_OTHER_CAUSE,
+    SCOPE_FORMER_TARGET, /* a replaced target must return before its migration is finished */
     SCOPE_OPEN_SLOTS,
     SCOPE_SILENT_NODES,    /* nodes that no slot depends on do not answer */
     SCOPE_STUCK_MIGRATION, /* a migration cannot be finished */
@@ -40,6 +41,7 @@ typedef struct Proposal {
 /* repair_silent.c has the remedies for the nodes that do not answer. */
 void proposal_replace_lost_owners(Proposal *proposal);
 void proposal_treat_silent_nodes(Proposal *proposal);
+void proposal_restore_former_targets(Proposal *proposal);
 void proposal_forget_replaced(Proposal *proposal);
 /* Adds the promotion of the primary's best replica, if that has the last copy of some data and can be promoted. */
 void proposal_rescue_replica(Proposal *proposal, NodeId primary);

@@ -313,7 +313,8 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
         break;
     case CAUSE_NO_REPLICA:
         restart(planner, &cause->hosts);
-        if (subject != HOST_NONE) remedies_abandon(planner, subject);
+        if (subject != HOST_NONE && !remedies_complete_failover(planner, subject))
+            remedies_abandon(planner, subject);
         break;
     case CAUSE_NO_FAILOVER:
         call_on(planner, subject, "allow a failover to",

@@ -33,12 +33,16 @@ void remedies_replace_identity(Planner *planner, HostId host);
 void remedies_forget_absent(Planner *planner, HostId host);
 void remedies_cover(Planner *planner, const Hosts *former_owners);
 void remedies_unassign_replicas(Planner *planner, HostId host);
+/* Gives the slots that have stayed with a replaced primary to its successor. Returns false if there are none. */
+bool remedies_complete_failover(Planner *planner, HostId primary);
 void remedies_abandon(Planner *planner, HostId primary);
 
 /* repair_open_slots.c has the remedies that finish or cancel migrations. */
 void remedies_close_slots(Planner *planner, HostId host);
 /* Adds a remedy that finishes the migration of each of these open slots, leaving out those where it is impossible. */
 void remedies_finish(Planner *planner, const uint64_t *slots);
+/* Adds to the present remedy the actions that make `successor` the target of all migrations to `former`. */
+void remedies_redirect(Planner *planner, NodeId former, HostId successor);
 /* Returns whether the marks leave open which running primary is the target of the slot's migration. */
 bool remedies_lack_target(const Planner *planner, uint16_t slot);
 /* Returns the target of the slot's migration if its server version cannot RESTORE the owner's keys; else HOST_NONE. */

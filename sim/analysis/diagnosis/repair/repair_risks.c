@@ -2,6 +2,7 @@
  *
  * These rules are needed because a count of lost keys says nothing about an empty shard, or about older values. */
 #include "sim/analysis/diagnosis/repair/repair.h"
+#include "sim/analysis/diagnosis/repair/successor.h"
 
 static bool restarts_without_aof(const Survey *survey, HostId host)
 {
@@ -48,6 +49,7 @@ static void judge_successor(Risks *risks, const Survey *survey, const SlotGroup 
                             HostId successor)
 {
     NodeId owner = survey->newest[group->first], node = input_host(survey->input, successor)->node;
+    uint64_t slots[SLOT_WORDS] = {0};
     if (node != NODE_NONE && survey->nodes[node].primary == owner) {
         const NodeFacts *link = &survey_details(survey, node)->replication;
         if (survey->nodes[node].has_process && !link->repl_link_up && link->repl_down_since_s == 0)
@@ -55,7 +57,8 @@ static void judge_successor(Risks *risks, const Survey *survey, const SlotGroup 
         else if (survey->nodes[node].bars & BAR_STALE || !survey->nodes[node].has_process)
             bitset_add(risks->hosts[RISK_BEHIND], successor);
     } else if (node != NODE_NONE &&
-               (claims(survey, node, group->first) || !survey->nodes[node].has_process)) {
+               (claims(survey, node, group->first) || !survey->nodes[node].has_process ||
+                successor_find_partial(survey->input, owner, slots) == successor)) {
         bitset_add(risks->hosts[RISK_BEHIND], successor);
     } else {
         add_erasure(risks, group, RISK_ABANDONED, survey->nodes[owner].host);

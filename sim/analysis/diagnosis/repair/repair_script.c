@@ -71,6 +71,9 @@ static void write_start(RepairScript *script, const Stakes *stakes, const Repair
 {
     Shell *shell = &script->shell;
     if (repair->warning.size > 0) write_message(script, repair->warning.chars);
+    if (plan_has_action(script->plan, ACTION_MIGRATE_KEYS, ""))
+        write_message(script, "Keys move in batches, and a stop leaves their slot open. Writes to "
+                              "their source wait for each batch, and for a target that freezes");
     uint32_t start = shell->body.size;
     checks_write_nodes(script);
     bool has_checks = shell_extract(shell, start, "check_nodes",

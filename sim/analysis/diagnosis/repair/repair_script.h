@@ -69,6 +69,10 @@ void slot_checks_append_slots(Shell *shell, const uint64_t *slots, bool is_expan
 void slot_checks_call_for_primaries(RepairScript *script, const char *helper);
 /* Writes the checks of the slots that the remedy assigns. */
 void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy);
+/* Writes the checks that confirm each promoted replica to which the remedy gives slots or keys. */
+void slot_checks_write_successors(RepairScript *script, const Remedy *remedy);
+/* Writes a search for keys that other primaries have in the slots of those that the remedy starts. */
+void slot_checks_write_returns(RepairScript *script, const Remedy *remedy);
 void slot_checks_write_fix(RepairScript *script, const Action *action);
 
 /* --- repair_slot_loops.c; these write a remedy for open slots, with one loop for slots whose steps are equal --- */

@@ -1,6 +1,7 @@
 /* repair_silent.c -- what a plan for a real cluster does about the nodes that do not answer (repair_proposal.h). */
 #include "sim/analysis/diagnosis/repair/repair_proposal.h"
 #include "sim/analysis/diagnosis/repair/shard_copies.h"
+#include "sim/analysis/diagnosis/repair/successor.h"
 
 static bool can_return(const Proposal *proposal, NodeId node)
 {
@@ -203,7 +204,10 @@ void proposal_replace_lost_owners(Proposal *proposal)
              is_gone = proposal->lists->nodes[primary].is_replaced;
         uint32_t before = returning.count;
         if (!survey->nodes[primary].is_lost || (restores && survey->nodes[primary].runs)) continue;
-        if ((!restores || is_gone) && promote(proposal, primary)) continue;
+        if ((!restores || is_gone) &&
+            (promote(proposal, primary) ||
+             (proposal->sees_all && remedies_complete_failover(&proposal->planner, primary))))
+            continue;
         if (restores && !list_returning(proposal, primary, &returning))
             proposal->is_partial |= returning.count > before;
         if (approach == APPROACH_PROMOTE && can_return(proposal, primary))
@@ -225,6 +229,28 @@ void proposal_treat_silent_nodes(Proposal *proposal)
     }
     bring_back(proposal, &silent);
     array_deinit(NULL, &silent);
+}
+
+static bool is_former_target(const Survey *survey, NodeId former)
+{
+    for (EACH_NODE(node, &survey->members)) {
+        for (EACH_ITEM(OpenSlotState, mark, &survey_state(survey, node)->open_slots)) {
+            NodeId target = mark->importing ? node : mark->peer;
+            if (successor_may_be_deposed(survey, target, former)) return true;
+        }
+    }
+    return false;
+}
+
+void proposal_restore_former_targets(Proposal *proposal)
+{
+    Nodes targets = {0};
+    for (EACH_NODE(node, &proposal->survey->members)) {
+        if (can_return(proposal, node) && is_former_target(proposal->survey, node))
+            array_push(NULL, &targets, node);
+    }
+    bring_back(proposal, &targets);
+    array_deinit(NULL, &targets);
 }
 
 void proposal_forget_replaced(Proposal *proposal)

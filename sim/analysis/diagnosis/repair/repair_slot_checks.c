@@ -1,6 +1,7 @@
 /* repair_slot_checks.c -- This file writes the checks of a repair script around the commands that assign slots. */
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/analysis/diagnosis/repair/repair_script.h"
+#include "sim/analysis/diagnosis/repair/successor.h"
 #include "sim/config/rule.h"
 
 /* Returns whether the node may be a primary when the script runs: a replica may have replaced its primary by then. */
@@ -51,15 +52,94 @@ static void check_fix(RepairScript *script, const Action *action)
     slot_checks_append_slots(shell, script->survey->unowned, false);
 }
 
+/* Returns whether the action makes `other` the target of its slot. */
+static bool names_target(const Action *action)
+{
+    return action->kind == ACTION_MIGRATE_KEYS || action->slot_step == SLOT_STEP_REDIRECTION;
+}
+
+static HostId receiver_of(const Action *action)
+{
+    return names_target(action) ? action->other : action->host;
+}
+
+static bool have_same_successor(const Action *a, const Action *b)
+{
+    return a->is_for_successor && b->is_for_successor && a->former == b->former &&
+           receiver_of(a) == receiver_of(b);
+}
+
+/* One call has all slots of a successor, because keys in any of them confirm it. */
+void slot_checks_write_successors(RepairScript *script, const Remedy *remedy)
+{
+    for (EACH_ACTION(action, remedy)) {
+        uint64_t slots[SLOT_WORDS] = {0};
+        bool is_first = action->is_for_successor;
+        for (const Action *other = remedy->actions.items;
+             is_first && other < remedy->actions.items + remedy->actions.count; other++) {
+            if (!have_same_successor(action, other)) continue;
+            is_first = other >= action;
+            action_add_assigned(other, slots);
+            if (names_target(other)) bitset_add(slots, other->number);
+        }
+        if (!is_first) continue;
+        text_append(shell_call(&script->shell, "check_successor"), "%.40s %s ",
+                    script_id_of(script, action->former), HOST(script, receiver_of(action)));
+        slot_checks_append_slots(&script->shell, slots, false);
+    }
+}
+
+static void check_redirection(RepairScript *script, const Action *action)
+{
+    Shell *shell = &script->shell;
+    text_append(shell_call(shell, "check_direction"), "%u %s %s", action->number,
+                HOST(script, action->host), HOST(script, action->other));
+    text_append(shell_call(shell, "check_hidden"), "%u none", action->number);
+}
+
 void slot_checks_write_assignment(RepairScript *script, const Remedy *remedy)
 {
+    if (plan_has_action(script->plan, ACTION_CALL, "CLUSTER SETSLOT"))
+        slot_checks_call_for_primaries(script, "record_marks");
     slot_checks_call_for_primaries(script, "find_strays");
+    slot_checks_write_successors(script, remedy);
     for (EACH_ACTION(action, remedy)) {
         uint64_t slots[SLOT_WORDS] = {0};
         action_add_assigned(action, slots);
         if (action->kind == ACTION_FIX_COVERAGE) check_fix(script, action);
+        if (action->slot_step == SLOT_STEP_REDIRECTION) check_redirection(script, action);
         if (bitset_count(slots, SLOT_WORDS) == 0) continue;
-        text_append(shell_call(&script->shell, "check_assigned"), "%s ",
+        const char *check = action->is_for_successor ? "check_abandoned" : "check_assigned";
+        text_append(shell_call(&script->shell, check), "%s ", HOST(script, action->host));
+        slot_checks_append_slots(&script->shell, slots, false);
+    }
+}
+
+/* Only the list of a successor shows that it has not taken over all slots, so incomplete lists cannot exclude one. */
+static bool may_have_successor(const Survey *survey, NodeId node, uint64_t *slots)
+{
+    if (successor_find_partial(survey->input, node, slots) != HOST_NONE) return true;
+    if (!survey->input->lists || survey->nodes[node].owned == 0 ||
+        survey->nodes[node].first_replica != NODE_NONE || lists_are_complete(survey))
+        return false;
+    for (EACH_NODE(other, &survey->voters)) {
+        if (survey->nodes[other].runs && survey->nodes[other].epoch > survey->nodes[node].epoch)
+            return true;
+    }
+    return false;
+}
+
+void slot_checks_write_returns(RepairScript *script, const Remedy *remedy)
+{
+    bool has_searched = false;
+    for (EACH_ACTION(action, remedy)) {
+        uint64_t slots[SLOT_WORDS] = {0};
+        NodeId node =
+            action->kind == ACTION_START ? script_node_at(script, action->host) : NODE_NONE;
+        if (node == NODE_NONE || !may_have_successor(script->survey, node, slots)) continue;
+        if (!has_searched) slot_checks_call_for_primaries(script, "find_strays");
+        has_searched = true;
+        text_append(shell_call(&script->shell, "check_returning"), "%s ",
                     HOST(script, action->host));
         slot_checks_append_slots(&script->shell, slots, false);
     }

@@ -158,15 +158,13 @@ void slot_loops_write_checks(RepairScript *script, const Remedy *remedy)
     for (EACH_ACTION(action, remedy)) checks_identify(script, action->host);
     slot_checks_call_for_primaries(script, "record_marks");
     slot_checks_call_for_primaries(script, "find_strays");
+    slot_checks_write_successors(script, remedy);
     write_loops(script, remedy, write_checks);
 }
 
 void slot_loops_write_steps(RepairScript *script, const Remedy *remedy)
 {
     script->has_changed_owners = true;
-    text_append(shell_line(&script->shell),
-                ": 'The keys of each slot move in batches of MIGRATE, and only then does SETSLOT "
-                "close it. A stop leaves it open.'");
     write_loops(script, remedy, write_preparation);
     write_loops(script, remedy, write_steps);
 }

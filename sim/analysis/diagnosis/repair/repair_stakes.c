@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/repair/repair_stakes.h"
 
 #include "sim/analysis/diagnosis/repair/repair_overwrites.h"
+#include "sim/analysis/diagnosis/repair/successor.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -201,6 +202,51 @@ static void weigh_steps(Weighing *weighing, const Remedy *remedy)
     }
 }
 
+static void add_successor_stake(Weighing *weighing, const Action *action)
+{
+    const Survey *survey = weighing->survey;
+    Text sentence = {0};
+    text_append(&sentence, "The writes of %s that %s has not received are lost.",
+                NAME(survey, action->former),
+                NAME(survey, input_host(survey->input, action->host)->node));
+    add_stake(weighing, 0, sentence);
+}
+
+/* A primary that returns keeps the slots that its successor has not taken over, so that node's keys stay hidden. */
+static void weigh_return(Weighing *weighing, const Action *action)
+{
+    const Survey *survey = weighing->survey;
+    uint64_t slots[SLOT_WORDS] = {0};
+    NodeId node = input_host(survey->input, action->host)->node;
+    HostId successor =
+        node == NODE_NONE ? HOST_NONE : successor_find_partial(survey->input, node, slots);
+    if (successor == HOST_NONE) return;
+    Text sentence = {0};
+    text_append(&sentence, "If %s restarts without its keys, clients lose those that %s has in %s.",
+                NAME(survey, node), NAME(survey, input_host(survey->input, successor)->node),
+                words_slots(slots).chars);
+    add_stake(weighing, bitset_count(slots, SLOT_WORDS), sentence);
+}
+
+/* `started` has the hosts that earlier steps of the plan have brought back. */
+static void weigh_former_targets(Weighing *weighing, const Action *action, const uint64_t *started)
+{
+    const Survey *survey = weighing->survey;
+    NodeId target = input_host(survey->input, action->other)->node;
+    for (EACH_NODE(former, &survey->members)) {
+        if (target == NODE_NONE || bitset_has(started, survey->nodes[former].host) ||
+            !successor_may_be_deposed(survey, target, former))
+            continue;
+        Text sentence = {0};
+        text_append(
+            &sentence,
+            "If %s returns afterwards, it can replace all keys of %s with its own, so bring "
+            "it back first, or delete its nodes.conf.",
+            NAME(survey, former), NAME(survey, target));
+        add_stake(weighing, keys_of(weighing, target), sentence);
+    }
+}
+
 /* A proof examines only the primaries that answer. This adds the keys that other nodes may have in the slots. */
 static void weigh_unsearched(Weighing *weighing, const Plan *plan, const Action *action)
 {
@@ -220,7 +266,9 @@ static void weigh_unsearched(Weighing *weighing, const Plan *plan, const Action 
     for (EACH_SLOT(slot, slots)) {
         if (survey->owner[slot] == owner) continue;
         owner = survey->owner[slot];
-        if (owner != NODE_NONE && !survey->nodes[owner].runs)
+        if (action->is_for_successor && owner == action->former)
+            add_successor_stake(weighing, action);
+        else if (owner != NODE_NONE && !survey->nodes[owner].runs)
             add_about(weighing, 1 + keys_of(weighing, owner), "Clients lose all keys of ",
                       NAME(survey, owner), ", also those on any disk.");
     }
@@ -232,7 +280,7 @@ static void weigh_unsearched(Weighing *weighing, const Plan *plan, const Action 
 Stakes stakes_of_plan(const Plan *plan, const Survey *survey)
 {
     Weighing weighing = {.survey = survey, .overwrites = overwrites_of_plan(plan, survey)};
-    uint64_t keys;
+    uint64_t keys, started[BITSET_WORDS_HOSTS] = {0};
     /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most NODES_MAX */
     for (NodeId node = 0; node < survey->node_count; node++) {
         if (shard_copy_keys(survey, node, &keys) && keys > weighing.typical)
@@ -241,7 +289,13 @@ Stakes stakes_of_plan(const Plan *plan, const Survey *survey)
     if (weighing.typical == 0) weighing.typical = SLOT_COUNT;
     weigh_overwrites(&weighing, NULL);
     for (EACH_REMEDY(remedy, plan)) {
-        for (EACH_ACTION(action, remedy)) weigh_unsearched(&weighing, plan, action);
+        for (EACH_ACTION(action, remedy)) {
+            if (action_brings_back(action)) bitset_add(started, action->host);
+            if (action->kind == ACTION_START) weigh_return(&weighing, action);
+            if (action->kind == ACTION_MIGRATE_KEYS)
+                weigh_former_targets(&weighing, action, started);
+            weigh_unsearched(&weighing, plan, action);
+        }
         weigh_steps(&weighing, remedy);
     }
     array_deinit(NULL, &weighing.overwrites);

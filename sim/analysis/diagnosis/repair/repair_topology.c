@@ -1,6 +1,8 @@
 /* repair_topology.c -- remedies that change node tables and the owners of slots (protocol.md §4, §9). */
 #include "sim/analysis/diagnosis/causes/defects.h"
+#include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/analysis/diagnosis/repair/repair_remedies.h"
+#include "sim/analysis/diagnosis/repair/successor.h"
 #include "sim/config/rule.h"
 #include "sim/trace/host_address.h"
 
@@ -211,19 +213,11 @@ static void share_all(Planner *planner)
 /* Returns a primary that still has keys in these slots. Returns HOST_NONE if there is none, or without a simulator. */
 static HostId find_holder(const Planner *planner, const uint64_t *slots)
 {
-    KeyMarks keys = {0};
-    HostId holder = HOST_NONE;
-    for (uint32_t i = 0; planner->input->sim && i < planner->members.count && holder == HOST_NONE;
-         i++) {
-        HostId host = planner->members.items[i];
-        array_clear(&keys);
-        if (is_primary(planner, host)) sim_mark_keys(planner->input->sim, host, NULL, &keys);
-        for (uint32_t k = 0; k < keys.count; k++) {
-            if (bitset_has(slots, keys.items[k].slot)) holder = host;
-        }
+    for (EACH_MEMBER(host, planner)) {
+        if (is_primary(planner, host) && successor_has_keys(planner->input, host, slots))
+            return host;
     }
-    array_deinit(NULL, &keys);
-    return holder;
+    return HOST_NONE;
 }
 
 /* Sends DELSLOTSRANGE to the primary's replicas, to avoid a defect of Redis 7.0: a replica would keep its note that the
@@ -238,18 +232,35 @@ static void unassign_on_replicas(Planner *planner, HostId primary, const uint64_
         const uint64_t *listed =
             slots_of(planner, state_belief(planner->state, host, host_of(planner, primary)->node));
         for (uint32_t k = 0; k < SLOT_WORDS; k++) marked[k] = listed[k] & slots[k];
+        Remedy *remedy = &planner->out->items[planner->out->count - 1];
+        uint32_t first = remedy->actions.count;
         add_ranges(planner, host, "DELSLOTSRANGE", marked);
+        for (uint32_t i = first; i < remedy->actions.count; i++)
+            remedy->actions.items[i].clears_claiming_bit = true;
     }
 }
 
-/* Adds a remedy that unassigns the slots that the host wrongly lists for replicas; then any claim wins them. */
+/* Adds a remedy that gives the owners of these slots an epoch with which their claims win in every table (§6.10). */
+static void raise_epochs(Planner *planner, const uint64_t *slots)
+{
+    for (EACH_MEMBER(host, planner)) {
+        if (is_primary(planner, host) &&
+            bitset_intersects(slots_of(planner, self_of(planner, host)), slots, SLOT_WORDS))
+            remedy_call(planner, host, "CLUSTER BUMPEPOCH");
+    }
+}
+
+/* Adds a remedy that unassigns the slots that the host wrongly lists for replicas; then any claim wins them. The
+ * latest patches of every Valkey release refuse that command on a replica (valkey#4020). */
 void remedies_unassign_replicas(Planner *planner, HostId host)
 {
+    bool refuses = !is_primary(planner, host) && input_is_valkey(planner->input, host);
     remedy_begin(planner, HARM_SETTING, "correct the slot map of *%s*", name_of(planner, host));
     for (uint32_t node = 0; node < planner->state->nodes.count; node++) {
         uint64_t slots[SLOT_WORDS];
-        if (defect_list_replica_slots(planner->input, host, (NodeId)node, slots))
-            add_ranges(planner, host, "DELSLOTSRANGE", slots);
+        if (!defect_list_replica_slots(planner->input, host, (NodeId)node, slots)) continue;
+        if (refuses) raise_epochs(planner, slots);
+        else add_ranges(planner, host, "DELSLOTSRANGE", slots);
     }
 }
 
@@ -276,6 +287,54 @@ void remedies_cover(Planner *planner, const Hosts *former_owners)
     unassign_on_replicas(planner, receiver, uncovered);
 }
 
+/* Returns whether the host would give these slots up again, and delete their keys, as soon as their former owner
+ * restarts. With the defect lost-slot, it keeps its note that the node which it lists for them does not claim them. */
+static bool yields_to_old_claim(const Planner *planner, HostId host, const uint64_t *slots)
+{
+    const DiagnosisInput *input = planner->input;
+    Release release = input->lists ? lists_release(input->lists, host) : (Release){0};
+    bool has_defect = release.major > 0
+                          ? defect_affects(DEFECT_LOST_SLOT, release)
+                          : !rule_on(&input->details[host].rules, RULE_ASSIGNING_CLEARS_BIT);
+    for (uint32_t node = 0; has_defect && node < planner->state->nodes.count; node++) {
+        const Belief *listed = state_belief(planner->state, host, (NodeId)node);
+        if (bitset_intersects(slots_of(planner, listed), slots, SLOT_WORDS)) return true;
+    }
+    return false;
+}
+
+/* The migrations to the former primary are redirected before it is forgotten, because FORGET would end them (§4.6). */
+static void complete_failover(Planner *planner, NodeId former, HostId successor,
+                              const uint64_t *slots)
+{
+    const char *name = name_of(planner, planner->state->nodes.items[former].host);
+    bool forgets = yields_to_old_claim(planner, successor, slots);
+    Words ending = forgets ? words_format(", and forget *%s*", name) : (Words){0};
+    remedy_begin(planner, HARM_SETTING, "give the remaining slots of *%s* to *%s*%s", name,
+                 name_of(planner, successor), ending.chars);
+    assign(planner, successor, slots);
+    Remedy *remedy = &planner->out->items[planner->out->count - 1];
+    remedies_redirect(planner, former, successor);
+    for (uint32_t i = 0; i < remedy->actions.count; i++) {
+        remedy->actions.items[i].is_for_successor = true;
+        remedy->actions.items[i].former = former;
+    }
+    if (forgets) forget(planner, former);
+}
+
+bool remedies_complete_failover(Planner *planner, HostId primary)
+{
+    for (uint32_t node = 0; node < planner->state->nodes.count; node++) {
+        uint64_t slots[SLOT_WORDS] = {0};
+        if (planner->state->nodes.items[node].host != primary) continue;
+        HostId successor = successor_find_partial(planner->input, (NodeId)node, slots);
+        if (successor == HOST_NONE) continue;
+        complete_failover(planner, (NodeId)node, successor, slots);
+        return true;
+    }
+    return false;
+}
+
 void remedies_abandon(Planner *planner, HostId primary)
 {
     uint64_t slots[SLOT_WORDS] = {0};
@@ -285,6 +344,8 @@ void remedies_abandon(Planner *planner, HostId primary)
         slots_add(slots, slots_of(planner, state_belief(planner->state, receiver, (NodeId)node)));
     }
     if (bitset_count(slots, SLOT_WORDS) == 0) return;
+    HostId holder = find_holder(planner, slots);
+    if (holder != HOST_NONE && holder != primary) receiver = holder;
     remedy_begin(planner, HARM_ABANDON_DATA, "give the slots of *%s* to *%s*",
                  name_of(planner, primary), name_of(planner, receiver));
     assign(planner, receiver, slots);

@@ -1,0 +1,85 @@
+/* successor.c -- see successor.h. */
+#include "sim/analysis/diagnosis/repair/successor.h"
+
+#include "sim/analysis/diagnosis/lists/lists.h"
+#include "sim/config/rule.h"
+
+/* Returns the table entry that a running node has for itself, or nullptr for any other host. */
+static const Belief *own_entry(const DiagnosisInput *input, HostId host)
+{
+    const HostState *state = input_host(input, host);
+    bool runs = state->status == PROCESS_RUNNING && state->node != NODE_NONE;
+    return runs && state_in_cluster(state) ? state_own_entry(&input->state, host) : nullptr;
+}
+
+bool successor_has_keys(const DiagnosisInput *input, HostId host, const uint64_t *slots)
+{
+    KeyMarks keys = {0};
+    bool has_any = false;
+    if (!input->sim) return false;
+    if (input_has_process(input, host)) sim_mark_keys(input->sim, host, nullptr, &keys);
+    else sim_mark_saved_keys(input->sim, host, nullptr, &keys);
+    for (EACH_ITEM(KeyMark, key, &keys)) has_any |= bitset_has(slots, key->slot);
+    array_deinit(nullptr, &keys);
+    return has_any;
+}
+
+/* A promoted replica keeps the replication ID of its former primary as a second one (protocol.md §10.3). */
+static bool has_been_replica(const DiagnosisInput *input, HostId host)
+{
+    int64_t offset;
+    if (!input->lists) return input->details[host].previous_point.is_known;
+    return lists_number(input->lists, host, "second_repl_offset", &offset) && offset > 0;
+}
+
+/* A promoted replica has a higher epoch than its former primary, and has taken all slots that it listed for it. A
+ * primary with epoch 0 has never had slots. Of equal candidates, the one with the highest epoch was promoted last. */
+HostId successor_find(const DiagnosisInput *input, NodeId former, const uint64_t *slots,
+                      HostId except)
+{
+    HostId best = HOST_NONE;
+    uint64_t best_epoch = 0;
+    int best_evidence = 0;
+    for (uint32_t i = 0; i < input->state.hosts.count; i++) {
+        HostId host = (HostId)i;
+        const Belief *own = own_entry(input, host);
+        if (!own) continue;
+        if (input_host(input, host)->node == former || own->primary == former) return HOST_NONE;
+        const Belief *entry = state_belief(&input->state, host, former);
+        if (host == except || !(own->flags & entry->flags & FLAG_PRIMARY) ||
+            entry->slots != SLOTS_EMPTY || entry->epoch == 0 || own->epoch <= entry->epoch)
+            continue;
+        int evidence = (2 * successor_has_keys(input, host, slots)) + has_been_replica(input, host);
+        if (evidence < best_evidence || (evidence == best_evidence && own->epoch <= best_epoch))
+            continue;
+        best = host;
+        best_epoch = own->epoch;
+        best_evidence = evidence;
+    }
+    return best;
+}
+
+HostId successor_find_partial(const DiagnosisInput *input, NodeId former, uint64_t *slots)
+{
+    uint64_t listed[SLOT_WORDS] = {0};
+    uint64_t claimed[SLOT_WORDS] = {0};
+    for (uint32_t host = 0; host < input->state.hosts.count; host++) {
+        const Belief *own = own_entry(input, (HostId)host);
+        if (!own) continue;
+        slots_add(claimed, input_slots(input, own->slots));
+        slots_add(listed,
+                  input_slots(input, state_belief(&input->state, (HostId)host, former)->slots));
+    }
+    for (uint32_t i = 0; i < SLOT_WORDS; i++) slots[i] |= listed[i] & ~claimed[i];
+    if (bitset_count(slots, SLOT_WORDS) == 0) return HOST_NONE;
+    return successor_find(input, former, slots, HOST_NONE);
+}
+
+bool successor_may_be_deposed(const Survey *survey, NodeId target, NodeId former)
+{
+    const Lists *lists = survey->input->lists;
+    bool is_gone = lists ? lists->nodes[former].is_replaced : survey->nodes[former].is_replaced;
+    return !is_gone && !survey->nodes[former].runs &&
+           survey_may_have_replaced(survey, target, former) &&
+           rule_on(&survey_details(survey, target)->rules, RULE_RELEASED_SLOT_TAKEN);
+}
