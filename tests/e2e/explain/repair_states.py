@@ -12,6 +12,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2] / "real/broken"))
 from generated_states import main
 from state_disturbances import ABANDONED, FREEZE, OUTDATED, QUESTION, make_disturbed_plan
 from state_faults import make_plan
+from state_replaced import make_replaced_plan
 
 # In each state, a fault follows a migration that has moved some keys. The first repair is run.
 SEEDS = {
@@ -37,6 +38,8 @@ DISTURBED_SEEDS = {
     14: (OUTDATED, "redirect first slot"),
     78: (ABANDONED, "check of target"),
 }
+# In each, slots have stayed with the former target. Its return must not take them back.
+REPLACED_SEEDS = {9: "redis-7.0", 5: "redis-8.6"}
 
 if __name__ == "__main__":
     for seed, fault in SEEDS.items():
@@ -51,6 +54,10 @@ if __name__ == "__main__":
         plan = make_disturbed_plan(seed)
         if (plan.disturbance, plan.variant) != expected:
             sys.exit(f"The generator has changed, so choose another seed than {seed} for {expected[0]}.")
-    runs = {"undisturbed": [*SEEDS, LAST_COPY_SEED, HIDDEN_ERROR_SEED], "disturbed": [*DISTURBED_SEEDS]}
+    for seed, profile in REPLACED_SEEDS.items():
+        plan = make_replaced_plan(seed)
+        if plan.layout.profiles[0] != profile or plan.stages != ("moved", "moved", "marked"):
+            sys.exit(f"The generator has changed, so choose another seed than {seed} for {profile}.")
+    runs = {"undisturbed": [*SEEDS, LAST_COPY_SEED, HIDDEN_ERROR_SEED], "disturbed": [*DISTURBED_SEEDS], "replaced": [*REPLACED_SEEDS]}
     program = f"{sys.argv[1]}/slotscope"
     sys.exit(max(main(["--only", kind, "--seeds", ",".join(map(str, seeds)), program]) for kind, seeds in runs.items()))

@@ -12,6 +12,8 @@ Every third seed also gives a second state, in which the script is disturbed: a 
 of a slot, the evidence is incomplete, or memory is short. The script may then stop. The test also fails if it prolongs the outage of an
 uninvolved primary, turns a migration to another target, evicts a key without a question, or makes a node refuse writes.
 
+Every fifth seed gives a state in which a replica has replaced the target. The first repairs must keep all keys of that replica.
+
 A seed fixes the cluster, the keys and the faults, but not the timing of elections. Redis 7.0 is that of Debian.
 """
 
@@ -35,9 +37,11 @@ from state_disturbed import TOOK_PLACE
 from state_faults import PROFILES, Plan, State, make_plan
 from state_oracle import Violation
 from state_repair import LINES_MAX, Report, StateOperator
+from state_replaced import REPLACED, make_replaced_plan
 
 LONG_SHARE = 0.1  # of the undisturbed states, at most
-DISTURBED_EVERY = 3  # seeds
+# The kinds of state, each with the distance between its seeds. The slowest come first.
+KINDS = {"disturbed": (make_disturbed_plan, 3), "replaced": (make_replaced_plan, 5), "undisturbed": (make_plan, 1)}
 LONG = f"states with more than {LINES_MAX} lines of output"
 ROWS = (
     "states",
@@ -71,10 +75,9 @@ def parse_seeds(text: str) -> list[int]:
 
 
 def make_plans(seeds: list[int], only: str | None) -> list[Plan]:
-    """The disturbed states come first, because they take longer."""
     if only:
-        return list(map(make_disturbed_plan if only == "disturbed" else make_plan, seeds))
-    return [make_disturbed_plan(seed) for seed in seeds if seed % DISTURBED_EVERY == 0] + list(map(make_plan, seeds))
+        return list(map(KINDS[only][0], seeds))
+    return [make(seed) for make, distance in KINDS.values() for seed in seeds if seed % distance == 0]
 
 
 def open_cluster(plan: Plan, options: argparse.Namespace, folder: Path, network: int) -> AbstractContextManager[StateCluster]:
@@ -123,7 +126,7 @@ def run_state(plan: Plan, options: argparse.Namespace, network: int) -> Report:
 
 def show(report: Report, options: argparse.Namespace) -> None:
     plan = report.plan
-    only = "disturbed" if plan.disturbance else "undisturbed"
+    only = {"": "undisturbed", REPLACED: "replaced"}.get(plan.disturbance, "disturbed")
     lines = [f"{'FAILED' if report.violations else 'ok'} seed {plan.seed}: {plan.describe()}", *report.log]
     lines += [f"{violation.kind.upper()}: {violation.text}" for violation in report.violations]
     if report.violations:
@@ -134,7 +137,7 @@ def show(report: Report, options: argparse.Namespace) -> None:
     if report.violations or options.verbose:
         print(text, flush=True)
     if options.keep:
-        folder = options.keep / f"{options.backend}-{plan.seed}{'-disturbed' if plan.disturbance else ''}"
+        folder = options.keep / f"{options.backend}-{plan.seed}-{only}"
         folder.mkdir(parents=True, exist_ok=True)
         for old in folder.glob("round-*"):
             old.unlink()
@@ -169,7 +172,7 @@ def main(arguments: Sequence[str]) -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--backend", choices=("serve", "real"), default="serve")
     parser.add_argument("--seeds", type=parse_seeds, default="1..60", help="such as 1..500 or 7,12")
-    parser.add_argument("--only", choices=("disturbed", "undisturbed"), help="one state of this kind for each seed")
+    parser.add_argument("--only", choices=KINDS, help="one state of this kind for each seed")
     parser.add_argument("--jobs", type=int, help="states at a time; by default 32 behind serve and 8 on real servers")
     parser.add_argument("--keep", type=Path, help="a folder for the evidence, the scripts, their output, and the logs of failed states")
     parser.add_argument("--verbose", action="store_true", help="also print the states without a violation")

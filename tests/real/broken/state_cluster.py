@@ -155,6 +155,18 @@ class Member(Node):
         self.disconnect()
         self.kill()
 
+    def crash_after(self, requests: Sequence[Sequence[object]]) -> None:
+        """Executes the requests, and crashes before its event loop can send a message to another node."""
+        self.offline_digests = self.digests() if self.cluster.layout.has_aof else self.snapshot
+        self.execute_unheard([*requests, ["CLUSTER", "SAVECONFIG"]])
+        self.disconnect()
+
+    def execute_unheard(self, requests: Sequence[Sequence[object]]) -> None:
+        assert self.connection
+        self.connection[0].sendall(b"".join(map(encode, [*requests, ["DEBUG", "SLEEP", 30]])))
+        time.sleep(POLL_S)
+        self.kill()
+
     def suspend(self) -> None:
         self.offline_digests = self.digests()
         self.freeze()
@@ -177,6 +189,14 @@ class ServedMember(Member):
     def kill(self) -> None:
         self.inject("KILL")
         self.is_dead, self.is_frozen = True, False
+
+    def execute_unheard(self, requests: Sequence[Sequence[object]]) -> None:
+        assert self.cluster.control
+        self.inject("CUT")
+        self.pipeline(requests)
+        self.inject("POWEROFF")
+        self.is_dead = True
+        self.cluster.control.call("SLOTSCOPE", "HEAL")
 
     def freeze(self) -> None:
         self.inject("FREEZE")

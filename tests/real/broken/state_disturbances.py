@@ -8,6 +8,7 @@ from state_faults import PROFILES, TARGET, Plan
 from state_freeze import VICTIMS, FreezeOperator
 from state_marks import OutdatedOperator, PartialEvidenceOperator, QuestionOperator
 from state_memory import CrowdedSourceOperator, TightTargetOperator
+from state_replaced import REPLACED, ReplacedOperator
 
 FREEZE, QUESTION, OUTDATED = "a freeze during the move", "a change during the question", "a change after the diagnosis"
 ABANDONED, CROWDED, TIGHT = "an abandoned mark", "a shortage on the source", "a shortage on the target"
@@ -18,6 +19,7 @@ DISTURBANCES: dict[str, type[DisturbedOperator]] = {
     ABANDONED: PartialEvidenceOperator,
     CROWDED: CrowdedSourceOperator,
     TIGHT: TightTargetOperator,
+    REPLACED: ReplacedOperator,
 }
 # By the last digit of the seed, so that any 30 consecutive seeds have each disturbance.
 BY_DIGIT = (FREEZE, QUESTION, CROWDED, FREEZE, OUTDATED, TIGHT, FREEZE, QUESTION, ABANDONED, FREEZE)

@@ -9,7 +9,6 @@ Instead, the test prevents each such loss, and the run without a script shows th
   reads the keys. If the source is replaced, the client leaves the open slots alone until then.
 """
 
-import re
 import threading
 import time
 from collections.abc import Iterator
@@ -20,7 +19,7 @@ from operator_shell import HERE, Outcome, PrintedRepair
 from state_cluster import POLL_S, Member
 from state_disturbed import DisturbedOperator
 from state_faults import SOURCE, TARGET, THIRD
-from state_oracle import DELETION_UNDONE, Census, Harm, Violation
+from state_oracle import Violation
 from state_probe import Probe, probing
 
 # The role of the shard whose node freezes.
@@ -29,15 +28,10 @@ VICTIMS = {"target": TARGET, "source": SOURCE, "replica of the target": TARGET, 
 SHORTEST_FREEZE_S, LONGEST_FREEZE_S = 4, 15
 TOLERANCE_S = 6  # an election can fail on a busy machine, and is repeated after 4 s
 PROBE_PAUSE_S = 0.05
-# A thawed target executes the MIGRATE that has timed out, and so gets copies of keys that a client can still delete on the source.
-# No script can prevent that. So these states are counted, and fail only if the script has not named the key when it stopped.
-LATE_COPIES = "states in which a timed-out MIGRATE undid a deletion"
-NAMED_KEYS = re.compile(r"can still store these keys, so a deleted one can return: (.*)")
 
 
 class FreezeOperator(DisturbedOperator):
     is_armed = False
-    named_keys = ""
 
     def find_victim(self) -> Member:
         role = VICTIMS[self.plan.variant]
@@ -142,7 +136,6 @@ class FreezeOperator(DisturbedOperator):
         with probing(probes), self.freezing_at_migrate(victim, probes):
             outcome = super().run(repair, accepts_loss)
         self.restore_marks(victim)
-        self.named_keys = " ".join(NAMED_KEYS.findall(outcome.output))
         if not self.has_taken_place:
             self.report.violations.append(Violation("plain slot not finished", outcome.output[-400:]))
         longest = max(probes, key=lambda probe: probe.refused_s)
@@ -151,12 +144,6 @@ class FreezeOperator(DisturbedOperator):
         if longest.refused_s > self.usual_outage_s + TOLERANCE_S:
             self.report.violations.append(Violation("longer outage", text))
         return outcome
-
-    def harm_until(self, after: Census, claims_success: bool) -> list[Harm]:
-        found = super().harm_until(after, claims_success)
-        late = [harm for harm in found if harm.kind == DELETION_UNDONE and f'"{harm.key}"' in self.named_keys]
-        self.report.counts[LATE_COPIES] |= bool(late)
-        return [harm for harm in found if harm not in late]
 
     def repair(self) -> None:
         """After the first freeze, the cluster has the same shape, although two nodes can have exchanged their roles."""

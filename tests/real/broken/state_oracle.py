@@ -117,7 +117,7 @@ def excuses(risk: str, harm: Harm, before: Census, after: Census) -> bool:
     if named := re.search(r"\bslot (\d+)", risk):
         kinds = {COPY_LOST, DELETION_UNDONE} if "readable again" in risk else {COPY_LOST} if "copies on" in risk else {"lost", "stranded"}
         return int(named[1]) == slot and harm.kind in kinds
-    if "evict" in risk and harm.kind == DELETION_UNDONE:
+    if "has timed out" in risk or ("evict" in risk and harm.kind == DELETION_UNDONE):
         return False
     shards = {node.shard for node in nodes if re.search(rf"\b({re.escape(node.address)}\b|{node.node_id[:8]})", risk)}
     return bool(shards & (before.shards_of(slot, nodes) | after.shards_of(slot, nodes)))
