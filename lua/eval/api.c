@@ -63,6 +63,7 @@ static Slice *take_words(lua_State *L, int count)
         size_t size;
         const char *chars = lua_tolstring(L, i + 1, &size);
         words[i] = (Slice){chars, (uint32_t)size};
+        redis_charge_bytes(redis_state(L), size);
     }
     return words;
 }

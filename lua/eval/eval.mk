@@ -25,8 +25,8 @@ HOOKS_lobject := $(call hook,luaS_newlstr strtoul)
 HOOKS_lparser := $(call hook,luaS_newlstr)
 HOOKS_ltablib := $(call hook,lua_rawgeti) lua_next=redis_next
 HOOKS_lua_cjson := $(call hook,lua_type) lua_next=redis_next
-HOOKS_lvm := $(call hook,luaC_step luaD_call luaH_set luaS_newlstr luaZ_openspace sprintf) $(call elementary,pow) \
-  __sprintf_chk=hook_sprintf_chk strcoll=strcmp
+HOOKS_lvm := $(call hook,luaC_step luaD_call luaH_set luaO_str2d luaS_newlstr luaZ_openspace sprintf strcoll) \
+  $(call elementary,pow) __sprintf_chk=hook_sprintf_chk
 
 # The objects of a build in this folder.
 lua51_objects = $(patsubst %,$(1)/obj/lua51/%.o,$(LUA51_FILES) $(LUA51_JSON_FILES) $(LUA51_SHARED))

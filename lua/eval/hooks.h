@@ -19,6 +19,7 @@ typedef struct LuaValue {
 void luaD_call(lua_State *L, void *function, int results);
 void *luaH_set(lua_State *L, void *table, const LuaValue *key);
 void *luaH_setnum(lua_State *L, void *table, int key);
+int luaO_str2d(const char *text, lua_Number *number);
 void *luaS_newlstr(lua_State *L, const char *chars, size_t size);
 char *luaZ_openspace(lua_State *L, void *buffer, size_t size);
 
@@ -26,6 +27,7 @@ void hook_luaC_step(lua_State *L);
 void hook_luaD_call(lua_State *L, void *function, int results);
 void *hook_luaH_set(lua_State *L, void *table, const LuaValue *key);
 void *hook_luaH_setnum(lua_State *L, void *table, int key);
+int hook_luaO_str2d(const char *text, lua_Number *number);
 void *hook_luaS_newlstr(lua_State *L, const char *chars, size_t size);
 char *hook_luaZ_openspace(lua_State *L, void *buffer, size_t size);
 
@@ -39,6 +41,7 @@ int hook_lua_type(lua_State *L, int index);
 double hook_frexp(double x, int *exponent);
 int hook_sprintf(char *out, const char *format, ...);
 int hook_sprintf_chk(char *out, int flag, size_t size, const char *format, ...);
+int hook_strcoll(const char *left, const char *right);
 unsigned long hook_strtoul(const char *text, char **end, int base);
 
 #endif

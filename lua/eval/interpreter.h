@@ -16,9 +16,8 @@
 #include <lua.h>
 #include <lualib.h>
 
-#define REDIS_MEMORY_MAX    ((size_t)64 << 20) /* the limit on a Lua interpreter's live bytes */
-#define REDIS_STEPS_COLLECT 10000 /* Lua instructions that a full garbage collection counts as */
-#define REDIS_FRAMES_MAX    200   /* nested pcalls and coroutines; as Lua's limit on C calls */
+#define REDIS_MEMORY_MAX ((size_t)64 << 20) /* the limit on a Lua interpreter's live bytes */
+#define REDIS_FRAMES_MAX 200 /* nested pcalls and coroutines; as Lua's limit on C calls */
 /* How many Lua instructions a script can run past the point at which it is due to be suspended, before it fails. It
  * cannot be suspended in a library function, or in Lua code that C calls (a metamethod, an iterator, a comparison). */
 #define REDIS_STEPS_OVER UINT64_C(50000000)
@@ -70,6 +69,7 @@ struct ScriptState {
     uint64_t steps_bounded; /* work that is certain to end, and so never counts as an overrun */
     uint64_t steps_end;     /* the script is suspended when `steps` reaches this value; 0: never */
     uint64_t steps_limit;   /* FUNCTION LOAD fails beyond this many Lua instructions; 0: no limit */
+    uint64_t bytes;         /* what redis_charge_bytes has counted in the same period as `steps` */
     uint32_t table_reads;   /* elements read by table.sort and the like, which count as work */
 
     size_t memory;
@@ -88,6 +88,8 @@ ScriptState *redis_state(lua_State *L);
 uint64_t *redis_table_flags(const void *table);
 lua_State *redis_new_thread(lua_State *L);
 void redis_memory_begin(ScriptState *state); /* resets the GC threshold before each script */
+/* Collects all garbage at the script's request, and counts that as work. */
+void redis_collect(lua_State *L);
 /* An empty buffer that belongs to the interpreter, so that a Lua error cannot leak it. */
 Text *redis_scratch(lua_State *L);
 /* Raises an error if a string of this size could never fit into the interpreter. */
@@ -99,6 +101,11 @@ void redis_check_size(lua_State *L, size_t size);
 void redis_charge_bounded(lua_State *L, uint64_t steps);
 /* Counts work as `steps` Lua instructions. Raises an error if the script was killed, or is long overdue to suspend. */
 void redis_charge(lua_State *L, uint64_t steps);
+/* Counts the work of reading or writing `size` bytes. It raises no error, so it is safe inside Lua's own functions. */
+void redis_charge_bytes(ScriptState *state, uint64_t size);
+/* Does the same for the script that is running, if there is one. It is for hooks that get no lua_State. */
+void redis_charge_running(uint64_t size);
+bool redis_is_overdue(const ScriptState *state); /* it has run for two slices without a pause */
 /* Replaces the function and its arguments on top of state->L by a thread that will call it. */
 void redis_start(ScriptState *state, int arguments);
 /* Runs the started script until it ends or has used `end` Lua instructions; beyond `limit` it fails (0 disables each).
@@ -112,6 +119,8 @@ void redis_set_readonly(lua_State *L, int index);
 /* Iterates over a table like lua_next, but in the same order in every run, and counts the work as Lua instructions. */
 int redis_next(lua_State *L, int table);
 uint32_t redis_count_pairs(lua_State *L); /* of the table on top of the Lua stack */
+/* Counts the work of one pass over all slots of a table, including the empty ones. */
+void redis_charge_slots(lua_State *L, int table);
 
 /* --- value.c --- */
 

@@ -83,6 +83,7 @@ static int l_decode(lua_State *L)
         else if (is_quoted) i += json[i] == '\\';
         else values += json[i] == ',' || json[i] == ':' || json[i] == '[' || json[i] == '{';
     }
+    redis_charge_bytes(redis_state(L), size);
     if (values > REDIS_MEMORY_MAX / VALUE_BYTES) return luaL_error(L, "not enough memory");
     redis_charge(L, 2 * (uint64_t)values);
     redis_state(L)->is_inside = false;

@@ -13,6 +13,7 @@
 
 #define KIBIBYTES_REPORTED 64 /* the heap size that scripts see; the real one varies by machine */
 #define DIGITS             "0123456789"
+#define DIGIT_BYTES        2 /* parsing one character of a number counts as this many bytes */
 
 /* Calls the standard function that a wrapper replaces, directly as C, so that errors name the script's call. */
 static int call_original(lua_State *L)
@@ -48,6 +49,13 @@ int hook_sprintf_chk(char *out, int flag, size_t size, const char *format, ...)
     lua_Number number = va_arg(args, double);
     va_end(args);
     return hook_sprintf(out, format, number);
+}
+
+/* Counts the work of converting a string to a number, which arithmetic and library functions do implicitly. */
+int hook_luaO_str2d(const char *text, lua_Number *number)
+{
+    redis_charge_running(DIGIT_BYTES * (uint64_t)strlen(text));
+    return luaO_str2d(text, number);
 }
 
 lua_Integer hook_lua_tointeger(lua_State *L, int index)
@@ -111,8 +119,10 @@ static int l_tostring(lua_State *L)
 /* Wraps tonumber, because Lua reads a number with a base into a `long`, which has only 32 bits in WebAssembly. */
 static int l_tonumber(lua_State *L)
 {
+    if (luaL_optint(L, 2, 10) == 10) return call_original(L);
     int results = call_original(L);
-    if (lua_isnil(L, -1) || lua_gettop(L) < 3 || luaL_optint(L, 2, 10) == 10) return results;
+    redis_charge_bytes(redis_state(L), DIGIT_BYTES * (uint64_t)lua_objlen(L, 1));
+    if (lua_isnil(L, -1)) return results;
     lua_pushnumber(L, (lua_Number)strtoull(lua_tostring(L, 1), NULL, luaL_checkint(L, 2)));
     return 1;
 }
@@ -173,10 +183,7 @@ static int l_collectgarbage(lua_State *L)
     static const char *const options[] = {"collect", "count",    "step",       "stop",
                                           "restart", "setpause", "setstepmul", NULL};
     int option = luaL_checkoption(L, 1, "collect", options);
-    if (option == 0) {
-        redis_charge(L, REDIS_STEPS_COLLECT);
-        lua_gc(L, LUA_GCCOLLECT, 0);
-    }
+    if (option == 0) redis_collect(L);
     lua_pushinteger(L, option == 1 ? KIBIBYTES_REPORTED : 0);
     return 1;
 }

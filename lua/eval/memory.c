@@ -14,6 +14,7 @@
 #define THREAD_BYTES  1024
 #define THRESHOLD_MIN (UINT64_C(256) << 10)
 #define THRESHOLD_MAX (UINT64_C(16) << 20)
+#define COLLECT_STEPS 10000 /* the Lua instructions that collectgarbage() counts as */
 
 ScriptState *redis_state(lua_State *L)
 {
@@ -86,8 +87,18 @@ void hook_luaC_step(lua_State *L)
         state->garbage = 0;
         if (state->threshold < THRESHOLD_MAX) state->threshold *= 2;
     } else if (state->memory > REDIS_MEMORY_MAX / 4 * 3) {
-        state->steps += REDIS_STEPS_COLLECT; /* collections near the memory limit count as work */
+        redis_charge_bytes(state, REDIS_MEMORY_MAX); /* the next collection can follow at once */
     }
+}
+
+/* The size of the heap depends on the machine, so it cannot set the cost. Code that goes on collecting because it
+ * cannot be suspended pays for a full heap. */
+void redis_collect(lua_State *L)
+{
+    ScriptState *state = redis_state(L);
+    if (redis_is_overdue(state)) redis_charge_bytes(state, REDIS_MEMORY_MAX);
+    redis_charge(L, COLLECT_STEPS);
+    lua_gc(L, LUA_GCCOLLECT, 0);
 }
 
 /* Reserves Lua's buffer for a string concatenation, or raises an error if the result would exceed the memory limit. */

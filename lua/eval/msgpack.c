@@ -97,6 +97,7 @@ static void pack_table(lua_State *L, Text *out, int level)
 {
     int table = lua_gettop(L);
     luaL_checkstack(L, 8, "in function mp_encode_lua_table_as_array");
+    redis_charge_slots(L, table);
     if (is_array(L)) {
         uint64_t count = lua_objlen(L, table);
         if (count <= 15) put_head(out, 0x90 | (unsigned)count, 0, 0);

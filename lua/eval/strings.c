@@ -1,4 +1,4 @@
-/* strings.c -- This file creates the strings of Lua 5.1 with the hash function of redis-server.
+/* strings.c -- This file creates the strings of Lua 5.1 with the hash function of redis-server, and compares them.
  *
  * Lua hashes only a sample of the bytes of a string that has 32 or more; Redis 7 hashes all of them.
  * The hash decides the order of a table. With the sample, creating n strings that differ only in a
@@ -12,6 +12,7 @@
 
 #define SAMPLED_FROM 32
 #define STRING_BYTES 32 /* the assumed size of a string's header, for estimating garbage */
+#define PART_BYTES   8  /* what Lua's step from one part of a string to the next counts as */
 
 /* The layout of Lua's TString; the bytes follow it. */
 typedef struct LuaString {
@@ -45,8 +46,8 @@ void *hook_luaS_newlstr(lua_State *L, const char *chars, size_t size)
 {
     ScriptState *state = redis_state(L);
     state->garbage += STRING_BYTES + size;
-    /* A long string counts as extra Lua instructions, since one instruction can copy megabytes. */
-    if (size > 1024) state->steps += size / 256;
+    if (size > 1024) state->steps += size / 256; /* a long string is never free */
+    redis_charge_bytes(state, size);
     if (size < SAMPLED_FROM) return luaS_newlstr(L, chars, size);
 
     uint32_t hash = (uint32_t)size;
@@ -63,4 +64,14 @@ void *hook_luaS_newlstr(lua_State *L, const char *chars, size_t size)
     string->next = *bucket_of(L, hash);
     *bucket_of(L, hash) = string;
     return string;
+}
+
+/* Compares as in the locale "C", and counts the bytes that it reads. Lua calls it for each part between two NULs. */
+int hook_strcoll(const char *left, const char *right)
+{
+    size_t same = 0;
+    while (left[same] == right[same] && left[same] != '\0') same++;
+    int order = (uint8_t)left[same] - (uint8_t)right[same];
+    redis_charge_running(order == 0 ? same + PART_BYTES : same);
+    return order;
 }

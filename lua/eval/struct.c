@@ -16,6 +16,16 @@ typedef struct Layout {
     size_t align;
 } Layout;
 
+#define OPTION_BYTES 4 /* reading one character of a format counts as this many bytes */
+
+static Layout check_layout(lua_State *L)
+{
+    size_t size;
+    const char *format = luaL_checklstring(L, 1, &size);
+    redis_charge_bytes(redis_state(L), OPTION_BYTES * (uint64_t)size);
+    return (Layout){.L = L, .format = format, .align = 1};
+}
+
 static bool is_digit(char c)
 {
     return c >= '0' && c <= '9';
@@ -125,7 +135,7 @@ static size_t pack_text(lua_State *L, Text *out, char option, size_t size, int a
 
 static int l_pack(lua_State *L)
 {
-    Layout layout = {.L = L, .format = luaL_checklstring(L, 1, NULL), .align = 1};
+    Layout layout = check_layout(L);
     Text *out = redis_scratch(L);
     int arg = 2;
     lua_pushnil(L); /* a sentinel, so that a missing argument reads as nil */
@@ -205,7 +215,7 @@ static int l_unpack(lua_State *L)
 {
     size_t have;
     int results = 0;
-    Layout layout = {.L = L, .format = luaL_checklstring(L, 1, NULL), .align = 1};
+    Layout layout = check_layout(L);
     const char *data = luaL_checklstring(L, 2, &have);
     lua_Integer offset = luaL_optinteger(L, 3, 1);
     luaL_argcheck(L, offset > 0, 3, "offset must be 1 or greater");
@@ -239,7 +249,7 @@ static int l_unpack(lua_State *L)
 static int l_size(lua_State *L)
 {
     size_t at = 0;
-    Layout layout = {.L = L, .format = luaL_checklstring(L, 1, NULL), .align = 1};
+    Layout layout = check_layout(L);
     while (*layout.format) {
         char option = *layout.format++;
         size_t size = size_of(&layout, option);

@@ -7,6 +7,56 @@
 #include "lua/eval/hooks.h"
 #include "lua/eval/interpreter.h"
 
+#include <string.h>
+
+/* --- slots --- */
+
+#define SLOT_BYTES   2  /* what skipping an empty slot counts as */
+#define REHASH_BYTES 16 /* what moving a slot to a new hash part counts as */
+
+/* The layouts of Lua's Node and Table. */
+typedef struct LuaNode {
+    LuaValue value;
+    struct {
+        double contents;
+        int type;
+        void *next;
+    } key;
+} LuaNode;
+
+typedef struct LuaTable {
+    void *next;
+    uint8_t unused[3], node_count_log2;
+    void *metatable;
+    LuaValue *array;
+    LuaNode *nodes;
+    void *unused_pointers[2];
+    int array_count;
+} LuaTable;
+
+/* Returns the number of slots that count as work. With object keys, their number depends on addresses, so none do. */
+static uint64_t count_slots(const LuaTable *table)
+{
+    if (*redis_table_flags(table) & TABLE_HAS_OBJECT_KEYS) return 0;
+    return (uint64_t)table->array_count + (UINT64_C(1) << table->node_count_log2);
+}
+
+/* Returns how many slots precede the first element, or 0 if there is none. */
+static uint64_t count_leading_slots(const LuaTable *table)
+{
+    uint64_t in_array = (uint64_t)table->array_count, count = count_slots(table);
+    for (uint64_t i = 0; i < count; i++) {
+        const LuaValue *value = i < in_array ? &table->array[i] : &table->nodes[i - in_array].value;
+        if (value->type != LUA_TNIL) return i;
+    }
+    return 0;
+}
+
+void redis_charge_slots(lua_State *L, int table)
+{
+    redis_charge_bytes(redis_state(L), SLOT_BYTES * count_slots(lua_topointer(L, table)));
+}
+
 /* --- writes --- */
 
 void redis_set_readonly(lua_State *L, int index)
@@ -27,7 +77,13 @@ void *hook_luaH_set(lua_State *L, void *table, const LuaValue *key)
 {
     check_writable(L, table);
     if (key->type >= LUA_TTABLE) *redis_table_flags(table) |= TABLE_HAS_OBJECT_KEYS;
-    return luaH_set(L, table, key);
+    const LuaTable *layout = table;
+    uintptr_t nodes = (uintptr_t)layout->nodes;
+    void *value = luaH_set(L, table, key);
+    /* If a full table loses one key and gains another, Lua rebuilds it each time. */
+    if ((uintptr_t)layout->nodes != nodes)
+        redis_charge_bytes(redis_state(L), REHASH_BYTES * count_slots(layout));
+    return value;
 }
 
 void *hook_luaH_setnum(lua_State *L, void *table, int key)
@@ -55,8 +111,13 @@ static bool is_before(lua_State *L, int a, int b)
 {
     int rank = rank_of(L, a);
     if (rank != rank_of(L, b)) return rank < rank_of(L, b);
-    if (rank == LUA_TNUMBER || rank == LUA_TSTRING) return lua_lessthan(L, a, b);
-    return lua_toboolean(L, a) < lua_toboolean(L, b);
+    if (rank == LUA_TNUMBER) return lua_lessthan(L, a, b);
+    if (rank != LUA_TSTRING) return lua_toboolean(L, a) < lua_toboolean(L, b);
+    /* lua_lessthan would count work, and which keys are compared depends on addresses. */
+    size_t a_size, b_size;
+    const char *a_chars = lua_tolstring(L, a, &a_size), *b_chars = lua_tolstring(L, b, &b_size);
+    int order = memcmp(a_chars, b_chars, a_size < b_size ? a_size : b_size);
+    return order < 0 || (order == 0 && a_size < b_size);
 }
 
 /* Like lua_next, but pushes the smallest key after the one on top of the stack. The work that it counts, and whether it
@@ -64,17 +125,19 @@ static bool is_before(lua_State *L, int a, int b)
 static int next_sorted(lua_State *L, int table)
 {
     int previous = lua_gettop(L), best = previous + 1, objects = 0;
-    uint64_t count = 0;
+    uint64_t count = 0, bytes = 0;
     luaL_checkstack(L, 4, "too many nested tables");
     lua_pushnil(L);
     for (lua_pushnil(L); lua_next(L, table); count++) {
         lua_pop(L, 1);
         objects += rank_of(L, -1) == LUA_TTABLE;
+        if (lua_type(L, -1) == LUA_TSTRING) bytes += lua_objlen(L, -1);
         if (!is_before(L, previous, -1)) continue; /* skips the keys already returned */
         if (!lua_isnil(L, best) && !is_before(L, -1, best)) continue;
         lua_pushvalue(L, -1);
         lua_replace(L, best);
     }
+    redis_charge_bytes(redis_state(L), bytes);
     redis_charge(L, count);
     if (objects > 1)
         luaL_error(L, "a table with several tables or functions as keys has no order here");
@@ -90,10 +153,16 @@ static int next_sorted(lua_State *L, int table)
 
 int redis_next(lua_State *L, int table)
 {
+    const LuaTable *layout = lua_topointer(L, table);
+    if (table < 0) table += lua_gettop(L) + 1;
     redis_charge(L, 1);
-    if (!(*redis_table_flags(lua_topointer(L, table)) & TABLE_HAS_OBJECT_KEYS))
-        return lua_next(L, table);
-    return next_sorted(L, table < 0 ? lua_gettop(L) + table + 1 : table);
+    if (*redis_table_flags(layout) & TABLE_HAS_OBJECT_KEYS) return next_sorted(L, table);
+    /* A table keeps the slots of removed keys. They are counted where a traversal starts and where it ends. */
+    if (lua_isnil(L, -1))
+        redis_charge_bytes(redis_state(L), SLOT_BYTES * count_leading_slots(layout));
+    if (lua_next(L, table)) return 1;
+    redis_charge_slots(L, table);
+    return 0;
 }
 
 uint32_t redis_count_pairs(lua_State *L)

@@ -12,23 +12,60 @@
 /* Each pcall or resume counts as this many Lua instructions, because the counting hook misses very short threads. */
 #define FRAME_STEPS 10
 #define STEP_BYTES  32 /* the bytes of garbage that one Lua instruction is assumed to leave */
+/* Hashing and copying this many bytes takes about as long as simulating SCRIPT_STEP. */
+#define BYTES_PER_STEP 32
+/* The bytes of a slice that its instructions already pay for. Most scripts never handle more. */
+#define BYTES_FREE (UINT64_C(256) << 10)
 
 /* Where pcall, xpcall and coroutine.resume keep the called thread and the error handler on their Lua stack. */
 enum { SLOT_THREAD = 1, SLOT_HANDLER };
 
 /* --- steps --- */
 
-static void count_steps(ScriptState *state, uint64_t steps)
+/* The interpreter that is in redis_run. It is NULL between two slices, so it is no part of a simulator's state. */
+static ScriptState *running;
+
+static void on_count(lua_State *L, lua_Debug *where);
+
+bool redis_is_overdue(const ScriptState *state)
+{
+    return state->steps_end > 0 && state->steps >= 2 * state->steps_end;
+}
+
+/* Adds to the script's work. One instruction can do the work of many slices, so a script that is overdue or must fail
+ * does not get the rest of its HOOK_INTERVAL. */
+static void add_steps(ScriptState *state, uint64_t steps)
 {
     state->steps += steps;
-    state->garbage += steps * STEP_BYTES;
     if (state->steps_limit > 0 && state->steps > state->steps_limit)
         state->fatal = "FUNCTION LOAD timeout";
+    if (!(state->fatal || redis_is_overdue(state)) || state->frame_count == 0) return;
+    lua_State *thread = state->frames[state->frame_count - 1].thread;
+    if (lua_gethookmask(thread) == LUA_MASKCOUNT) lua_sethook(thread, on_count, LUA_MASKCOUNT, 1);
+}
+
+static void count_steps(ScriptState *state, uint64_t steps)
+{
+    state->garbage += steps * STEP_BYTES;
+    add_steps(state, steps);
 }
 
 static bool is_slice_over(const ScriptState *state)
 {
     return state->steps_end > 0 && state->steps >= state->steps_end;
+}
+
+void redis_charge_bytes(ScriptState *state, uint64_t size)
+{
+    uint64_t paid = state->bytes > BYTES_FREE ? state->bytes : BYTES_FREE;
+    state->bytes += size;
+    if (state == running && state->bytes > paid)
+        add_steps(state, state->bytes / BYTES_PER_STEP - paid / BYTES_PER_STEP);
+}
+
+void redis_charge_running(uint64_t size)
+{
+    if (running) redis_charge_bytes(running, size);
 }
 
 void redis_charge_bounded(lua_State *L, uint64_t steps)
@@ -226,10 +263,13 @@ void redis_start(ScriptState *state, int arguments)
 
 int redis_run(ScriptState *state, uint64_t end, uint64_t limit)
 {
-    state->steps = state->steps_bounded = 0;
+    state->steps = state->steps_bounded = state->bytes = 0;
     state->steps_end = end;
     state->steps_limit = limit;
-    return run(state, state->L, 0);
+    running = state;
+    int status = run(state, state->L, 0);
+    running = NULL;
+    return status;
 }
 
 /* --- pcall and xpcall --- */

@@ -21,6 +21,7 @@ const paths = ["scenarios/lessons", "scenarios/incidents"].flatMap((folder) =>
 );
 paths.push("tests/scenarios/scripts/good/arithmetic.lua"); // data commands, EVAL and the functions of math
 paths.push("tests/scenarios/scripts/good/eval_order.lua"); // table order, garbage collection and casts in EVAL
+paths.push("tests/scenarios/scripts/good/eval_bytes.lua"); // the time that EVAL takes for bytes and slots
 
 /** The whole run in the module, as the bytes of its trace. */
 function traceOf(slotscope: Slotscope, path: string, seed: number): Buffer {
