@@ -151,6 +151,14 @@ static bool read_key_and_range(Cmd *cmd, uint32_t first, const Key **key, BitArg
     return !wrong && (range_first || !*key || read_range(cmd, first, given));
 }
 
+/* If `bit` begins a word of 64 bits that lies within the range, sets *word to it and returns true. */
+static bool read_word(Slice bytes, int64_t bit, const BitRange *range, uint64_t *word)
+{
+    if (bit % 64 != 0 || bit + 63 > range->last) return false;
+    memcpy(word, bytes.chars + bit / 8, sizeof(*word));
+    return true;
+}
+
 void cmd_bitcount(Cmd *cmd)
 {
     BitArguments given;
@@ -165,15 +173,21 @@ void cmd_bitcount(Cmd *cmd)
     BitRange range = cut_range(given.start, given.end,
                                (int64_t)bytes.size * (given.in_bits ? 8 : 1), given.in_bits);
     if (range.any) work_add(cmd_work(cmd), WORK_KIB, (uint64_t)(range.last - range.first) / 8192);
-    for (int64_t bit = range.first; range.any && bit <= range.last; bit++)
-        count += bit_at(bytes, (uint64_t)bit);
+    for (int64_t bit = range.first; range.any && bit <= range.last;) {
+        uint64_t word;
+        bool is_word = read_word(bytes, bit, &range, &word);
+        count += is_word ? __builtin_popcountll(word) : bit_at(bytes, (uint64_t)bit);
+        bit += is_word ? 64 : 1;
+    }
     reply_integer(cmd->reply, count);
 }
 
 static int64_t find_bit(Slice bytes, bool on, const BitRange *range)
 {
     for (int64_t bit = range->first; range->any && bit <= range->last; bit++) {
-        if (bit_at(bytes, (uint64_t)bit) == on) return bit;
+        uint64_t word;
+        if (read_word(bytes, bit, range, &word) && word == (on ? 0 : UINT64_MAX)) bit += 63;
+        else if (bit_at(bytes, (uint64_t)bit) == on) return bit;
     }
     /* Without an end, zeros go on behind the string. */
     return !on && range->any && !range->end_given ? range->last + 1 : -1;
@@ -199,25 +213,28 @@ void cmd_bitpos(Cmd *cmd)
                                (int64_t)bytes.size * (given.in_bits ? 8 : 1), given.in_bits);
     range.end_given = cmd->argc > 4;
     int64_t found = find_bit(bytes, on == 1, &range);
-    if (found > range.first)
-        work_add(cmd_work(cmd), WORK_KIB, (uint64_t)(found - range.first) / 8192);
+    int64_t last_read = found < 0 ? range.last : found;
+    if (range.any) work_add(cmd_work(cmd), WORK_KIB, (uint64_t)(last_read - range.first) / 8192);
     reply_integer(cmd->reply, found);
 }
 
 /* --- BITOP --- */
 
-static char combine(char operation, char a, char b)
+static uint64_t combine(char operation, uint64_t a, uint64_t b)
 {
-    if (operation == 'a') return (char)(a & b);
-    return (char)(operation == 'o' ? a | b : a ^ b);
+    if (operation == 'a') return a & b;
+    return operation == 'o' ? a | b : a ^ b;
 }
 
-static void apply(char operation, Slice source, bool first, Text *result)
+/* Combines `count` words with the source, which is padded with zeros. */
+static void apply(char operation, Slice source, bool first, uint64_t *words, size_t count)
 {
-    for (uint32_t i = 0; i < result->size; i++) {
-        char byte = i < source.size ? source.chars[i] : 0;
-        if (operation == 'n') result->chars[i] = (char)~byte;
-        else result->chars[i] = first ? byte : combine(operation, result->chars[i], byte);
+    for (size_t i = 0, at = 0; i < count; i++, at += sizeof(*words)) {
+        uint64_t word = 0;
+        if (at + sizeof(word) <= source.size) memcpy(&word, source.chars + at, sizeof(word));
+        else if (at < source.size) memcpy(&word, source.chars + at, source.size - at);
+        if (operation == 'n') words[i] = ~word;
+        else words[i] = first ? word : combine(operation, words[i], word);
     }
 }
 
@@ -238,23 +255,21 @@ static bool read_sources(Cmd *cmd, uint32_t at, Slices *sources, uint32_t *longe
 static void combine_all(Cmd *cmd, char operation)
 {
     Slices sources = {0};
-    Text result = {.mem = cmd->mem};
     uint32_t longest;
     cmd->looks_up = true;
     if (read_sources(cmd, 3, &sources, &longest)) {
-        static const char zero = 0;
-        for (uint32_t i = 0; i < longest; i++) text_append_bytes(&result, &zero, 1);
+        size_t count = longest / sizeof(uint64_t) + 1;
+        uint64_t *words = mem_alloc(cmd->mem, count * sizeof(*words));
         work_add(cmd_work(cmd), WORK_KIB, (uint64_t)longest / 1024 * sources.count);
         for (uint32_t i = 0; i < sources.count; i++)
-            apply(operation, sources.items[i], i == 0, &result);
+            apply(operation, sources.items[i], i == 0, words, count);
         Value value = {.type = longest > 0 ? VALUE_STRING : VALUE_NONE, .form = STRING_GROWN};
-        if (longest > 0)
-            value.u.string = blob_copy(cmd->mem, (Slice){text_chars(&result), result.size});
+        if (longest > 0) value.u.string = blob_copy(cmd->mem, (Slice){(char *)words, longest});
+        mem_free(cmd->mem, words, count * sizeof(*words));
         cmd_store(cmd, cmd->argv[2], value);
         reply_integer(cmd->reply, longest);
     }
     array_deinit(cmd->mem, &sources);
-    text_deinit(&result);
 }
 
 void cmd_bitop(Cmd *cmd)
