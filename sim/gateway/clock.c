@@ -3,6 +3,9 @@
 
 #define AHEAD_MAX (5 * SIM_MS) /* how far virtual time may get ahead of real time */
 #define STEP      (50 * SIM_US)
+/* The real time after which the simulation pauses for the sockets, and the virtual time between two checks of it. */
+#define WORK_MAX  (50 * SIM_MS)
+#define WORK_STEP (10 * SIM_MS)
 
 static SimTime real_time(const Gateway *gateway)
 {
@@ -22,9 +25,17 @@ void gateway_pause(Gateway *gateway, bool paused)
     gateway->paused = paused ? now : 0;
 }
 
-static void run_to(Gateway *gateway, SimTime time)
+/* Advances the run to `time`, and returns false if that takes more than WORK_MAX. Without this limit, a run that is
+ * slower than real time would have more to catch up with in each turn than in the one before. */
+static bool run_to(Gateway *gateway, SimTime time)
 {
-    if (time > sim_now(gateway->sim)) gateway->config.run(gateway->config.state, time);
+    uint64_t deadline = uv_hrtime() + WORK_MAX;
+    for (SimTime reached = sim_now(gateway->sim); reached < time;) {
+        if (uv_hrtime() > deadline) return false;
+        reached = time - reached > WORK_STEP ? reached + WORK_STEP : time;
+        gateway->config.run(gateway->config.state, reached);
+    }
+    return true;
 }
 
 void clock_catch_up(Gateway *gateway)
@@ -37,8 +48,8 @@ void clock_run(Gateway *gateway)
 {
     Sim *sim = gateway->sim;
     SimTime now = real_time(gateway);
-    run_to(gateway, now);
-    while (gateway->is_owed && gateway->paused == 0 && !sim_gate_has_news(sim) &&
+    bool has_caught_up = run_to(gateway, now);
+    while (has_caught_up && gateway->is_owed && gateway->paused == 0 && !sim_gate_has_news(sim) &&
            sim_now(sim) < now + AHEAD_MAX)
         run_to(gateway, sim_now(sim) + STEP);
     if (sim_gate_has_news(sim)) gateway->is_owed = false;

@@ -10,7 +10,9 @@
  * connections of its clients end.
  *
  * A reply is ready after its command's execution time, which is shorter than a real timer can measure. So virtual time
- * runs ahead of real time until the reply is ready, but only by a few milliseconds. */
+ * runs ahead of real time until the reply is ready, but only by a few milliseconds.
+ *
+ * If the simulation is slower than real time, virtual time falls behind, and catches up in later turns. */
 #ifndef GATEWAY_GATEWAY_H
 #define GATEWAY_GATEWAY_H
 

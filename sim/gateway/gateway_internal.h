@@ -73,7 +73,7 @@ struct Gateway {
     uint64_t backlog_size; /* the bytes of unsent replies of all clients together */
     uint64_t began;        /* the real time (uv_hrtime, ns) that corresponds to virtual time 0 */
     uint64_t paused;       /* the uv_hrtime at which the pause began; 0 if not paused */
-    bool is_current;       /* virtual time has caught up with real time in this gateway_turn */
+    bool is_current;       /* clock_catch_up has advanced the run in this gateway_turn */
     bool is_owed;          /* a reply is expected, so virtual time is allowed ahead of real time */
     bool has_begun;        /* the ports of the initial nodes have been opened */
     bool has_had_client;
@@ -95,9 +95,9 @@ void gateway_say(Gateway *gateway, const char *text);
 
 /* Ties virtual time to real time, so that both advance together from now on. */
 void clock_start(Gateway *gateway);
-/* Advances the run to the present real time. Call this before input from a client is submitted. */
+/* Advances the run towards the present real time. Call this before input from a client is submitted. */
 void clock_catch_up(Gateway *gateway);
-/* Advances the run to real time at the end of a gateway_turn, and a little further while a client waits for a reply. */
+/* Does the same at the end of a gateway_turn, and goes a little further while a client waits for a reply. */
 void clock_run(Gateway *gateway);
 /* Returns true if replies must be held back: virtual time is ahead, and would hide a simulated network delay. */
 bool clock_holds_replies(const Gateway *gateway);

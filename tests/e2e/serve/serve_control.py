@@ -254,8 +254,21 @@ def faults_are_recorded() -> None:
         subprocess.run([PROGRAM, "run", "again.lua"], cwd=folder, check=True, stdout=subprocess.DEVNULL)
 
 
+def a_slow_script_blocks_only_its_node() -> None:
+    """The second script is slower than real time. `serve` also checks that SIGTERM ends the process."""
+    for script in ("local s = '' while true do s = s .. '0123456789' end",
+                   "local t = {} for i = 1, 1e5 do t[i] = {} end while true do collectgarbage() end"):
+        with serve(TWO % "") as served:
+            busy, other = served.node(1), served.node(2)
+            busy.socket.sendall(f'EVAL "{script}" 0\r\n'.encode())
+            for _ in range(5):
+                time.sleep(0.2)
+                same(served.states(), ["running", "running"])
+                same(other("PING"), "PONG")
+
+
 TESTS = [replies_keep_their_order, pushes_and_transactions, a_frozen_node_obeys, users_need_permission,
-         the_control_port_outlives_the_nodes, http_is_never_obeyed, faults_are_recorded]
+         the_control_port_outlives_the_nodes, http_is_never_obeyed, faults_are_recorded, a_slow_script_blocks_only_its_node]
 
 if __name__ == "__main__":
     with ThreadPoolExecutor(3) as pool:
