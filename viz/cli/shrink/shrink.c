@@ -121,7 +121,7 @@ static uint32_t try_changes(Shrink *shrink, const ShrinkEdits *changes, uint32_t
     for (shrink->first = from * shrink->seeds; shrink->first < all && !interrupt_signal;
          shrink->first += TOGETHER) {
         uint32_t count = all - shrink->first < TOGETHER ? all - shrink->first : TOGETHER;
-        if (shrink->runs + count > shrink->runs_max) break;
+        if (shrink->runs + count > shrink->runs_max || err->text[0] != '\0') break;
         Pool pool = {.jobs = shrink->jobs,
                      .count = count,
                      .limit = shrink->timeout,
@@ -500,7 +500,7 @@ static bool shrink_run(Shrink *shrink, const char *path, Error *err)
 {
     Text source = {0}, result = {0};
     Weight before;
-    Error trouble = {{0}};
+    Error trouble = {{0}}; /* a worker cannot be started */
     OutFile file;
     if (!outfile_open_scenario(&file, path ? path : "-", err)) return false;
     text_append_bytes(&source, shrink->origin.source.bytes, (uint32_t)shrink->origin.source.size);
@@ -512,8 +512,10 @@ static bool shrink_run(Shrink *shrink, const char *path, Error *err)
         reduce_nemesis(shrink, &trouble);
         search(shrink, &trouble);
         progress_clear(&shrink->progress);
-        fine = write_result(shrink, &before, path, &result, err) && put_out(&result, &file, err);
+        fine = trouble.text[0] == '\0' || error_set(err, "%s", trouble.text);
     }
+    fine =
+        fine && write_result(shrink, &before, path, &result, err) && put_out(&result, &file, err);
     outfile_abandon(&file);
     text_deinit(&source);
     text_deinit(&result);
