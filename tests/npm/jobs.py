@@ -252,6 +252,35 @@ class Package(unittest.TestCase):
         self.assertEqual("loop.txt: not graded: it exceeded the CPU time limit" in output, IS_THOROUGH)
         self.assertRegex((self.folder / "marks/marks.csv").read_text(encoding="utf-8"), r"\nfine,\d")
 
+    def with_failing_threads(self, role: str, failure: str, *words: str) -> tuple[int, str]:
+        """Runs a command whose threads of this role fail in one of the ways of failing_threads.cjs."""
+        shutil.copy(ROOT / "tests/npm/failing_threads.cjs", self.folder)
+        with self.running(*words, NODE_OPTIONS="--require ./failing_threads.cjs", FAILING_ROLE=role, FAILURE=failure) as process:
+            return process.wait(PATIENCE_S), self.output()
+
+    def test_thread_that_cannot_start(self) -> None:
+        write_inputs(self.folder)
+        pooled = [words for _, _, words in JOBS if "--jobs" in words] + [["grade", "submissions", "--course", "course.txt"]]
+        cases = [("pool", "throw", words) for words in pooled]
+        cases += [(role, failure, pooled[0]) for role in ("program", "pool") for failure in ("refuse", "exit")]
+        for role, failure, words in cases:
+            with self.subTest(role=role, failure=failure, words=words):
+                shutil.rmtree(self.folder / "sweep", ignore_errors=True)
+                status, output = self.with_failing_threads(role, failure, *words)
+                self.assertEqual(status, 2, output)
+                self.assertRegex(output, r"slotscope: a worker thread cannot be started \([^\n]+\); free some memory")
+        self.assertFalse((self.folder / "small.lua").exists())
+
+    def test_thread_that_dies(self) -> None:
+        status, output = self.with_failing_threads("program", "die", "run", "crash")
+        self.assertEqual(status, 134, output)
+        self.assertIn("slotscope: internal error: a thread has exited", output)
+
+        status, output = self.with_failing_threads("pool", "die", "sweep", "crash", "--seeds", "1..3", "--jobs", "1", "-o", "sweep")
+        self.assertEqual(status, 1, output)
+        rows = (self.folder / "sweep/results.csv").read_text().splitlines()[1:]
+        self.assertEqual(["crashed" in row for row in rows], [False, True, False], rows)
+
     def test_view_follows_the_file(self) -> None:
         self.assertIn("browser", self.slotscope("new", "my.lua"))
         scenario = self.folder / "my.lua"

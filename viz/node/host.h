@@ -49,7 +49,9 @@ void js_view(const char *const *words, uint32_t count, const char *path);
 
 /* --- pool.ts --- */
 
-void js_pool(const Pool *pool, uint32_t jobs, uint32_t count, double limit, bool is_isolated);
+/* If a worker cannot be started, it stops and appends the error to *problem. */
+void js_pool(const Pool *pool, uint32_t jobs, uint32_t count, double limit, bool is_isolated,
+             Text *problem);
 void js_limit_task(uint32_t cpu_seconds, size_t more_memory);
 /* Workers write their changes of this memory back; NULL ends that. */
 void js_share(void *memory, size_t size);

@@ -57,10 +57,12 @@ bool node_tick(const Pool *pool)
 
 bool pool_run(const Pool *pool, Error *err)
 {
-    (void)err;
+    Text problem = {0};
     (void)fflush(NULL); /* a worker that exits would write the buffers again */
-    js_pool(pool, pool->jobs, pool->count, pool->limit, pool->is_isolated);
-    return true;
+    js_pool(pool, pool->jobs, pool->count, pool->limit, pool->is_isolated, &problem);
+    bool ok = problem.size == 0 || error_set(err, "%s", text_chars(&problem));
+    text_deinit(&problem);
+    return ok;
 }
 
 void pool_limit_task(uint32_t cpu_seconds, size_t more_memory)

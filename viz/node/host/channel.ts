@@ -2,9 +2,12 @@
 //
 // The program never returns to an event loop, so it takes messages from its port itself, and sleeps on a shared counter.
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
+import type { ThreadData } from "./thread.ts";
 
 /** What the program asks of the main thread. A request with `reply` in its comment is answered at once. */
 export type Request =
+  | { kind: "started" }
+  | { kind: "thread"; data: ThreadData; control: MessagePort } // `control` gets the reason of its end; a message ends it
   | { kind: "listen"; ip: string; port: number } // reply: the port or a negative errno, and the ID
   | { kind: "write"; id: number; bytes: Uint8Array; isAwaited: boolean }
   | { kind: "consumed"; id: number; size: number }
@@ -56,8 +59,8 @@ export class Channel {
     return Atomics.load(this.words, SIGNAL);
   }
 
-  send(request: Request): void {
-    this.port.postMessage(request);
+  send(request: Request, transfers: MessagePort[] = []): void {
+    this.port.postMessage(request, transfers);
   }
 
   /** Handles the waiting messages. Without one, it first waits for a message or a signal, for at most `ms`. */

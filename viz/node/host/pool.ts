@@ -1,9 +1,10 @@
 // pool.ts -- implements viz/os/pool.h with threads. Each worker runs a copy of the program's memory, as after a fork.
-import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
-import { COUNTER, wake } from "./channel.ts";
+import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
+import { type Channel, COUNTER, wake } from "./channel.ts";
 import { Files } from "./files.ts";
 import { type Image, Memory } from "./memory.ts";
-import { type Outcome, Program, THREAD_LIMITS } from "./program.ts";
+import { type Outcome, Program, SIGABRT } from "./program.ts";
+import { describeStartFailure, type ThreadData } from "./thread.ts";
 
 const [DONE, CRASHED, TOO_SLOW] = [0, 1, 2]; // PoolEnd
 const SIGXCPU = 24;
@@ -17,7 +18,7 @@ interface Shared {
   bytes: Uint8Array;
 }
 
-export interface PoolData {
+export interface PoolData extends ThreadData {
   role: "pool";
   code: WebAssembly.Module;
   image: Image;
@@ -25,15 +26,18 @@ export interface PoolData {
   isIsolated: boolean;
   shared?: Shared;
   words: Int32Array;
-  port: MessagePort;
 }
 
 type Report = { kind: "begun" } | { kind: "limited"; seconds: number } | ({ kind: "ended" } & Outcome);
 
 interface Seat {
-  thread: Worker;
   port: MessagePort;
+  /** The connection to the main thread, which owns the worker (thread.ts). */
+  control: MessagePort;
   task?: number;
+  hasBegun?: boolean;
+  /** Why the worker has ended, if it has. */
+  death?: string;
   /** When the task becomes too slow, and the CPU time that it may still use; both in ms. */
   deadline: number;
   cpuLeft: number;
@@ -50,30 +54,35 @@ export class Pool {
   constructor(
     private readonly code: WebAssembly.Module,
     private readonly memory: Memory,
-    private readonly words: Int32Array,
+    private readonly channel: Channel,
   ) {}
 
   private start(data: Omit<PoolData, "port">): Seat {
-    const { port1, port2 } = new MessageChannel();
-    const workerData: PoolData = { ...data, port: port2 };
-    const thread = new Worker(__filename, { workerData, transferList: [port2], resourceLimits: THREAD_LIMITS });
-    return { thread, port: port1, deadline: Number.POSITIVE_INFINITY, cpuLeft: Number.POSITIVE_INFINITY };
+    const [tasks, control] = [new MessageChannel(), new MessageChannel()];
+    const workerData: PoolData = { ...data, port: tasks.port2 };
+    this.channel.send({ kind: "thread", data: workerData, control: control.port2 }, [tasks.port2, control.port2]);
+    const never = Number.POSITIVE_INFINITY;
+    return { port: tasks.port1, control: control.port1, deadline: never, cpuLeft: never };
   }
 
-  /** Returns how the seat's task has ended, if it has. */
-  private poll(seat: Seat, limit: number): (Outcome & { end: number }) | undefined {
+  /** Returns how the seat's task has ended, if it has, or the reason why its worker could not begin it. */
+  private poll(seat: Seat, limit: number): (Outcome & { end: number }) | string | undefined {
+    seat.death ??= receiveMessageOnPort(seat.control)?.message; // first, so that no earlier report is missed
     for (let next = receiveMessageOnPort(seat.port); next; next = receiveMessageOnPort(seat.port)) {
       const report = next.message as Report;
       if (report.kind === "ended") return { ...report, end: report.result ? DONE : CRASHED };
+      seat.hasBegun = true;
       if (report.kind === "begun") seat.deadline = performance.now() + 1000 * limit;
       else seat.cpuLeft = 1000 * report.seconds * SLOWDOWN;
     }
+    if (seat.death !== undefined) return seat.hasBegun ? { end: CRASHED, signal: SIGABRT } : seat.death;
     if (seat.cpuLeft < 0) return { end: CRASHED, signal: SIGXCPU };
     return performance.now() > seat.deadline ? { end: TOO_SLOW, signal: 0 } : undefined;
   }
 
-  private run(pool: number, jobs: number, count: number, limit: number, isIsolated: number): void {
-    const { memory, words, code } = this,
+  private run(pool: number, jobs: number, count: number, limit: number, isIsolated: number, problem: number): void {
+    const { memory, code } = this,
+      { words } = this.channel,
       image = memory.save();
     const shared = this.shared && {
       at: this.shared.at,
@@ -82,6 +91,7 @@ export class Pool {
     shared?.bytes.set(memory.bytes(shared.at, shared.bytes.length));
     const data = { role: "pool", code, image, pool, isIsolated: !!isIsolated, shared, words } as const;
     const seats = Array.from({ length: Math.min(jobs, count) }, () => this.start(data));
+    let failure: string | undefined;
     for (let given = 0, taken = 0, cpu = cpuMs(); taken < count && !memory.exports.node_tick(pool);) {
       // A worker's own CPU time needs the event loop, which is blocked here, so the busy workers are charged equal shares.
       const counter = Atomics.load(words, COUNTER),
@@ -92,25 +102,29 @@ export class Pool {
         seat.cpuLeft -= used / busy.length;
         const outcome = this.poll(seat, limit),
           task = seat.task as number;
-        if (!outcome) continue;
+        if (typeof outcome === "string") failure = describeStartFailure(outcome);
+        if (typeof outcome !== "object") continue;
         memory.lend(outcome.result ?? new Uint8Array(), (at) =>
           memory.exports.node_take(pool, task, outcome.end, outcome.signal, at),
         );
         taken++;
         seat.task = undefined;
         seat.deadline = seat.cpuLeft = Number.POSITIVE_INFINITY;
-        if (outcome.end === DONE) continue;
-        void seat.thread.terminate();
-        if (given < count) Object.assign(seat, this.start(data));
+        seat.hasBegun = false;
+        if (outcome.end === DONE && seat.death === undefined) continue;
+        seat.control.postMessage("end");
+        if (given < count) seats[seats.indexOf(seat)] = this.start(data);
       }
+      if (failure) break;
       for (const seat of seats.filter((each) => each.task === undefined).slice(0, count - given)) {
         seat.task = given++;
         seat.port.postMessage(seat.task);
       }
       if (taken < count) Atomics.wait(words, COUNTER, counter, TICK_MS);
     }
-    for (const seat of seats) void seat.thread.terminate();
+    for (const seat of seats) seat.control.postMessage("end");
     if (shared) memory.bytes(shared.at).set(shared.bytes);
+    if (failure) memory.append(problem, Buffer.from(failure));
   }
 
   imports(): WebAssembly.ModuleImports {

@@ -10,8 +10,6 @@ export const SIGABRT = 6;
 const CAPTURE_SIZE_MAX = 16 << 20;
 const CAPTURE_ENDS: Record<string, number> = { ENOENT: 1, ETIMEDOUT: 3, ENOBUFS: 4 }; // CaptureEnd of viz/os/capture.h
 const CAPTURE_NOT_STARTED = 2;
-/** The stack of a thread that runs the program. Lua's own limit of nested C calls is reached first. */
-export const THREAD_LIMITS = { stackSizeMb: 16 };
 
 /** Unwinds the program's stack when it calls exit. */
 class Exit {

@@ -3,24 +3,25 @@
 import { readFileSync, rmSync } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
-import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
+import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import { CATCHES, Channel, createSharedWords, type Notice, type Reply, type Request, SIGNAL, wake } from "./channel.ts";
 import { Command } from "./command.ts";
 import { Files, IS_WINDOWS } from "./files.ts";
 import { Memory } from "./memory.ts";
 import { Pool } from "./pool.ts";
-import { Program, SIGABRT, THREAD_LIMITS } from "./program.ts";
+import { Program, SIGABRT } from "./program.ts";
 import { Sockets } from "./sockets.ts";
 import { Streams } from "./streams.ts";
+import { describeStartFailure, startThread, type ThreadData } from "./thread.ts";
 
 export const SIGNALS: NodeJS.Signals[] = ["SIGINT", "SIGTERM", "SIGHUP"];
 const REPEAT_MS = 1000; // a second signal ends the program only after this time, as viz/os/interrupt.h says
+const EXIT_BAD_INPUT = 2; // as when the native program cannot start a process
 
-export interface RunData {
+export interface RunData extends ThreadData {
   role: "program";
   commandLine: string[];
   words: Int32Array;
-  port: MessagePort;
 }
 
 /** `view` is set if the command was view: the command line that writes the page, and the file to watch. */
@@ -35,12 +36,13 @@ export function serveProgram({ commandLine, words, port }: RunData): void {
   const [memory, channel] = [new Memory(), new Channel(port, words)];
   const program = new Program(code, memory, new Files(memory, channel), {
     ...new Streams(memory, channel).imports(),
-    ...new Pool(code, memory, words).imports(),
+    ...new Pool(code, memory, channel).imports(),
     js_catch_signals: () => void Atomics.store(words, CATCHES, 1),
     js_signal: () => channel.signal,
     js_view: (list: number, count: number, path: number) =>
       channel.send({ kind: "view", words: memory.texts(list, count), path: memory.text(path) }),
   });
+  channel.send({ kind: "started" });
   channel.send({ kind: "exit", status: program.run(["slotscope", ...commandLine]) });
 }
 
@@ -57,6 +59,7 @@ class Run {
   private readonly command = new Command(this.sockets, (notice) => this.post(notice));
   private readonly temporaries = new Set<string>();
   private readonly listener = (signal: NodeJS.Signals) => this.onSignal(signal);
+  private phase: "starting" | "running" | "ended" = "starting";
   private firstSignalAt = 0;
   private cancelPrompt?: () => void;
   private view: RunResult["view"];
@@ -69,11 +72,28 @@ class Run {
     const workerData: RunData = { role: "program", commandLine, words: this.words, port: port2 };
     for (const signal of SIGNALS) process.on(signal, this.listener);
     port1.on("message", (request: Request) => this.serve(request));
-    const thread = new Worker(__filename, { workerData, transferList: [port2], resourceLimits: THREAD_LIMITS });
-    thread.on("error", (error: Error) => {
-      process.stderr.write(`slotscope: internal error: ${error.message}\n`);
-      this.end(128 + SIGABRT);
+    startThread(workerData, (reason) => this.onThreadEnd(reason));
+  }
+
+  /** The end of the program's thread can be announced before its last requests. */
+  private onThreadEnd(reason: string): void {
+    const { port1 } = this.ports;
+    for (let next = receiveMessageOnPort(port1); next; next = receiveMessageOnPort(port1)) this.serve(next.message);
+    if (this.phase === "ended") return;
+    const hasStarted = this.phase === "running";
+    const problem = hasStarted ? `internal error: ${reason}` : describeStartFailure(reason);
+    process.stderr.write(`slotscope: ${problem}\n`);
+    this.end(hasStarted ? 128 + SIGABRT : EXIT_BAD_INPUT);
+  }
+
+  private startWorker(data: ThreadData, control: MessagePort): void {
+    const thread = startThread(data, (reason) => {
+      control.postMessage(reason);
+      control.close();
+      wake(this.words);
     });
+    const end = () => void thread?.terminate();
+    control.on("message", end).on("close", end);
   }
 
   private post(message: Notice | Reply): void {
@@ -90,6 +110,7 @@ class Run {
   }
 
   private end(status: number): void {
+    this.phase = "ended";
     this.cleanUp();
     this.ports.port1.close();
     for (const signal of SIGNALS) process.off(signal, this.listener);
@@ -125,7 +146,9 @@ class Run {
   private serve(request: Request): void {
     const reply = (value: number) => this.post({ kind: "reply", value });
     const terminal = (descriptor: number) => (descriptor === 2 ? process.stderr : process.stdout);
-    if (request.kind === "listen") this.sockets.listen(request.ip, request.port);
+    if (request.kind === "started") this.phase = "running";
+    else if (request.kind === "thread") this.startWorker(request.data, request.control);
+    else if (request.kind === "listen") this.sockets.listen(request.ip, request.port);
     else if (request.kind === "write") this.sockets.write(request.id, request.bytes, request.isAwaited);
     else if (request.kind === "consumed") this.sockets.consumed(request.id, request.size);
     else if (request.kind === "end") this.sockets.end(request.id, request.how);
