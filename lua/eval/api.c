@@ -71,15 +71,15 @@ static Slice *take_words(lua_State *L, int count)
 static int call(lua_State *L, bool raise)
 {
     ScriptState *state = redis_state(L);
-    uint64_t steps = 0;
+    ScriptCost cost;
     Slice reply;
     if (!state->has_script)
         return raise_about(L, "redis.call/pcall can only be called inside a script invocation");
     int count = lua_gettop(L);
     Slice *words = take_words(L, count);
     if (!words) return raise ? lua_error(L) : 1;
-    bool answered = script_call(state->server, words, (uint32_t)count, &reply, &steps);
-    redis_charge_bounded(L, steps);
+    bool answered = script_call(state->server, words, (uint32_t)count, &reply, &cost);
+    redis_charge_bounded(L, cost.steps, cost.bytes);
     lua_settop(L, 0);
     if (!answered) {
         redis_push_error(L, reply);

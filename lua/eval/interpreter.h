@@ -97,8 +97,8 @@ void redis_check_size(lua_State *L, size_t size);
 
 /* --- threads.c --- */
 
-/* Counts work as `steps` Lua instructions, without enforcing a limit. For work that always ends, like a command. */
-void redis_charge_bounded(lua_State *L, uint64_t steps);
+/* Counts `steps` Lua instructions and `bytes` bytes, but enforces no limit: the work always ends, like a command. */
+void redis_charge_bounded(lua_State *L, uint64_t steps, uint64_t bytes);
 /* Counts work as `steps` Lua instructions. Raises an error if the script was killed, or is long overdue to suspend. */
 void redis_charge(lua_State *L, uint64_t steps);
 /* Counts the work of reading or writing `size` bytes. It raises no error, so it is safe inside Lua's own functions. */

@@ -68,11 +68,13 @@ void redis_charge_running(uint64_t size)
     if (running) redis_charge_bytes(running, size);
 }
 
-void redis_charge_bounded(lua_State *L, uint64_t steps)
+void redis_charge_bounded(lua_State *L, uint64_t steps, uint64_t bytes)
 {
     ScriptState *state = redis_state(L);
-    state->steps_bounded += steps;
+    uint64_t before = state->steps;
     count_steps(state, steps);
+    redis_charge_bytes(state, bytes);
+    state->steps_bounded += state->steps - before;
 }
 
 void redis_charge(lua_State *L, uint64_t steps)

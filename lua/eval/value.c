@@ -131,7 +131,7 @@ void redis_push_reply(lua_State *L, Slice resp, uint8_t protocol)
     uint32_t used;
     RespStatus status = resp_read(resp, &state->values, &used, &err, state->mem);
     SIM_ASSERT(status == RESP_DONE); /* the server itself wrote the reply */
-    redis_charge_bounded(L, state->values.count);
+    redis_charge_bounded(L, state->values.count, 0);
     push_value(L, &state->values, 0, protocol);
 }
 

@@ -88,6 +88,7 @@ static void reply_selected(Cmd *cmd, const ScanOptions *options, Slices *names)
     uint32_t mark = reply_mark(cmd->reply), count = 0;
     cmd->reads_loose = true;
     for (uint32_t i = 0; i < names->count; i++) {
+        work_add_bytes(cmd_work(cmd), names->items[i].size, 1);
         if (!scan_takes(cmd, options, keyspace_find(cmd->keys, names->items[i]))) continue;
         reply_bulk(cmd->reply, names->items[i]);
         count++;

@@ -138,6 +138,7 @@ void scan_value(Cmd *cmd, const Value *value, const ScanOptions *options)
     uint32_t mark = reply_mark(cmd->reply);
     for (uint32_t i = 0; i < batch.names.count; i++) {
         Slice name = batch.names.items[i];
+        work_add_bytes(cmd_work(cmd), name.size, 1);
         if (options->has_pattern && !glob_matches(options->pattern, name)) continue;
         reply_bulk(cmd->reply, name);
         if (pairs) reply_value_of(cmd, value, name);

@@ -7,6 +7,8 @@
 /* Comparisons for each doubling of a skiplist; the way to them lies all over the memory. */
 #define PLACES 4
 
+#define ELEMENT_BYTES 4096 /* the cost of an element includes this many bytes */
+
 static uint64_t beyond_caches(uint64_t count)
 {
     return count > CACHED ? 2 * count - CACHED : count;
@@ -21,6 +23,11 @@ static uint64_t texts_of(const Value *value)
 static uint64_t kib(const Value *string)
 {
     return string->u.string.size / 1024;
+}
+
+void work_add_bytes(Work *work, uint64_t size, uint64_t count)
+{
+    if (size > count * ELEMENT_BYTES) work->long_bytes += size - count * ELEMENT_BYTES;
 }
 
 void work_read(Work *work, const Value *value, uint64_t count)
@@ -39,6 +46,7 @@ void work_reply(Work *work, uint64_t texts, bool is_loose)
 void work_build(Work *work, const Value *value)
 {
     uint64_t count = value_count(value);
+    if (value->type != VALUE_STRING) work_add_bytes(work, value_bytes(value), count);
     if (value->type == VALUE_STRING) {
         work_add(work, WORK_KIB, kib(value));
     } else if (!value_is_loose(value)) {
@@ -105,6 +113,6 @@ SimSpan work_take(Work *work)
     SimSpan span = 0;
     if (!work->any) return 0;
     for (uint32_t kind = 0; kind < WORK_KINDS; kind++) span += work->counts[kind] * costs[kind];
-    *work = (Work){0};
+    *work = (Work){.long_bytes = work->long_bytes};
     return span;
 }

@@ -18,7 +18,8 @@ typedef enum WorkKind {
 
 typedef struct Work {
     uint64_t counts[WORK_KINDS];
-    bool any; /* at least one of the work counters is not 0 */
+    bool any;            /* at least one of the work counters is not 0 */
+    uint64_t long_bytes; /* the total of work_add_bytes, which work_take does not reset */
 } Work;
 
 static inline void work_add(Work *work, WorkKind kind, uint64_t count)
@@ -26,6 +27,10 @@ static inline void work_add(Work *work, WorkKind kind, uint64_t count)
     work->counts[kind] += count;
     work->any |= count > 0;
 }
+
+/* Counts the bytes of `count` elements that a command hashes, compares or copies, beyond what the cost of an element
+ * includes. Only a script pays for them (script_call), because it can repeat a command without a pause. */
+void work_add_bytes(Work *work, uint64_t size, uint64_t count);
 
 /* Charges the CPU time for reading `count` elements of the value in sequence. */
 void work_read(Work *work, const Value *value, uint64_t count);

@@ -211,6 +211,8 @@ static void count_work(Cmd *cmd, SetOperation operation, const Dict *const *sets
         uint64_t size = sets[i] ? dict_count(sets[i]) : 0;
         all += size;
         if (size < least) least = size;
+        const Dict *hashed = sets[operation == SET_UNION ? i : 0];
+        if (hashed) work_add_bytes(cmd_work(cmd), dict_bytes(hashed), dict_count(hashed));
     }
     uint64_t others = count > 1 ? count - 1 : 1;
     uint64_t walked =

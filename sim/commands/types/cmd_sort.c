@@ -117,6 +117,7 @@ static Slice look_up(Cmd *cmd, Slice pattern, Slice element)
     text_append_bytes(&name, element.chars, element.size);
     text_append_bytes(&name, star + 1, (uint32_t)(arrow - star - 1));
     const Key *key = cmd_lookup(cmd, (Slice){text_chars(&name), name.size});
+    work_add_bytes(cmd_work(cmd), name.size, 1);
     text_deinit(&name);
     work_add(cmd_work(cmd), WORK_KEY, 3); /* the name is built, looked up and freed */
     if (!key || key->value.type != (arrow == end ? VALUE_STRING : VALUE_HASH)) return (Slice){0};
@@ -176,6 +177,7 @@ static bool sort_items(Cmd *cmd, const SortOptions *options, SortItems *items)
     for (uint32_t i = 0; i < items->count; i++) {
         SortItem *item = &items->items[i];
         item->weight = look_up(cmd, options->by ? *options->by : slice_of("#"), item->text);
+        work_add_bytes(cmd_work(cmd), item->weight.size, 1);
         if (options->alpha || read_score(cmd, item)) continue;
         reply_error(cmd->reply, "ERR One or more scores can't be converted into double");
         return false;

@@ -205,8 +205,12 @@ static Zset *combine(Cmd *cmd, Combination *combination, CombineForm form)
     if (form == COMBINE_REPLY) zset_make_skiplist(result);
     if (combination->operation != 'd')
         qsort(combination->sources.items, combination->sources.count, sizeof(Source), by_count);
-    for (uint32_t i = 0; i < combination->sources.count; i++)
+    for (uint32_t i = 0; i < combination->sources.count; i++) {
         work_add(cmd_work(cmd), WORK_COMPACT, source_count(&combination->sources.items[i]));
+        const Source *walked = &combination->sources.items[combination->operation == 'u' ? i : 0];
+        const Dict *hashed = walked->zset ? zset_members(walked->zset) : walked->set;
+        if (hashed) work_add_bytes(cmd_work(cmd), dict_bytes(hashed), dict_count(hashed));
+    }
     if (combination->operation == 'u') add_union(cmd, combination, result);
     else add_judged(cmd, combination, result);
     return result;

@@ -24,8 +24,9 @@ void do_dump(Request *request)
         return;
     }
     rdb_dump(&key->value, rdb_version_of(request->env->rules), &out);
-    work_read(keyspace_work(server_keys(request->server, request->client)), &key->value,
-              value_count(&key->value));
+    Work *work = keyspace_work(server_keys(request->server, request->client));
+    work_read(work, &key->value, value_count(&key->value));
+    work_add_bytes(work, value_bytes(&key->value), value_count(&key->value));
     reply_bulk(&request->client->reply, (Slice){(const char *)out.bytes, (uint32_t)out.size});
     bytes_deinit(&out);
 }

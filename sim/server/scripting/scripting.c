@@ -367,7 +367,7 @@ void scripting_kill(Request *request, ScriptKind kind)
 
 /* --- redis.call (scriptCall) --- */
 
-bool script_call(Server *server, const Slice *words, uint32_t count, Slice *reply, uint64_t *steps)
+bool script_call(Server *server, const Slice *words, uint32_t count, Slice *reply, ScriptCost *cost)
 {
     Scripting *scripting = server->scripting;
     Run *run = &scripting->run;
@@ -381,7 +381,7 @@ bool script_call(Server *server, const Slice *words, uint32_t count, Slice *repl
                        .env = scripting->env,
                        .now_ms = run->now_ms};
     const char *against = script_refusal(&request);
-    *steps = STEPS_OF(COST_COMMAND);
+    *cost = (ScriptCost){.steps = STEPS_OF(COST_COMMAND)};
     if (against) {
         reply_count_error(&client->reply, slice_of(*against == '-' ? against + 1 : "ERR "));
         *reply = slice_of(against);
@@ -393,8 +393,10 @@ bool script_call(Server *server, const Slice *words, uint32_t count, Slice *repl
     client->readonly = run->readonly;
     text_clear(&client->reply.out);
     SimSpan before = server->extra_cost;
+    const Work *work = keyspace_work(server->parts.keys);
+    uint64_t bytes_before = work->long_bytes;
     request_run(&request, &stream, &streamed);
-    *steps = STEPS_OF(server->extra_cost - before);
+    *cost = (ScriptCost){STEPS_OF(server->extra_cost - before), work->long_bytes - bytes_before};
     server->extra_cost = before; /* it comes with the steps */
     if (run->targets & TO_REPLICAS) {
         text_append_bytes(&run->stream, text_chars(&stream), stream.size);

@@ -73,9 +73,15 @@ typedef struct ScriptEngine {
 
 /* --- what an engine may ask of the server --- */
 
-/* Executes a command for redis.call or redis.pcall, and sets *steps to its cost in Lua instructions. Returns true with
- * the RESP reply in *reply, valid until the next call, or false with an error text there if the command is refused. */
-bool script_call(Server *server, const Slice *words, uint32_t count, Slice *reply, uint64_t *steps);
+typedef struct ScriptCost {
+    uint64_t steps; /* the command's service time, in Lua instructions */
+    uint64_t bytes; /* the bytes of long elements, which that time does not include */
+} ScriptCost;
+
+/* Executes a command for redis.call or redis.pcall, and sets *cost. Returns true with the RESP reply in *reply, valid
+ * until the next call, or false with an error text there if the command is refused. */
+bool script_call(Server *server, const Slice *words, uint32_t count, Slice *reply,
+                 ScriptCost *cost);
 /* Sets the RESP version, 2 or 3, in which redis.call replies (redis.setresp). */
 void script_set_protocol(Server *server, uint8_t protocol);
 uint8_t script_protocol(const Server *server);

@@ -36,6 +36,42 @@ for _, case in ipairs(cases) do
   expect(time > duration "50ms", "%s; %s takes %s", setup, action, time)
 end
 
+-- A command pays for the long elements that it handles, even if they are in neither its arguments nor its reply.
+local long = ("a"):rep(1 << 20)
+local n = node { conf = "cluster-enabled no" }
+n:call("SADD", "set", long)
+n:call("ZADD", "zset", 1, long)
+n:call("HSET", "hash", long, 1, "short", 2)
+n:call("RPUSH", "list", long, "short")
+n:call("SET", long, 1)
+
+local function time_of_calls(command)
+  local start = now()
+  local _, why = n:call("EVAL", ("for i = 1, 20 do redis.call('%s') end"):format(command:gsub(" ", "', '")), 0)
+  expect(not why, "%s: %s", command, why)
+  return now() - start
+end
+
+for _, command in ipairs {
+  "COPY hash copy REPLACE",
+  "DUMP set",
+  "HSCAN hash 0 MATCH *b",
+  "KEYS *b",
+  "SCAN 0 COUNT 100 TYPE stream",
+  "SINTERCARD 2 set set",
+  "SORT list ALPHA LIMIT 0 0",
+  "SORT set BY nosort GET none*",
+  "SUNIONSTORE copy set",
+  "ZINTERCARD 2 zset set",
+  "ZRANGESTORE copy zset 0 -1",
+  "ZUNIONSTORE copy 2 zset set",
+} do
+  expect(time_of_calls(command) > duration "50ms", "%s pays for a long element", command)
+end
+for _, command in ipairs { "HMGET hash short short", "LLEN list", "LRANGE list 1 1", "LPOS list short" } do
+  expect(time_of_calls(command) < duration "3ms", "%s does not pay for an element that it skips", command)
+end
+
 local plain = time_of "local s = ('a'):rep(1000) for i = 1, 200 do local u = 1 + i end"
 local small = time_of "local s = ('a'):rep(1000) for i = 1, 200 do local u = s .. 'b' end"
 expect(small - plain < duration "200us", "a script that handles 200 kB pays only for its instructions")
