@@ -184,6 +184,7 @@ static const char *add_float(Fields *fields, Text *sum)
     const DictEntry *old = read_field(fields);
     if (!old) return NULL;
     text_clear(sum);
+    work_add_bytes(cmd_work(fields->cmd), old->value.size, 1);
     problem = number_add_decimal(blob_slice(old->value), increment, sum);
     return problem && problem[0] == 'v' ? "hash value is not a float" : problem;
 }

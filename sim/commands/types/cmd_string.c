@@ -379,6 +379,7 @@ void cmd_incrbyfloat(Cmd *cmd)
     Key *key = cmd_lookup_type(cmd, cmd->argv[1], VALUE_STRING, &wrong);
     if (wrong) return;
     Slice old = key ? blob_slice(key->value.u.string) : slice_of("0");
+    work_add_bytes(cmd_work(cmd), old.size, 1);
     const char *problem = number_add_decimal(old, cmd->argv[2], &sum);
     if (problem) {
         reply_error(cmd->reply, "ERR %s", problem);

@@ -72,6 +72,13 @@ for _, command in ipairs { "HMGET hash short short", "LLEN list", "LRANGE list 1
   expect(time_of_calls(command) < duration "3ms", "%s does not pay for an element that it skips", command)
 end
 
+local NO_NUMBER = "local s = ('0'):rep(2 ^ 20) .. 'x' redis.call('SET', 's', s) redis.call('HSET', 'h', 'f', s)"
+for _, words in ipairs { "'INCRBYFLOAT', 's'", "'HINCRBYFLOAT', 'h', 'f'" } do
+  local start = now()
+  n:call("EVAL", ("%s for i = 1, 40 do redis.pcall(%s, 1) end"):format(NO_NUMBER, words), 0)
+  expect(now() - start > duration "100ms", "%s pays for the digits that it reads", words)
+end
+
 local plain = time_of "local s = ('a'):rep(1000) for i = 1, 200 do local u = 1 + i end"
 local small = time_of "local s = ('a'):rep(1000) for i = 1, 200 do local u = s .. 'b' end"
 expect(small - plain < duration "200us", "a script that handles 200 kB pays only for its instructions")
