@@ -6,8 +6,10 @@ tests/real/twin/connect.py BUILD
 
 import os
 import re
+import shlex
 import shutil
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
@@ -74,6 +76,40 @@ class Connect(unittest.TestCase):
         self.assertIn(identity, done.stdout)
         self.assertIn(frozen.address, done.stderr)
         self.assertIn("no answer within 2 s", " ".join(done.stderr.split()))
+
+    def test_the_address_of_a_failed_node_gets_no_password(self) -> None:
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        cluster = self.enterContext(Cluster(folder, SERVER, "redis-cli", tls=False))
+        servers = [cluster.start(f"127.0.0.{i}", "cluster-node-timeout 1000") for i in (1, 2, 3, 4)]
+        cluster.join(servers[:3])
+        first, dead = servers[0], servers[3]
+        identity = dead.call("CLUSTER", "MYID")
+        dead.process.kill()
+        dead.process.wait()
+        wait_until("the node is flagged", lambda: "fail " in first.call("CLUSTER", "NODES"))
+        stranger = self.enterContext(socket.create_server((dead.ip, dead.port)))
+        stranger.setblocking(False)
+        for options, variable in [("", PASSWORD), (f"-a {PASSWORD}", "")]:
+            done = self.twin("--connect", first.address, "--timeout", "2", "--", *options.split(), REDISCLI_AUTH=variable)
+            self.assertRaises(BlockingIOError, stranger.accept)
+            self.assertIn(identity, done.stdout)
+            self.assertIn(f"{dead.address}: not asked", " ".join(done.stderr.split()))
+
+    def test_a_node_that_only_a_later_list_flags_is_not_asked(self) -> None:
+        """The first node suspects the third, and the second has a flag for it. Without credentials, it is asked."""
+        cli, asked = self.cluster.folder / "listing-cli", self.cluster.folder / "asked"
+        for flag in ("fail", "noaddr", "handshake"):
+            script = f'#!/bin/sh\necho "$3" >>"{asked}"\n[ "$7" = NODES ] || exit 0\ncase $3 in\n'
+            for me, third in ((1, "fail?"), (2, flag)):
+                flags = ["myself,master" if me == i else "master" for i in (1, 2)] + [f"master,{third}"]
+                rows = [f"{i:040} 127.0.0.{i}:1@2 {each} - 0 0 {i} connected {i}" for i, each in enumerate(flags, 1)]
+                script += f"127.0.0.{me}) printf '%s\\n' {shlex.join(rows)} ;;\n"
+            cli.write_text(script + "esac\n")
+            cli.chmod(0o755)
+            for password in (PASSWORD, ""):
+                asked.write_text("")
+                self.twin("--connect", "127.0.0.1:1", "--cli", str(cli), REDISCLI_AUTH=password)
+                self.assertEqual("127.0.0.3" in asked.read_text(), not password, flag)
 
     def test_a_failure_at_the_first_node_has_a_remedy(self) -> None:
         self.assertRegex(self.connect(status=2, REDISCLI_AUTH="wrong").stderr, "WRONGPASS.*set REDISCLI_AUTH")

@@ -7,6 +7,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* --- endpoints --- */
@@ -110,6 +111,15 @@ bool redis_cli_check_options(const RedisCli *cli, Error *err)
         if (++i == cli->option_count) return error_set(err, "%s after -- requires a value", word);
     }
     return true;
+}
+
+bool redis_cli_has_credentials(const RedisCli *cli)
+{
+    static const char *const logins[] = {"-a", "--pass", "--cert", NULL};
+    for (uint32_t i = 0; i < cli->option_count; i++)
+        if (is_among(cli->options[i], logins)) return true;
+    const char *redis = getenv("REDISCLI_AUTH"), *valkey = getenv("VALKEYCLI_AUTH");
+    return (redis && *redis != '\0') || (valkey && *valkey != '\0');
 }
 
 /* --- requests --- */

@@ -1,5 +1,8 @@
 /* twin_connect.c -- see twin_connect.h. The nodes are discovered breadth first: every node that a CLUSTER NODES reply
- * names is asked for its own list. So a node is found even if the first node has forgotten it. */
+ * names is asked for its own list. So a node is found even if the first node has forgotten it.
+ *
+ * The address of a failed node may belong to another service by now. So with credentials, no node is asked that any
+ * list flags `fail`, `noaddr` or `handshake`, except the one that the user has named. */
 #include "viz/cli/twin/twin_connect.h"
 
 #include "sim/trace/state/state.h"
@@ -17,21 +20,36 @@ static const char *const detail_commands[][REQUEST_WORDS] = {
     {"CLUSTER", "INFO"}, {"INFO"}, {"CONFIG", "GET", "*"}};
 #define DETAILS ARRAY_LENGTH(detail_commands)
 
+#define NOT_ASKED "not asked, to send no credentials to a node that is flagged as failed"
+
 typedef struct Member {
     char id[NODE_ID_SIZE + 1];          /* "" for the first node, until it has answered */
     char host_name[ENDPOINT_HOST_SIZE]; /* to try if its IP address fails; "" if there is none */
-    CliRequest list;
+    CliRequest list; /* its endpoint is empty while no list has an address for it */
+    uint16_t flags;  /* the FLAG_* bits that any list shows for it */
+    uint32_t round;  /* the round in which it was due, from 1; 0 before that */
     bool has_list;
 } Member;
 
 typedef ARRAY_OF(Member) Members;
 
-static bool is_member(const Members *members, const char *id)
+static Member *find_member(const Members *members, const char *id)
 {
     for (uint32_t i = 0; i < members->count; i++) {
-        if (strcmp(members->items[i].id, id) == 0) return true;
+        if (strcmp(members->items[i].id, id) == 0) return &members->items[i];
     }
-    return false;
+    return NULL;
+}
+
+static bool has_address(const Member *member)
+{
+    return member->list.endpoint.host[0] != '\0';
+}
+
+static bool may_ask(const RedisCli *cli, const Members *members, uint32_t index)
+{
+    bool is_flagged = members->items[index].flags & (FLAG_FAIL | FLAG_NOADDR | FLAG_HANDSHAKE);
+    return index == 0 || !is_flagged || !redis_cli_has_credentials(cli);
 }
 
 /* --- node lists --- */
@@ -39,16 +57,20 @@ static bool is_member(const Members *members, const char *id)
 static void add_member(Members *members, const Twin *twin, const TwinRow *row)
 {
     char address[TWIN_NAME_SIZE];
-    Member member = {.list.words = list_command};
-    if (row->flags & (FLAG_HANDSHAKE | FLAG_NOADDR) || is_member(members, row->id)) return;
+    if (!find_member(members, row->id)) {
+        Member added = {.list.words = list_command};
+        snprintf(added.id, sizeof(added.id), "%s", row->id);
+        array_push(NULL, members, added);
+    }
+    Member *member = find_member(members, row->id);
+    member->flags |= row->flags;
+    if (row->flags & (FLAG_HANDSHAKE | FLAG_NOADDR) || has_address(member)) return;
     snprintf(address, sizeof(address), "%.*s", (int)strcspn(row->address, "@"), row->address);
-    if (!endpoint_parse(address, &member.list.endpoint)) return;
-    snprintf(member.id, sizeof(member.id), "%s", row->id);
+    if (!endpoint_parse(address, &member->list.endpoint)) return;
     uint32_t node = twin_find(twin, row->id);
     if (node != TWIN_NO_NODE && twin->nodes.items[node].host_name[0] != '-')
-        snprintf(member.host_name, sizeof(member.host_name), "%s",
+        snprintf(member->host_name, sizeof(member->host_name), "%s",
                  twin->nodes.items[node].host_name);
-    array_push(NULL, members, member);
 }
 
 /* Parses a reply to CLUSTER NODES into the sender's table of nodes. Returns NULL if the reply is something else. */
@@ -83,15 +105,15 @@ static void take_list(Members *members, uint32_t index)
     twin_destroy(twin);
 }
 
-/* Sends CLUSTER NODES to the nodes first..end-1 that have not replied yet; with `by_name`, to their host names. */
-static bool ask_lists(RedisCli *cli, Members *members, uint32_t first, uint32_t end, bool by_name,
-                      Error *err)
+/* Sends CLUSTER NODES to the nodes of this round that have not replied yet; with `by_name`, to their host names. */
+static bool ask_lists(RedisCli *cli, Members *members, uint32_t round, bool by_name, Error *err)
 {
     ARRAY_OF(CliRequest) requests = {0};
     ARRAY_OF(uint32_t) asked = {0};
-    for (uint32_t i = first; i < end; i++) {
+    for (uint32_t i = 0; i < members->count; i++) {
         const Member *member = &members->items[i];
         CliRequest request = {.endpoint = member->list.endpoint, .words = list_command};
+        if (member->round != round || !may_ask(cli, members, i)) continue;
         if (member->list.has_reply || (by_name && member->host_name[0] == '\0')) continue;
         if (by_name) memcpy(request.endpoint.host, member->host_name, ENDPOINT_HOST_SIZE);
         array_push(NULL, &requests, request);
@@ -156,9 +178,14 @@ static void append_request(const CliRequest *request, Text *out)
     text_append(out, ">");
     for (uint32_t i = 0; i < REQUEST_WORDS && request->words[i]; i++)
         text_append(out, " %s", request->words[i]);
-    const char *reply = text_chars(&request->reply);
+    const char *reply = request->reply.size > 0 ? text_chars(&request->reply) : NOT_ASKED;
     bool is_marked = request->has_reply || strncmp(reply, "Error: ", strlen("Error: ")) == 0;
     text_append(out, "\n%s%s\n", is_marked ? "" : "Error: ", reply);
+}
+
+static size_t detail_count(const RedisCli *cli, const Members *members, uint32_t index)
+{
+    return members->items[index].has_list && may_ask(cli, members, index) ? DETAILS : 0;
 }
 
 static bool ask_details(RedisCli *cli, const Members *members, Text *transcript, Error *err)
@@ -166,7 +193,7 @@ static bool ask_details(RedisCli *cli, const Members *members, Text *transcript,
     ARRAY_OF(CliRequest) requests = {0};
     for (uint32_t i = 0; i < members->count; i++) {
         CliRequest request = {.endpoint = members->items[i].list.endpoint};
-        for (size_t k = 0; k < DETAILS && members->items[i].has_list; k++) {
+        for (size_t k = 0; k < detail_count(cli, members, i); k++) {
             request.words = detail_commands[k];
             array_push(NULL, &requests, request);
         }
@@ -174,8 +201,8 @@ static bool ask_details(RedisCli *cli, const Members *members, Text *transcript,
     bool ok = redis_cli_send(cli, requests.items, requests.count, err);
     uint32_t next = 0;
     for (uint32_t i = 0; i < members->count; i++) {
-        append_request(&members->items[i].list, transcript);
-        for (size_t k = 0; k < DETAILS && members->items[i].has_list; k++, next++) {
+        if (has_address(&members->items[i])) append_request(&members->items[i].list, transcript);
+        for (size_t k = 0; k < detail_count(cli, members, i); k++, next++) {
             append_request(&requests.items[next], transcript);
             text_deinit(&requests.items[next].reply);
         }
@@ -184,20 +211,38 @@ static bool ask_details(RedisCli *cli, const Members *members, Text *transcript,
     return ok;
 }
 
+/* Makes the new members due in this round, except those with one of the flags. Returns their number. */
+static uint32_t begin_round(Members *members, uint32_t round, uint16_t deferred_flags)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < members->count; i++) {
+        Member *member = &members->items[i];
+        if (member->round > 0 || !has_address(member) || member->flags & deferred_flags) continue;
+        member->round = round;
+        count++;
+    }
+    return count;
+}
+
 static bool find_members(RedisCli *cli, Members *members, Error *err)
 {
     Progress progress = progress_begin();
     bool ok = true;
-    for (uint32_t first = 0, end; ok && first < members->count; first = end) {
-        end = members->count;
+    for (uint32_t round = 1, done = 0; ok; round++) {
+        /* A suspected node comes last, because the lists of the others may flag it as failed. */
+        uint32_t due = begin_round(members, round, FLAG_PFAIL);
+        if (due == 0) due = begin_round(members, round, 0);
+        if (due == 0) break;
+        uint32_t end = done + due;
         if (end > TWIN_NODES_MAX) {
             ok = error_set(err, "the cluster has %" PRIu32 " nodes; the limit of a twin is %d", end,
                            TWIN_NODES_MAX);
             break;
         }
-        progress_count(&progress, first, end, "nodes", "");
-        ok = ask_lists(cli, members, first, end, false, err) &&
-             ask_lists(cli, members, first, end, true, err);
+        progress_count(&progress, done, end, "nodes", "");
+        ok =
+            ask_lists(cli, members, round, false, err) && ask_lists(cli, members, round, true, err);
+        done = end;
     }
     progress_clear(&progress);
     return ok;
