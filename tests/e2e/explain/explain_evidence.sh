@@ -330,4 +330,29 @@ lacks 'What to collect\|reported-error'
 with cluster-state.txt 'down too-few-voters no-replica unreachable reported-error' '10.1.0.2:6379> cluster nodes' 'NOAUTH Authentication required.'
 says withheld
 
+# The printed commands give no credentials to the address of a node that is flagged fail, noaddr or handshake.
+cat >bin/redis-cli <<'END'
+#!/bin/sh
+echo "$REDISCLI_AUTH$VALKEYCLI_AUTH $*" >>calls.txt
+END
+# sends ADDRESS COMMANDS LOGINS: the address gets so many commands, and so many of them have credentials.
+sends() {
+    holds "$input: not $2 commands to $1" test "$(grep -c -e "-h $1 " calls.txt)" = "$2"
+    holds "$input: not $3 logins at $1" test "$(grep -e "-h $1 " calls.txt | grep -c SECRET)" = "$3"
+}
+sed '3s/master - 0\(.*\) connected/master,fail - 1700000000000\1 disconnected/' nodes.txt >fail.txt
+sed '3s/master - 0\(.*\) connected/master,noaddr - 1700000000000\1 disconnected/' nodes.txt >noaddr.txt
+refused 2 >>noaddr.txt
+{ cat nodes.txt && echo "$(id d) 10.1.0.4:6379@16379 handshake - 1700000000000 0 0 disconnected" && refused 4; } >handshake.txt
+{ echo "\$ redis-cli cluster nodes | awk '{print \$2, \$3}'" && awk 'NR > 1 { print $2, $3 }' fail.txt && refused 1; } >cut.txt
+for case in fail.txt:2 noaddr.txt:2 handshake.txt:4 cut.txt:2; do
+    input=${case%:*}
+    wants 1 explain "$input"
+    sed -n '/^    sh -fc/,/>cluster-state/s/^    //p' out >collect.sh
+    : >calls.txt
+    PATH=$PWD/bin:$PATH REDISCLI_AUTH=SECRET VALKEYCLI_AUTH=SECRET CLI_OPTIONS='-a SECRET' sh collect.sh
+    sends 10.1.0.1 4 4
+    sends "10.1.0.${case#*:}" 4 0
+done
+
 verdict "explain"

@@ -8,43 +8,76 @@
 
 #define OUTPUT_FILE "cluster-state.txt"
 #define LINE_WIDTH  70
+#define NO_LOGIN    "--no-login" /* among the addresses: those after it get no credentials */
+
+/* The address of a node with one of these flags may belong to another service by now. */
+static constexpr uint16_t DOUBTFUL_FLAGS = FLAG_FAIL | FLAG_NOADDR | FLAG_HANDSHAKE;
 
 /* The shell loop that queries each node. It needs its own sh: zsh does not split $command, and an interactive shell
  * reports each job. It has its own timer, as macOS lacks `timeout` and redis-cli waits forever for a frozen server. */
 #define LOOP                                                                                       \
-    "sh -fc 'for node do\n"                                                                        \
+    "sh -fc 'client=\"%s%s $CLI_OPTIONS\"\n"                                                       \
+    "for node do\n"                                                                                \
+    "  if [ \"$node\" = " NO_LOGIN " ]; then\n"                                                    \
+    "    unset REDISCLI_AUTH VALKEYCLI_AUTH; client=%s; continue\n"                                \
+    "  fi\n"                                                                                       \
     "  for command in \"cluster nodes\" info \"config get cluster-*\" \"config get "               \
     "min-replicas-*\"; do\n"                                                                       \
     "    echo \"$node> $command\"\n"                                                               \
     "    set -- -h \"${node%%:*}\" -p \"${node##*:}\" $command\n"                                  \
-    "    eval \"exec %s $CLI_OPTIONS \\$*\" 2>&1 & cli=$!\n"                                       \
+    "    eval \"exec $client \\$*\" 2>&1 & cli=$!\n"                                               \
     "    (sleep 5; kill $cli) >/dev/null & timer=$!\n"                                             \
     "    wait $cli; result=$?; kill $timer\n"                                                      \
     "    [ $result -lt 128 ] || { echo \"Error: no answer in 5 s\"; break; }\n"                    \
     "  done\n"                                                                                     \
     "done' sh"
 
-typedef ARRAY_OF(TwinEndpoint) Endpoints;
+typedef struct Destination {
+    TwinEndpoint address;
+    bool is_doubtful; /* it gets no credentials */
+} Destination;
 
-static void add_endpoint(Endpoints *endpoints, const char *address)
+typedef ARRAY_OF(Destination) Endpoints;
+
+/* If an address is added several times, the first decides whether it is doubtful. */
+static void add_endpoint(Endpoints *endpoints, const char *address, bool is_doubtful)
 {
-    TwinEndpoint added = twin_endpoint(slice_of(address));
+    Destination added = {twin_endpoint(slice_of(address)), is_doubtful};
     for (uint32_t i = 0; i < endpoints->count; i++) {
-        if (strcmp(endpoints->items[i].chars, added.chars) == 0) return;
+        if (strcmp(endpoints->items[i].address.chars, added.address.chars) == 0) return;
     }
-    if (added.chars[0]) array_push(NULL, endpoints, added);
+    if (added.address.chars[0]) array_push(NULL, endpoints, added);
 }
 
-static void add_host(Endpoints *endpoints, const char *host, uint16_t port)
+/* Whether any list, or a line that a filter has cut down, has a doubtful node at this address. */
+static bool is_flagged_at(const Twin *twin, const char *address)
+{
+    TwinEndpoint wanted = twin_endpoint(slice_of(address));
+    for (EACH_VIEW(view, twin)) {
+        for (EACH_ITEM(TwinRow, row, &view->rows)) {
+            if (row->flags & DOUBTFUL_FLAGS &&
+                strcmp(twin_endpoint(slice_of(row->address)).chars, wanted.chars) == 0)
+                return true;
+        }
+    }
+    for (EACH_PROBLEM(problem, twin)) {
+        if (problem->kind == PROBLEM_FLAGGED && strcmp(problem->address.chars, wanted.chars) == 0)
+            return true;
+    }
+    return false;
+}
+
+static void add_host(Endpoints *endpoints, const char *host, uint16_t port, bool is_doubtful)
 {
     Text address = {0};
     text_append(&address, "%s:%u", host, port > 0 ? port : 6379U);
-    add_endpoint(endpoints, address.chars);
+    add_endpoint(endpoints, address.chars, is_doubtful);
     text_deinit(&address);
 }
 
-/* If no node reaches another, all listed addresses may be stale, so host names are preferred to them. */
-static void add_listed_nodes(Endpoints *endpoints, const Lists *lists)
+/* Adds the nodes that are doubtful, or the others. If no node reaches another, all listed addresses may be stale, so
+ * host names are preferred to them. */
+static void add_nodes(Endpoints *endpoints, const Lists *lists, bool is_doubtful)
 {
     const Twin *twin = lists->twin;
     for (NodeId node = 0; node < lists->node_count; node++) {
@@ -52,25 +85,48 @@ static void add_listed_nodes(Endpoints *endpoints, const Lists *lists)
         const TwinNode *known = &twin->nodes.items[node];
         AddrId addr = input_host(&lists->input, node)->addr;
         if (listed->has_moved && !listed->pod) continue;
+        if (((lists_flags(lists, node) & DOUBTFUL_FLAGS) != 0) != is_doubtful) continue;
         if (listed->pod && listed->pod->is_running && !listed->is_at_prompt)
-            add_host(endpoints, listed->pod->ip.chars, known->port);
+            add_host(endpoints, listed->pod->ip.chars, known->port, is_doubtful);
         else if (lists->is_isolated && known->host_name[0] && !listed->is_at_prompt)
-            add_host(endpoints, known->host_name, known->port);
+            add_host(endpoints, known->host_name, known->port, is_doubtful);
         else if (lists_has_ip(lists, addr))
-            add_endpoint(endpoints, addr_text(lists_addr(lists, addr)).chars);
+            add_endpoint(endpoints, addr_text(lists_addr(lists, addr)).chars, is_doubtful);
     }
+}
+
+/* A node that has taken over the address of a failed one gets credentials. */
+static void add_listed_nodes(Endpoints *endpoints, const Lists *lists)
+{
+    const Twin *twin = lists->twin;
+    add_nodes(endpoints, lists, false);
+    add_nodes(endpoints, lists, true);
     for (EACH_ITEM(TwinPod, pod, &twin->pods)) {
         if (lists_is_new_pod(lists, pod))
-            add_host(endpoints, pod->ip.chars, twin->nodes.items[0].port);
+            add_host(endpoints, pod->ip.chars, twin->nodes.items[0].port, false);
     }
 }
 
 static void add_views(Endpoints *endpoints, const Twin *twin)
 {
     for (EACH_VIEW(view, twin)) {
-        add_endpoint(endpoints, view->address);
-        for (uint32_t i = 0; i < view->rows.count; i++)
-            add_endpoint(endpoints, view->rows.items[i].address);
+        add_endpoint(endpoints, view->address, is_flagged_at(twin, view->address));
+        for (EACH_ITEM(TwinRow, row, &view->rows))
+            add_endpoint(endpoints, row->address, is_flagged_at(twin, row->address));
+    }
+}
+
+/* Adds the addresses that error messages and incomplete lines of node lists name. */
+static void add_problems(Endpoints *endpoints, const Twin *twin, const Survey *survey)
+{
+    const Lists *lists = survey ? survey->input->lists : NULL;
+    for (EACH_PROBLEM(problem, twin)) {
+        const char *address = problem->address.chars;
+        NodeId node = lists ? list_problems_node(lists, problem) : NODE_NONE;
+        if (node != NODE_NONE && lists->nodes[node].has_moved) continue;
+        if (problem->end_line != 0 || (lists && problem->place.view != TWIN_NO_VIEW)) continue;
+        bool is_flagged = node != NODE_NONE && lists_flags(lists, node) & DOUBTFUL_FLAGS;
+        add_endpoint(endpoints, address, is_flagged || is_flagged_at(twin, address));
     }
 }
 
@@ -80,10 +136,10 @@ static void add_local_node(Endpoints *endpoints, const Twin *twin)
     unsigned port = twin->nodes.count > 0 ? twin->nodes.items[0].port : twin->logged_port;
     for (uint32_t i = 0; port == 0 && i < twin->views.count; i++) port = twin->views.items[i].port;
     snprintf(address, sizeof(address), "127.0.0.1:%u", port > 0 ? port : 6379);
-    add_endpoint(endpoints, address);
+    add_endpoint(endpoints, address, false);
 }
 
-static void append_client(const Twin *twin, const Survey *survey, Text *out)
+static void append_loop(const Twin *twin, const Survey *survey, Text *out)
 {
     bool is_valkey = false, is_tls = survey && twin_port_is_tls(twin, 0);
     for (EACH_VIEW(view, twin)) {
@@ -92,15 +148,17 @@ static void append_client(const Twin *twin, const Survey *survey, Text *out)
         is_tls |=
             !survey && (view->is_over_tls || (view->tls_port != 0 && view->tls_port == view->port));
     }
-    text_append(out, "%s-cli%s", is_valkey ? "valkey" : "redis", is_tls ? " --tls" : "");
+    /* Without its certificates, a TLS client would report a running node as unreachable. So NO_LOGIN drops --tls. */
+    const char *program = is_valkey ? "valkey-cli" : "redis-cli";
+    text_append(out, LOOP, program, is_tls ? " --tls" : "", program);
 }
 
-static void append_commands(const char *client, const Endpoints *endpoints, Text *out)
+/* Appends the doubtful addresses, or the others, to a line of this width. */
+static void append_addresses(const Endpoints *endpoints, bool is_doubtful, size_t width, Text *out)
 {
-    text_append(out, LOOP, client);
-    size_t width = strlen("done' sh");
     for (uint32_t i = 0; i < endpoints->count; i++) {
-        Slice address = slice_of(endpoints->items[i].chars);
+        Slice address = slice_of(endpoints->items[i].address.chars);
+        if (endpoints->items[i].is_doubtful != is_doubtful) continue;
         if (width + address.size > LINE_WIDTH) {
             text_append(out, " \\\n ");
             width = 1;
@@ -109,21 +167,32 @@ static void append_commands(const char *client, const Endpoints *endpoints, Text
         quote_shell(out, address);
         width += address.size + 1;
     }
+}
+
+static bool has_doubtful(const Endpoints *endpoints)
+{
+    for (uint32_t i = 0; i < endpoints->count; i++) {
+        if (endpoints->items[i].is_doubtful) return true;
+    }
+    return false;
+}
+
+static void append_commands(const Twin *twin, const Survey *survey, const Endpoints *endpoints,
+                            Text *out)
+{
+    append_loop(twin, survey, out);
+    append_addresses(endpoints, false, strlen("done' sh"), out);
+    if (has_doubtful(endpoints)) text_append(out, " \\\n  " NO_LOGIN);
+    append_addresses(endpoints, true, strlen("  " NO_LOGIN), out);
     text_append(out, " \\\n  >" OUTPUT_FILE " 2>/dev/null\nslotscope explain " OUTPUT_FILE "\n");
 }
 
 void list_collection_write(Collection *out, const Twin *twin, const Survey *survey)
 {
     Endpoints endpoints = {0};
-    Text client = {0};
     if (survey) add_listed_nodes(&endpoints, survey->input->lists);
     else add_views(&endpoints, twin);
-    for (EACH_PROBLEM(problem, twin)) {
-        NodeId node = survey ? list_problems_node(survey->input->lists, problem) : NODE_NONE;
-        if (node != NODE_NONE && survey->input->lists->nodes[node].has_moved) continue;
-        if (problem->end_line == 0 && (!survey || problem->place.view == TWIN_NO_VIEW))
-            add_endpoint(&endpoints, problem->address.chars);
-    }
+    add_problems(&endpoints, twin, survey);
     text_append(
         &out->text,
         "These commands change nothing on the servers. %s Export `REDISCLI_AUTH` for a password, "
@@ -131,6 +200,11 @@ void list_collection_write(Collection *out, const Twin *twin, const Survey *surv
         endpoints.count == 0
             ? "The input has no address: replace the one at the end with those of your nodes."
             : "Add the present address of each node that is missing or has moved.");
+    if (has_doubtful(&endpoints))
+        text_append(&out->text,
+                    " The addresses after `" NO_LOGIN
+                    "` get no credentials and no options, because their nodes are flagged as "
+                    "failed; move one before that word if it answers and is still your node.");
     if (survey && survey->input->lists->is_isolated && twin->pods.count == 0)
         text_append(&out->text, " On Kubernetes, add the output of `kubectl get pods -o wide`.");
     if (survey && lists_doubt_silence(survey->input->lists))
@@ -139,8 +213,6 @@ void list_collection_write(Collection *out, const Twin *twin, const Survey *surv
         text_append(&out->text, " Repairs that assign slots or forget nodes are withheld until the "
                                 "input covers every node.");
     if (endpoints.count == 0) add_local_node(&endpoints, twin);
-    append_client(twin, survey, &client);
-    append_commands(text_chars(&client), &endpoints, &out->commands);
-    text_deinit(&client);
+    append_commands(twin, survey, &endpoints, &out->commands);
     array_deinit(NULL, &endpoints);
 }
