@@ -14,7 +14,7 @@ typedef struct RunSetting {
 /* Appends "slotscope run my.lua --seed 7 --set T=5s", quoted for a shell and without passwords. `seed` may be NULL. */
 void run_command_line(Text *out, const char *command, const char *path, const uint64_t *seed,
                       const RunSetting *settings, uint32_t count);
-/* Appends "name=value" with passwords redacted, and returns whether the setting contained a password. */
-bool run_setting_redact(Text *out, RunSetting setting);
+/* Whether the setting is a password, or is a text that has one. */
+[[nodiscard]] bool run_setting_has_password(RunSetting setting);
 
 #endif

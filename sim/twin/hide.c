@@ -17,6 +17,16 @@ static void draw_id(uint32_t index, char *id)
     for (uint32_t i = 0; i < NODE_ID_SIZE; i++) id[i] = "0123456789abcdef"[rng_below(&rng, 16)];
 }
 
+bool twin_id_is_anonymous(const char *id)
+{
+    char drawn[NODE_ID_SIZE];
+    for (uint32_t i = 0; i < TWIN_NODES_MAX; i++) {
+        draw_id(i, drawn);
+        if (memcmp(id, drawn, NODE_ID_SIZE) == 0) return true;
+    }
+    return false;
+}
+
 static uint32_t zone_index(const Twin *twin, const TwinNode *node)
 {
     uint32_t z = 0;

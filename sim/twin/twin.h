@@ -132,6 +132,8 @@ bool twin_read(Twin *twin, const char *file, Slice text, Error *err);
 bool twin_finish(Twin *twin, Error *err);
 /* Anonymizes the twin, after twin_finish. It replaces IDs, addresses, host names and zones; equal values stay equal. */
 void twin_hide(Twin *twin);
+/* Whether twin_hide gives this ID, of NODE_ID_SIZE digits, to a node. */
+[[nodiscard]] bool twin_id_is_anonymous(const char *id);
 void twin_script(const Twin *twin, Text *out);
 /* Appends the report of what was taken from the input, assumed and not used. It is safe to print to a terminal. */
 void twin_account(const Twin *twin, Text *out);

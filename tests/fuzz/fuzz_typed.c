@@ -1,9 +1,11 @@
 /* fuzz_typed.c -- any bytes as a scenario that Lua refuses (lua/syntax/autocorrect.h).
  *
- * A refusal has a sentence, and a correction keeps the number of lines. */
+ * A refusal has a sentence, and a correction keeps the number of lines. The bytes are also searched for
+ * a password. */
 #include "tests/fuzz/targets.h"
 
 #include "lua/syntax/autocorrect.h"
+#include "lua/syntax/source_password.h"
 #include "sim/base/assert.h"
 
 #include <lauxlib.h>
@@ -56,6 +58,8 @@ int fuzz_typed(const uint8_t *bytes, size_t size)
     if (source_text_read((Slice){(const char *)bytes, (uint32_t)size}, &source, &problem))
         correct(&source);
     else SIM_ASSERT(problem.what.text[0] != '\0');
+    int line = source_password_line((Slice){(const char *)bytes, (uint32_t)size});
+    SIM_ASSERT(line >= 0 && (size_t)line <= size);
     text_deinit(&source);
     return 0;
 }

@@ -65,6 +65,7 @@ static int show(const CommandLine *line, const char *command, const char *path)
                           path);
     ARRAY_OF(const char *) words = {0};
     array_push(NULL, &words, command);
+    array_push(NULL, &words, "--allow-secrets"); /* the page stays in a private temporary folder */
     if (line->operands.count == 0) array_push(NULL, &words, path);
     for (char **word = line->argv + 2; *word; word++)
         array_push(NULL, &words,

@@ -41,6 +41,7 @@
 #define TIMEOUT(DEFAULT) \
     OPTION(TIMEOUT, NUMBER, "--timeout", "SECONDS", "limit on the real time of one run", \
            .fallback = (DEFAULT), .alias = "--patience", .high = 86400)
+#define ALLOW_SECRETS FLAG(ALLOW_SECRETS, "--allow-secrets", "also publish passwords, and twins that are not anonymous")
 #define SCENARIO_OUTPUT OPTION(OUTPUT, TEXT, "-o", "FILE", "write the scenario to this file, not to standard output")
 /* Options for what the window shows. Their choices must stay in the order of the enums Lens, DockTab and ThemeName. */
 #define FOCUS \

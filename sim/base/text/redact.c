@@ -37,6 +37,19 @@ bool redact_is_secret_name(Slice name)
     return false;
 }
 
+bool redact_is_directive(Slice name)
+{
+    return scan_is_one_of(name, "requirepass masterauth primaryauth") ||
+           (scan_starts(name, "tls") && redact_is_secret_name(name));
+}
+
+bool redact_is_dummy(Slice value)
+{
+    value = scan_trim(value, QUOTES "<>");
+    return slice_equal(value, slice_of("old-secret")) || /* lab 27 and the exam */
+           slice_equal(value, slice_of("link-is-down")); /* sim/twin/script.c */
+}
+
 /* --- Redis requests --- */
 
 bool redact_is_sensitive(const Slice *argv, uint32_t at)
@@ -61,14 +74,23 @@ static bool is_secret_rule(Slice rule)
            scan_over(rule, 0, SCAN_UPPER "-") < rule.size;
 }
 
+/* Recognises CONFIG SET and ACL SETUSER by their subcommands, since a redis.conf can rename the commands. */
+static bool is_renamed_credential(const Slice *argv, uint32_t at)
+{
+    if (at < 3 || argv[at].size == 0) return false;
+    if (slice_is(argv[1], "setuser")) return scan_at(argv[at], 0, "<>#!");
+    return at % 2 == 1 && slice_is(argv[1], "set") && redact_is_directive(argv[at - 1]);
+}
+
 bool redact_is_credential(const Slice *argv, uint32_t at)
 {
+    if (is_renamed_credential(argv, at)) return true;
     if (argv[at].size == 0 || !redact_is_sensitive(argv, at)) return false;
     if (slice_is(argv[0], "acl")) return at > 2 && is_secret_rule(argv[at]);
     return !slice_is(argv[0], "config") || redact_is_secret_name(argv[at - 1]);
 }
 
-bool redact_request(Text *out, Slice line)
+void redact_request(Text *out, Slice line)
 {
     Slices words = {0};
     Text scratch = {0};
@@ -86,7 +108,6 @@ bool redact_request(Text *out, Slice line)
     }
     array_deinit(NULL, &words);
     text_deinit(&scratch);
-    return found;
 }
 
 /* --- the words of a shell command --- */
@@ -211,13 +232,16 @@ static bool is_variable(Slice value)
     return scan_at(value, at, "$") && scan_over(value, at + 1, SCAN_UPPER "_{}\"") == value.size;
 }
 
-static void redact_text(Text *out, Scanner scanner)
+/* Returns whether it has redacted anything but a dummy password. */
+static bool redact_text(Text *out, Scanner scanner)
 {
     Slice text = scanner.text;
+    bool found = false;
     while (scanner.at < text.size) {
         uint32_t end = secret_end(&scanner);
         if (end > scanner.at && !is_variable(part(text, scanner.at, end))) {
             text_append(out, REDACTED);
+            found = found || !redact_is_dummy(part(text, scanner.at, end));
             scanner.at = end;
             continue;
         }
@@ -228,6 +252,7 @@ static void redact_text(Text *out, Scanner scanner)
         scanner.at++;
     }
     array_deinit(NULL, &scanner.words);
+    return found;
 }
 
 void redact_message(Text *out, Slice message)
@@ -263,9 +288,10 @@ bool redact_typed(Text *out, Slice before, Slice line)
     uint32_t start = shown.size;
     text_clear(&shown);
     text_append_bytes(&command, line.chars, line.size);
-    redact_text(&shown, (Scanner){.text = {command.chars, command.size}, .is_script = true});
+    bool found =
+        redact_text(&shown, (Scanner){.text = {command.chars, command.size}, .is_script = true});
     Slice result = part((Slice){shown.chars, shown.size}, start, shown.size);
-    bool has_password = !slice_equal(line, result);
+    bool has_password = found && !slice_equal(line, result);
     text_append_bytes(out, result.chars, result.size);
     text_deinit(&command);
     text_deinit(&shown);

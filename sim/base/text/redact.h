@@ -12,16 +12,20 @@
 
 /* Whether the value of this option, variable, setting or directive is a secret. */
 bool redact_is_secret_name(Slice name);
+/* Whether this is a directive of redis.conf whose value is a password. */
+bool redact_is_directive(Slice name);
+/* Whether this password or ACL rule has a value that Slotscope itself uses in its lessons and twins. */
+bool redact_is_dummy(Slice value);
 /* Whether MONITOR and SLOWLOG hide argv[at] of a request: passwords, user names and ACL rules.
  * Redis: redactClientCommandArgument(). */
 bool redact_is_sensitive(const Slice *argv, uint32_t at);
-/* Whether argv[at] of a request is an argument that MONITOR hides and with which a client could log in. */
+/* Whether argv[at] of a request is an argument with which a client could log in. */
 bool redact_is_credential(const Slice *argv, uint32_t at);
 
 /* The functions below append their input to *out, with the text REDACTED in place of every secret. */
 
-/* Redacts a Redis request on one line. Returns whether it contained a credential. */
-bool redact_request(Text *out, Slice line);
+/* Redacts a Redis request on one line. */
+void redact_request(Text *out, Slice line);
 /* Redacts an error message or an error reply that may quote an argument. */
 void redact_message(Text *out, Slice message);
 /* Redacts argv[at] of a program. The argument may be a shell script, as after `sh -c`. */

@@ -6,7 +6,7 @@
 #include "sim/base/text/redact.h"
 
 /* Appends a line for the shell or for the prompt of redis-cli, with passwords redacted. `before` has the earlier lines
- * of the same command. Returns true if the line contained a password. */
+ * of the same command. Returns true if the line contained a password other than a dummy. */
 bool redact_typed(Text *out, Slice before, Slice line);
 
 #endif

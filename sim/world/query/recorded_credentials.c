@@ -1,9 +1,9 @@
 /* recorded_credentials.c -- This file searches the commands stored in a trace for passwords. */
 #include "sim/world/query/recorded_credentials.h"
 
+#include "sim/base/text/password_search.h"
 #include "sim/base/text/redact_typed.h"
 #include "sim/base/resp/resp.h"
-#include "sim/config/conffile.h"
 #include "sim/trace/record.h"
 #include "sim/world/command.h"
 
@@ -21,24 +21,8 @@ typedef struct Search {
 
 static bool search_line(Search *search, Slice line)
 {
-    text_clear(&search->scratch);
-    return redact_request(&search->scratch, line);
-}
-
-static bool search_conf(Search *search, Slice conf)
-{
-    ConfLine line;
-    Text request = {0};
-    bool found = false;
-    while (!found && conf_next(&conf, &line)) {
-        text_clear(&request);
-        text_append(&request, "ACL SETUSER %s", line.value);
-        found = slice_is(slice_of(line.name), "user")
-                    ? search_line(search, slice_of(text_chars(&request)))
-                    : line.value[0] != '\0' && redact_is_secret_name(slice_of(line.name));
-    }
-    text_deinit(&request);
-    return found;
+    return resp_split_line(line, &search->words, &search->scratch, NULL) &&
+           password_in_arguments(search->words.items, search->words.count);
 }
 
 static Text take_partial(Search *search, uint32_t conn)
@@ -64,8 +48,7 @@ static bool search_stream(Search *search, uint32_t conn, Slice received)
         status = resp_take_request((Slice){rest.bytes.chars + at, rest.bytes.size - at},
                                    &search->words, &search->scratch, &used, &err, NULL);
         if (status != RESP_DONE) break;
-        for (uint32_t i = 1; i < search->words.count; i++)
-            found = found || redact_is_credential(search->words.items, i);
+        found = found || password_in_arguments(search->words.items, search->words.count);
     }
     if (status == RESP_DONE || status == RESP_BAD) {
         text_deinit(&rest.bytes);
@@ -80,12 +63,14 @@ static bool search_stream(Search *search, uint32_t conn, Slice received)
 static bool search_command(Search *search, const Command *command)
 {
     CommandKind kind = command->kind;
-    if (kind == CMD_HOST_ADD || kind == CMD_WRITE_CONF) return search_conf(search, command->text);
+    if (kind == CMD_HOST_ADD || kind == CMD_WRITE_CONF) return password_in_text(command->text);
     if (kind == CMD_NOTE && command->u.note.type == TRACE_TERMINAL) {
         text_clear(&search->scratch);
         return slice_is(command->text, "input") &&
                redact_typed(&search->scratch, slice_of(""), command->text2);
     }
+    if (kind == CMD_NOTE)
+        return password_in_text(command->text) || password_in_text(command->text2);
     if (kind == CMD_GATE_SEND) return search_stream(search, command->u.number, command->text);
     return (kind == CMD_CALL || kind == CMD_CONN_CALL || kind == CMD_CLIENT_CALL) &&
            search_line(search, command->text);

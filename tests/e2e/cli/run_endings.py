@@ -189,7 +189,7 @@ class RunEndings(unittest.TestCase):
         for command in COMMANDS:
             if command.endless is not None:
                 text = "before the end of the scenario" if command.line.startswith("serve") else LIMIT
-                self.check(to_the_end(command, "endless.lua"), command.endless, text)
+                self.check(command.line.format("endless.lua"), command.endless, text)
         self.check("render endless-lesson.lua --beat end " + IMAGE, 0, LIMIT + " 4 h")
 
     def test_pictures_reach_an_end_after_an_hour(self) -> None:
@@ -203,7 +203,7 @@ class RunEndings(unittest.TestCase):
 
     def test_an_error_is_reported(self) -> None:
         for command in COMMANDS:
-            self.check(to_the_end(command, "broken.lua"), command.broken, "broken.lua:5: deliberate error")
+            self.check(command.line.format("broken.lua"), command.broken, "broken.lua:5: deliberate error")
 
     def test_an_old_trace_is_not_passed_off_as_reproduced(self) -> None:
         for command in COMMANDS:
@@ -252,11 +252,6 @@ class RunEndings(unittest.TestCase):
         tabs = ["inspector", "agreement", "sequence", "log"]
         images = {self.image(f"render new.trace --at 1 --select n1 --tab {tab}") for tab in tabs}
         self.assertEqual(len(images), len(tabs))
-
-
-def to_the_end(command: Command, file: str) -> str:
-    """`page` runs a scenario only while a setting is unread."""
-    return command.line.format(file + (" --set late=2" if command.line.startswith("page") else ""))
 
 
 if __name__ == "__main__":

@@ -7,6 +7,7 @@
 #include "lua/syntax/source_text.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/site/html.h"
+#include "viz/cli/site/secrets.h"
 #include "viz/course/syllabus.h"
 #include "viz/os/files.h"
 #include "viz/os/program.h"
@@ -14,7 +15,6 @@
 #include "sim/trace/narration/beat_scan.h"
 #include "sim/trace/file/file.h"
 #include "sim/trace/record.h"
-#include "sim/world/query/recorded_credentials.h"
 #include "viz/os/unused_options.h"
 
 #include <inttypes.h>
@@ -28,7 +28,8 @@
 typedef struct Page {
     const char *path;
     ByteWriter file;
-    bool is_trace, has_beats, has_credentials;
+    bool is_trace, has_beats;
+    SecretSearch search;
     Text title;
     cJSON *run;
     Script *script; /* while it is checked */
@@ -121,9 +122,12 @@ static bool add_trace(Page *page, const CommandLine *line, Error *err)
 {
     Trace *trace = trace_read(page->file.bytes, page->file.size, err);
     if (!trace) return false;
+    if (page->search != SEARCH_NOTHING && !secrets_check_run(page->path, trace, err)) {
+        trace_destroy(trace);
+        return false;
+    }
     take_title(trace, &page->title);
     page->has_beats = records_beats(trace);
-    page->has_credentials |= recorded_credentials_exist(trace);
     unused_options_warn(line, UNUSED_TRACE, page->path);
     warn_of_beat(page, trace);
     Error warning;
@@ -154,20 +158,26 @@ static bool has_unchecked_options(void *state)
            (script_setting(page->script, 0) && sim_host_count(sim) == 0);
 }
 
-/* Runs the scenario only as far as --set, --profile and --beat require. */
-static void check_options(Page *page)
+/* Runs the scenario as far as the search for secrets, --set, --profile and --beat require. */
+static bool check_run(Page *page, Error *err)
 {
     Error problem;
+    bool needs_end = page->search == SEARCH_WHOLE_RUN,
+         continues = needs_end || has_unchecked_options(page);
     RunGoal goal = {.until = SIM_TIME_MAX,
-                    .limit = RUN_LIMIT_ANALYSIS,
-                    .remedy = "the options were checked only that far",
-                    .observe = has_unchecked_options,
+                    .limit = RUN_LIMIT_PICTURE,
+                    .remedy = "it was checked only that far",
+                    .observe = needs_end ? NULL : has_unchecked_options,
                     .state = page};
-    if (!has_unchecked_options(page)) return;
-    RunStatus status = runner_advance(page->script, &goal, &problem);
+    RunStatus status = continues ? runner_advance(page->script, &goal, &problem) : RUN_STOPPED;
+    if (page->search != SEARCH_NOTHING &&
+        !secrets_check_run(page->path, sim_trace(script_sim(page->script)), err))
+        return false;
+    if (!continues) return true;
     if (!runner_is_ok(status)) report_warning(problem.text);
     if (status == RUN_FINISHED) warn_of_beat(page, sim_trace(script_sim(page->script)));
     cli_warn_of_settings(page->script, status);
+    return true;
 }
 
 /* The page is UTF-8, whatever the encoding of the file. */
@@ -178,6 +188,8 @@ static bool add_text(Page *page, Error *err)
     Slice bytes = {(const char *)page->file.bytes, (uint32_t)page->file.size};
     bool ok = source_text_read(bytes, &text, &problem) ||
               error_set(err, "%s: %s", page->path, problem.what.text);
+    ok = ok && (page->search == SEARCH_NOTHING ||
+                secrets_check_source(page->path, (Slice){text_chars(&text), text.size}, err));
     cJSON_AddStringToObject(page->run, "text", text_chars(&text));
     text_deinit(&text);
     return ok;
@@ -194,10 +206,9 @@ static bool add_script(Page *page, const CommandLine *line, Error *err)
     bool fine = runner_advance_to(script, 0, err) != RUN_FAILED;
     if (fine) take_title(sim_trace(script_sim(script)), &page->title);
     page->has_beats = script_has_beats(script);
-    page->has_credentials |= recorded_credentials_exist(sim_trace(script_sim(script)));
-    if (fine) check_options(page);
+    fine = fine && add_text(page, err) && check_run(page, err);
     script_destroy(script);
-    return fine && add_text(page, err);
+    return fine;
 }
 
 /* Without "beat", the page opens on the run screen. */
@@ -229,10 +240,8 @@ static bool add_run(Page *page, const CommandLine *line, Error *err)
     cJSON *settings = cJSON_AddObjectToObject(page->run, "settings");
     for (uint32_t i = 0; i < line->settings.count; i++) {
         RunSetting setting = line->settings.items[i];
-        Text shown = {0};
+        if (page->search != SEARCH_NOTHING && !secrets_check_setting(setting, err)) return false;
         cJSON_AddStringToObject(settings, setting.name, setting.value);
-        page->has_credentials |= run_setting_redact(&shown, setting);
-        text_deinit(&shown);
     }
     bool fine = page->is_trace ? add_trace(page, line, err) : add_script(page, line, err);
     if (page->title.size == 0) text_append(&page->title, "%s", name);
@@ -240,13 +249,11 @@ static bool add_run(Page *page, const CommandLine *line, Error *err)
     return fine && add_beat(page, line, err);
 }
 
-cJSON *page_create_run(const char *path, const ByteWriter *source, bool *has_credentials,
-                       Error *err)
+cJSON *page_create_run(const char *path, const ByteWriter *source, SecretSearch search, Error *err)
 {
-    Page page = {.path = path, .file = *source};
+    Page page = {.path = path, .file = *source, .search = search};
     CommandLine defaults = {.values[OPTION_SEED].number = 1};
     bool ok = add_run(&page, &defaults, err);
-    *has_credentials = page.has_credentials;
     text_deinit(&page.title);
     if (!ok) cJSON_Delete(page.run);
     return ok ? page.run : NULL;
@@ -305,7 +312,6 @@ static int make_page(Page *page, const CommandLine *line)
     fine = fine && add_run(page, line, &err) && build_page(page, line, &html, &err) &&
            (is_named || output_check_own(text_chars(&output), is_page, &err)) &&
            file_write(text_chars(&output), html.chars, html.size, &err);
-    if (fine && page->has_credentials) report_credentials(text_chars(&output));
     if (fine && strcmp(text_chars(&output), "-") != 0)
         report_print(stdout, "%s\n", text_chars(&output));
     text_deinit(&html);
@@ -316,7 +322,8 @@ static int make_page(Page *page, const CommandLine *line)
 int cmd_page(const CommandLine *line)
 {
     Text path = {0};
-    Page page = {0};
+    Page page = {.search =
+                     line->values[OPTION_ALLOW_SECRETS].given ? SEARCH_NOTHING : SEARCH_WHOLE_RUN};
     int status = EXIT_BAD_INPUT;
     if (cli_find_file(line, "a scenario (.lua) or a trace", &path)) {
         page.path = text_chars(&path);

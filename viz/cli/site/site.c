@@ -73,8 +73,8 @@ static ScriptOptions options_of(const CourseScenario *scenario)
     return (ScriptOptions){.seed = cli_seed(&(CommandLine){0}, &scenario->source)};
 }
 
-/* Plays a lesson to its end, so that the teacher sees a late error before the students do. Other scenarios are not
- * played, because they may be endless. */
+/* Plays a lesson to its end, so that the teacher sees a late error before the students do. Other scenarios have no
+ * points, and may be endless. */
 static bool check_lesson(const CourseScenario *scenario, SiteRun *run, Error *err)
 {
     Script *script = cli_open_run(text_chars(&scenario->path), &scenario->source, RUN_STREAMED,
@@ -177,11 +177,18 @@ static SiteRun run_of_entry(const CourseFile *course, uint32_t index)
                      .is_assignment = scenario->is_assignment};
 }
 
+/* Each scenario that the course lists is played once, even a built-in one, which a teacher may have edited in place. */
+static SecretSearch search_of(const Site *site, bool is_listed)
+{
+    return site->allows_secrets ? SEARCH_NOTHING : is_listed ? SEARCH_WHOLE_RUN : SEARCH_START;
+}
+
 static bool add_entry(Site *site, SiteRun run, Error *err)
 {
     const CourseScenario *scenario = &run.course->scenarios.items[run.entry];
-    run.json =
-        page_create_run(text_chars(&scenario->path), &scenario->source, &run.has_credentials, err);
+    bool is_listed = run.course == &site->course && !run.is_later_part && !run.is_assignment;
+    run.json = page_create_run(text_chars(&scenario->path), &scenario->source,
+                               search_of(site, is_listed), err);
     if (run.json) describe_part(site, &run);
     return add_run(site, run);
 }
@@ -250,14 +257,14 @@ static bool add_shipped_course(Site *site, CourseFile *course, const char *name,
     return ok;
 }
 
-static cJSON *create_shipped_run(const char *name, Error *err)
+static cJSON *create_shipped_run(const Site *site, const char *name, Error *err)
 {
     Text path = {0};
     ByteWriter source = {0};
-    bool has_credentials;
     bool found = scenario_find_shipped(name, &path, err) &&
                  file_read_scenario(text_chars(&path), &source, err);
-    cJSON *run = found ? page_create_run(text_chars(&path), &source, &has_credentials, err) : NULL;
+    cJSON *run =
+        found ? page_create_run(text_chars(&path), &source, search_of(site, false), err) : NULL;
     bytes_deinit(&source);
     text_deinit(&path);
     return run;
@@ -266,9 +273,9 @@ static cJSON *create_shipped_run(const char *name, Error *err)
 static bool add_shipped(Site *site, const char *name, Error *err)
 {
     return site_find_run(site, name) ||
-           add_run(
-               site,
-               (SiteRun){.name = name, .json = create_shipped_run(name, err), .is_shipped = true});
+           add_run(site, (SiteRun){.name = name,
+                                   .json = create_shipped_run(site, name, err),
+                                   .is_shipped = true});
 }
 
 /* Adds the playground page, which opens with the first of the examples. */
@@ -276,7 +283,7 @@ static bool add_playground(Site *site, Error *err)
 {
     static const char *const names[] = {"partition", "crash",  "reshard",  "add-shards",
                                         "rack-cut",  "outage", "zones-60", "library"};
-    cJSON *run = create_shipped_run(names[0], err);
+    cJSON *run = create_shipped_run(site, names[0], err);
     if (!add_run(site, (SiteRun){.name = "playground", .json = run, .is_shipped = true}))
         return false;
     cJSON_ReplaceItemInObject(run, "title", cJSON_CreateString("Playground"));
@@ -284,7 +291,7 @@ static bool add_playground(Site *site, Error *err)
     cJSON *examples = cJSON_AddArrayToObject(run, "examples");
     for (size_t i = 0; i < ARRAY_LENGTH(names); i++) {
         static const char *const keys[] = {"title", "name", "text"};
-        cJSON *whole = create_shipped_run(names[i], err);
+        cJSON *whole = create_shipped_run(site, names[i], err);
         if (!whole) return false;
         cJSON *example = cJSON_CreateObject();
         for (size_t k = 0; k < ARRAY_LENGTH(keys); k++)
@@ -425,12 +432,6 @@ static void print_points(const Site *site)
 static void print_result(const Site *site, const char *folder)
 {
     const char *slash = *text_file_name(folder) == '\0' ? "" : "/";
-    for (uint32_t i = 0; i < site->runs.count; i++) {
-        Text path = {0};
-        text_append(&path, "%s%s%s.html", folder, slash, text_chars(&site->runs.items[i].page));
-        if (site->runs.items[i].has_credentials) report_credentials(text_chars(&path));
-        text_deinit(&path);
-    }
     print_points(site);
     report_line("%s%sindex.html", folder, slash);
 }
@@ -458,7 +459,8 @@ int cmd_site(const CommandLine *line)
     if (strcmp(folder, "-") == 0)
         return cli_refuse("a site cannot go to standard output; give -o a folder");
     Error err = {{0}};
-    Site site = {.has_answers = line->values[OPTION_ANSWERS].given};
+    Site site = {.has_answers = line->values[OPTION_ANSWERS].given,
+                 .allows_secrets = line->values[OPTION_ALLOW_SECRETS].given};
     bool ok =
         build(&site, line->operands.items[0], &err) && site_files_write(&site.files, folder, &err);
     if (ok) print_result(&site, folder);

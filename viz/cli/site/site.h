@@ -27,7 +27,7 @@ typedef struct SiteRun {
     bool is_later_part; /* an earlier entry has a part of the same lesson, and all of its points */
     Text title;
     cJSON *json;
-    bool is_shipped, is_lab, is_assignment, has_credentials;
+    bool is_shipped, is_lab, is_assignment;
     bool is_counted; /* the scenario's maximum score, `points`, is known */
     uint32_t points;
     uint64_t questions; /* a hash of the scenario's questions */
@@ -38,7 +38,7 @@ typedef struct Site {
     CourseFile tour, lecture; /* only in the site of the standard course */
     const char *language;
     bool is_standard; /* the course has the lessons and chapters of scenarios/course.txt */
-    bool has_answers;
+    bool has_answers, allows_secrets;
     cJSON *manual; /* the manual's pages, from the JSON that viz/web/player/site.ts writes */
     ARRAY_OF(SiteRun)
     runs; /* pages for the course, then incidents, free play, playground, tour and lecture */
