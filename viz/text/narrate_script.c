@@ -2,6 +2,8 @@
 #include "viz/text/narrate_internal.h"
 
 #include "sim/base/resp/resp.h"
+#include "sim/base/text/redact.h"
+#include "sim/base/text/scan.h"
 #include "sim/trace/record.h"
 
 #include <inttypes.h>
@@ -34,16 +36,30 @@ static void tell_step(Narrator *narrator, const TraceSTEP *step, SimTime now)
     text_deinit(&text);
 }
 
+/* Redacts what node:cli shows: a prompt with a request, and then the reply, which may quote that request. */
+static void redact_exchange(Text *out, Slice text)
+{
+    uint32_t end = scan_until(text, 0, "\n"), start = scan_find(text, 0, "> ") + 2;
+    if (start > end) start = end; /* a node list has no prompt */
+    Slice request = {text.chars + start, end - start}, reply = scan_from(text, end);
+    text_append_bytes(out, text.chars, start);
+    redact_request(out, request);
+    if (slice_equal(request, (Slice){out->chars + start, out->size - start}))
+        text_append_bytes(out, reply.chars, reply.size);
+    else redact_message(out, reply);
+}
+
 static void tell_say(Narrator *narrator, const TraceSAY *say)
 {
     Text text = {0};
     narrator_begin(narrator, BLOCK_SAY);
     if (resp_cli_is_shown((Slice){say->text.chars, say->text.size})) {
-        printer_verbatim(narrator->printer, say->text.chars, say->text.size);
-        return;
+        redact_exchange(&text, (Slice){say->text.chars, say->text.size});
+        printer_verbatim(narrator->printer, text.chars, text.size);
+    } else {
+        set_text(&text, say->text);
+        printer_prose(narrator->printer, "", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
     }
-    set_text(&text, say->text);
-    printer_prose(narrator->printer, "", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
     text_deinit(&text);
 }
 

@@ -2,6 +2,7 @@
 #include "sim/analysis/sweep/results.h"
 
 #include "sim/analysis/sweep/line.h"
+#include "sim/base/text/redact.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,8 +15,11 @@ char *sweep_copy_text(const char *chars, size_t size)
 
 void sweep_group_text(const SweepGroup *group, Text *out)
 {
-    for (uint32_t i = 0; i < group->count; i++)
-        text_append(out, "%s%s=%s", i ? " " : "", group->items[i].name, group->items[i].value);
+    for (uint32_t i = 0; i < group->count; i++) {
+        RunSetting setting = {group->items[i].name, group->items[i].value};
+        text_append(out, "%s%s=%s", i ? " " : "", setting.name,
+                    run_setting_has_password(setting) ? REDACTED : setting.value);
+    }
 }
 
 /* The group whose settings the line has. The search begins at `first`, because lines mostly come in order. */
