@@ -225,6 +225,7 @@ static bool write_files(Run *run, const Trace *trace, const Metrics *measure, Er
     if (run->trace.stream && !outfile_write_trace(&run->trace, trace, err)) return false;
     if (run->json.stream) {
         FileSink sink = {.sink = {.write = sink_write}, .stream = run->json.stream};
+        run->json.access = file_access_of_trace(trace);
         if (!export_jsonl(trace, &sink.sink, err)) return outfile_fail(&run->json, err);
         if (!outfile_finish(&run->json, err)) return false;
     }

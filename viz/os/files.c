@@ -1,6 +1,8 @@
 /* files.c -- see files.h. */
 #include "viz/os/files.h"
 
+#include "lua/syntax/source_password.h"
+#include "sim/world/query/recorded_credentials.h"
 #include "sim/trace/file/file.h"
 
 #include <errno.h>
@@ -119,9 +121,21 @@ static void put_bytes(void *context, const void *bytes, size_t size)
     output->ok = output->ok && outfile_append(output->file, bytes, size, output->err);
 }
 
+OutputAccess file_access_of_trace(const Trace *trace)
+{
+    return recorded_credentials_exist(trace) ? OUTPUT_PRIVATE : OUTPUT_DEFAULT;
+}
+
+OutputAccess file_access_of_scenario(const void *bytes, size_t size)
+{
+    return source_password_line((Slice){bytes, (uint32_t)size}) > 0 ? OUTPUT_PRIVATE
+                                                                    : OUTPUT_DEFAULT;
+}
+
 bool outfile_write_trace(OutFile *file, const Trace *trace, Error *err)
 {
     TraceOutput output = {file, err, true};
+    file->access = file_access_of_trace(trace);
     trace_write_to(trace, TRACE_COMPRESSED, put_bytes, &output);
     return output.ok && outfile_finish(file, err);
 }

@@ -26,7 +26,10 @@ bool file_is_trace(const ByteWriter *bytes);
 bool file_holds_trace(const char *path); /* also false for standard input and unreadable files */
 /* Returns NULL and sets *err if the file is not a trace. */
 Trace *file_read_trace(const char *path, Error *err);
-/* Writes a trace to an open output, and finishes it. */
+/* These return OUTPUT_PRIVATE if the trace, or the source of the scenario, has a password. */
+OutputAccess file_access_of_trace(const Trace *trace);
+OutputAccess file_access_of_scenario(const void *bytes, size_t size);
+/* Writes a trace to an open output, and finishes it. A trace with a password is private. */
 bool outfile_write_trace(OutFile *file, const Trace *trace, Error *err);
 bool file_write_trace(const char *name, const Trace *trace, Error *err);
 

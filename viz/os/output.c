@@ -176,18 +176,15 @@ static bool may_write(const OutFile *file, const Target *target, Error *err)
 
 /* --- writing --- */
 
-/* Creates the temporary file in the target's folder, so that it can be renamed. It gets the old file's permissions. */
-static FILE *open_temporary(OutFile *file, const Target *target)
+/* Creates the temporary file in the target's folder, so that it can be renamed. Only its owner can read it. */
+static FILE *open_temporary(OutFile *file)
 {
     const char *path = text_chars(&file->path);
-    mode_t mask = umask(0);
-    umask(mask);
     text_append_bytes(&file->temporary, path, (uint32_t)(text_file_name(path) - path));
     text_append(&file->temporary, TEMPORARY_PREFIX "%ld" TEMPORARY_SUFFIX, (long)getpid());
     interrupt_guard_outputs();
     int descriptor = mkstemp(file->temporary.chars);
     if (descriptor < 0) return NULL;
-    fchmod(descriptor, target->exists ? target->about.st_mode & 0777 : 0666 & ~mask);
     FILE *stream = fdopen(descriptor, "wb");
     if (!stream) {
         close(descriptor);
@@ -199,7 +196,7 @@ static FILE *open_temporary(OutFile *file, const Target *target)
 static FILE *open_stream(OutFile *file, const Target *target)
 {
     int descriptor = target->place.descriptor;
-    if (is_renamed(target)) return open_temporary(file, target);
+    if (is_renamed(target)) return open_temporary(file);
     if (descriptor < 0) return fopen(file->name, "wb"); /* a device or a pipe */
     if (descriptor == STDOUT_FILENO) return stdout;
     int copy = dup(descriptor);
@@ -261,12 +258,28 @@ static int close_stream(FILE *stream, bool replaces)
     return number;
 }
 
+/* A temporary file gets the permissions of the file that it replaces. A private output loses those of other users, even
+ * if the shell has created it. */
+static void set_permissions(const OutFile *file, const Target *replaced)
+{
+    struct stat about;
+    int descriptor = fileno(file->stream);
+    mode_t mask = umask(0), allowed = file->access == OUTPUT_PRIVATE ? S_IRWXU : 0777;
+    umask(mask);
+    if (file->temporary.size > 0)
+        fchmod(descriptor, (replaced->exists ? replaced->about.st_mode : 0666 & ~mask) & allowed);
+    else if (file->access == OUTPUT_PRIVATE && fstat(descriptor, &about) == 0 &&
+             S_ISREG(about.st_mode))
+        fchmod(descriptor, about.st_mode & allowed);
+}
+
 bool outfile_finish(OutFile *file, Error *err)
 {
     SIM_ASSERT(file->stream != NULL);
     const char *temporary = text_chars(&file->temporary), *path = text_chars(&file->path);
     Target target = {.place = {.descriptor = -1, .path = file->path}};
     target.exists = *temporary != '\0' && stat(path, &target.about) == 0;
+    set_permissions(file, &target);
 
     int number = close_stream(file->stream, target.exists);
     bool ok = number == 0 || refuse_errno(file->name, number, err);
@@ -425,14 +438,15 @@ bool output_make_folder(const char *folder, Error *err)
 }
 
 bool file_write_in(const char *folder, const char *name, OutputRecognizer *is_own,
-                   const void *bytes, size_t size, Error *err)
+                   OutputAccess access, const void *bytes, size_t size, Error *err)
 {
     OutFile file;
     Text path = {0};
     text_append(&path, "%s/%s", folder, name);
     bool ok = output_check_own(text_chars(&path), is_own, err) &&
-              outfile_open_scenario(&file, text_chars(&path), err) &&
-              outfile_write(&file, bytes, size, err);
+              outfile_open_scenario(&file, text_chars(&path), err);
+    file.access = access;
+    ok = ok && outfile_write(&file, bytes, size, err);
     text_deinit(&path);
     return ok;
 }
@@ -448,6 +462,33 @@ FILE *output_append_in(const char *folder, const char *name, OutputRecognizer *i
     }
     text_deinit(&path);
     return stream;
+}
+
+static void restrict_path(const char *path)
+{
+    struct stat about;
+    if (stat(path, &about) == 0) chmod(path, about.st_mode & S_IRWXU);
+}
+
+void output_restrict_folder(const char *folder, const char *const *names)
+{
+    DIR *directory = opendir(folder);
+    Text path = {0};
+    bool has_others = false;
+    if (!directory) return;
+    for (const struct dirent *entry; (entry = readdir(directory)) != NULL;) {
+        const char *found = entry->d_name, *const *name = names;
+        while (*name && strcmp(*name, found) != 0) name++;
+        text_clear(&path);
+        text_append(&path, "%s/%s", folder, found);
+        if (*name) restrict_path(text_chars(&path));
+        else
+            has_others |= strcmp(found, ".") != 0 && strcmp(found, "..") != 0 &&
+                          strncmp(found, TEMPORARY_PREFIX, strlen(TEMPORARY_PREFIX)) != 0;
+    }
+    if (!has_others) restrict_path(folder);
+    text_deinit(&path);
+    closedir(directory);
 }
 
 void output_propose_scenario(const char *stem, Text *path)

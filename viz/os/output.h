@@ -19,6 +19,9 @@
 
 #include <stdio.h>
 
+/* Who may use a file: those whom the umask or the replaced file allows, or only its owner, as it has a password. */
+typedef enum OutputAccess : uint8_t { OUTPUT_DEFAULT, OUTPUT_PRIVATE } OutputAccess;
+
 /* --- inputs --- */
 
 /* Protects an input from being overwritten; "-" is standard input. The file readers call this, so a command needs it
@@ -34,6 +37,7 @@ typedef struct OutFile {
     Text path, temporary; /* `temporary` is "" if the file is written directly */
     const char *name;     /* as the user wrote it; borrowed */
     bool is_scenario;
+    OutputAccess access;  /* the caller may set it until the output is finished */
     struct OutFile *next; /* links the open outputs, so an open OutFile must not move */
 } OutFile;
 
@@ -76,9 +80,12 @@ bool output_check_in(const char *folder, const char *name, OutputRecognizer *is_
 bool output_make_folder(const char *folder, Error *err);
 /* Writes the whole file folder/name. An existing file is replaced only if it is empty or `is_own` accepts it. */
 bool file_write_in(const char *folder, const char *name, OutputRecognizer *is_own,
-                   const void *bytes, size_t size, Error *err);
+                   OutputAccess access, const void *bytes, size_t size, Error *err);
 /* Opens folder/name for appending, if it is absent, empty or accepted by `is_own`. Else returns NULL and sets *err. */
 FILE *output_append_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err);
+/* Lets only their owner use those of the named files that exist in the folder, and also the folder if it has no others.
+ * `names` ends with NULL. */
+void output_restrict_folder(const char *folder, const char *const *names);
 
 /* Removes the temporary files of all open outputs. Safe in a signal handler. */
 void output_remove_temporaries(void);

@@ -1,9 +1,10 @@
 #!/bin/sh
-# A password reaches no message or report, and a trace or page that contains one is announced.
+# A password reaches no message or report, a trace that contains one is private, and no page gets it unasked.
 #   tests/e2e/cli/passwords.sh BUILD      PORT=N uses the ports from N on, instead of free ones
 set -u
 suite=passwords
 . tests/e2e/wants.sh
+umask 022
 secret=Zq7marker
 port=${PORT:-0}
 control_port=$((port > 0 ? port + 50 : 0))
@@ -23,14 +24,25 @@ serves() {
 }
 # warned COUNT WHAT
 warned() { holds "$2: not $1 warnings" test "$(grep -c 'contains credentials' err)" = "$1"; }
-# records COUNT ARGUMENTS...: `serve --record` and `page` each print so many warnings
+# refuses_page WHAT ARGUMENTS...
+refuses_page() {
+    what=$1
+    shift
+    rm -f run.html
+    hides 2 page "$@" --player ./ -o run.html
+    holds "$what: the option is not named" grep -q -e --allow-secrets err
+    holds "$what: the page is written" test ! -e run.html
+    hides 0 page "$@" --player ./ -o run.html --allow-secrets
+}
+# records COUNT ARGUMENTS...: `serve --record` prints so many warnings; with one, the trace is private and `page` refuses it
 records() {
     count=$1
     shift
+    rm -f run.trace
     serves 0 --record run.trace "$@"
     warned "$count" "serve $* ${REQUEST:-}"
-    hides 0 page run.trace --player ./ -o run.html
-    warned "$count" "page of $* ${REQUEST:-}"
+    holds "serve $* ${REQUEST:-}: wrong permissions" test "$(find run.trace -perm 600 | wc -l)" -eq "$count"
+    if [ "$count" = 0 ]; then hides 0 page run.trace --player ./ -o run.html; else refuses_page "page of $* ${REQUEST:-}" run.trace; fi
     hides 0 run run.trace
 }
 
@@ -82,11 +94,10 @@ unset REQUEST
 records 0 protected.lua -- true
 for setting in "requirepass=$secret" "conf=masterauth $secret" "conf=user app on ~* >$secret"; do
     records 1 protected.lua --set "$setting" -- true
-    hides 0 page protected.lua --set "$setting" --player ./ -o run.html
-    warned 1 "page with $setting"
+    refuses_page "page with $setting" protected.lua --set "$setting"
 done
 hides 0 page protected.lua --player ./ -o run.html
-warned 0 "page without a password"
+holds "a page without a password has a warning" test ! -s err
 
 # --- commands that repeat a run ---
 set -- protected.lua --set "requirepass=$secret" --set fails=true

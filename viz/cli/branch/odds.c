@@ -271,12 +271,16 @@ static bool open_folder(const char *folder, Error *err)
 
 static bool write_folder(const Search *search, const char *folder, bool holds, Error *err)
 {
+    static const char *const names[] = {"run.trace", "odds.json", NULL};
+    const Trace *trace = sim_trace(script_sim(search->run));
+    OutputAccess access = file_access_of_trace(trace);
     ByteWriter run = {0};
     Text curve = {0};
     write_curve(search, holds, &curve);
-    trace_write(sim_trace(script_sim(search->run)), &run);
-    bool fine = file_write_in(folder, "run.trace", NULL, run.bytes, run.size, err) &&
-                file_write_in(folder, "odds.json", NULL, curve.chars, curve.size, err);
+    trace_write(trace, &run);
+    if (access == OUTPUT_PRIVATE) output_restrict_folder(folder, names);
+    bool fine = file_write_in(folder, "run.trace", NULL, access, run.bytes, run.size, err) &&
+                file_write_in(folder, "odds.json", NULL, access, curve.chars, curve.size, err);
     text_deinit(&curve);
     bytes_deinit(&run);
     return fine;

@@ -175,7 +175,7 @@ static void describe_assignment(const Assignment *assignment)
                 text_chars(&assignment->title), assignment_maximum(assignment));
 }
 
-static bool add_course(Zip *zip, const CommandLine *line, Error *err)
+static bool add_course(Zip *zip, const CommandLine *line, OutputAccess *access, Error *err)
 {
     Assignment assignment = {.line = line};
     Text course = {0};
@@ -187,6 +187,8 @@ static bool add_course(Zip *zip, const CommandLine *line, Error *err)
         uint32_t start = course.size + 1;
         text_append(&course, "\nscenarios/%s.lua", text_chars(&each->blank.scenario));
         zip_add(zip, course.chars + start, each->source.bytes, (uint32_t)each->source.size, false);
+        if (*access == OUTPUT_DEFAULT)
+            *access = file_access_of_scenario(each->source.bytes, each->source.size);
     }
     text_append(&course, "\n");
     zip_add(zip, "course.txt", course.chars, course.size, false);
@@ -206,7 +208,7 @@ static bool check_hand_ins(const Origin *origin, const CommandLine *line, Error 
 }
 
 /* The scenario is played first: who uploads an archive wants to know that it works. */
-static bool add_scenario(Zip *zip, const CommandLine *line, Error *err)
+static bool add_scenario(Zip *zip, const CommandLine *line, OutputAccess *access, Error *err)
 {
     Grading grading = {0};
     if (!origin_read(&grading.origin, line)) return false;
@@ -215,6 +217,7 @@ static bool add_scenario(Zip *zip, const CommandLine *line, Error *err)
     fine = fine && check_hand_ins(&grading.origin, line, err);
     const ByteWriter *source = &grading.origin.source;
     if (fine) zip_add(zip, "scenario.lua", source->bytes, (uint32_t)source->size, false);
+    if (*access == OUTPUT_DEFAULT) *access = file_access_of_scenario(source->bytes, source->size);
     if (fine && !is_lab) {
         Text summary = {0};
         text_append(&summary, "It grades %s:", text_chars(&grading.title));
@@ -241,14 +244,20 @@ int grade_make_zip(const CommandLine *line)
     if (!has_scenario && !has_course && line->settings.count > 0)
         return cli_refuse("an exam takes no --set");
     bool has_loader = false;
+    OutFile file;
+    OutputAccess access = OUTPUT_DEFAULT;
+    for (uint32_t i = 0; i < line->settings.count; i++)
+        if (run_setting_has_password(line->settings.items[i])) access = OUTPUT_PRIVATE;
     bool fine = add_libraries(&zip, &has_loader, &err) && add_program(&zip, &err) &&
-                (!has_scenario || add_scenario(&zip, line, &err)) &&
-                (!has_course || add_course(&zip, line, &err));
+                (!has_scenario || add_scenario(&zip, line, &access, &err)) &&
+                (!has_course || add_course(&zip, line, &access, &err));
     add_notices(&zip, has_loader);
     add_setup(&zip, has_loader);
     add_run(&zip, line, has_scenario, has_loader);
     if (fine) zip_finish(&zip);
-    fine = fine && file_write(path, zip.bytes.bytes, zip.bytes.size, &err);
+    fine = fine && outfile_open(&file, path, &err);
+    file.access = access;
+    fine = fine && outfile_write(&file, zip.bytes.bytes, zip.bytes.size, &err);
     if (fine) report_line("%s is ready to upload (%zu MB)", path, (zip.bytes.size >> 20) + 1);
     zip_deinit(&zip);
     if (fine) return EXIT_FINE;

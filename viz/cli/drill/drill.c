@@ -91,6 +91,7 @@ static void play(void *state, Text *line)
     SimTime until = 2 * runner_limit_time(RUN_LIMIT_ANALYSIS); /* the scenario, and the failure */
     if (runner_advance_to(drilling->script, until, &err) == RUN_STOPPED)
         error_set(&err, "the failure is not over after an hour");
+    runs_protect_folder(&drilling->runs, sim_trace(script_sim(drilling->script)));
     line_write_drill(failure->group, failure->seed, sim_trace(script_sim(drilling->script)),
                      err.text, line);
 }

@@ -36,6 +36,7 @@ static void play(const Runs *runs, const SweepGroup *group, const char *fault, u
     if (script && play_to_end(script, &err))
         line_write_drill(group, seed, sim_trace(script_sim(script)), "", line);
     else line_write_end(group, seed, "mistake", err.text, line);
+    if (script) runs_protect_folder(runs, sim_trace(script_sim(script)));
     script_destroy(script);
 }
 

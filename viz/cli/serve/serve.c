@@ -1,7 +1,6 @@
 /* serve.c -- `slotscope serve`: virtual nodes that real clients can reach (docs/howto/test-an-application.md). */
 #include "viz/cli/serve/serve.h"
 
-#include "sim/world/query/recorded_credentials.h"
 #include "viz/os/files.h"
 #include "viz/os/scenarios.h"
 
@@ -103,7 +102,7 @@ static bool write_record(Serving *serving, Error *err)
 {
     const Trace *trace = sim_trace(script_sim(serving->script));
     if (!outfile_write_trace(&serving->record, trace, err)) return false;
-    if (recorded_credentials_exist(trace))
+    if (serving->record.access == OUTPUT_PRIVATE)
         report_credentials(serving->line->values[OPTION_RECORD].text);
     return true;
 }

@@ -486,6 +486,7 @@ static bool write_result(const Shrink *shrink, const Weight *before, const char 
 static bool put_out(const Text *text, OutFile *file, Error *err)
 {
     bool is_printed = file->stream == stdout;
+    file->access = file_access_of_scenario(text_chars(text), text->size);
     bool fine = outfile_write(file, text_chars(text), text->size, err);
     if (is_printed) return fine;
     /* The comments are the summary. */

@@ -13,6 +13,7 @@ static bool add_results(Runs *runs, const char *folder, const char *first, Error
     if (!folder_read_plan(folder, &plan, err)) return false;
     bool is_same = plan_equals(&plan, &runs->plan);
     plan_deinit(&plan);
+    runs->has_private_part |= folder_access(folder) == OUTPUT_PRIVATE;
     if (is_same) return folder_read_results(folder, &runs->plan, &runs->results, err);
     return error_set(err,
                      "%s belongs to a different sweep than %s; all parts need the same scenario, "
@@ -85,8 +86,10 @@ bool parts_write(Runs *runs, Error *err)
     Text missing = {0};
     uint64_t parts = parts_are_missing(runs, &missing) ? runs->parts : 0;
     text_deinit(&missing);
-    return folder_open(runs->folder, &runs->plan, &runs->source,
-                       "choose a new folder for the merged results", err) &&
-           folder_write_parts(runs->folder, parts, &runs->twin, err) &&
+    if (!folder_open(runs->folder, &runs->plan, &runs->source,
+                     "choose a new folder for the merged results", err))
+        return false;
+    if (runs->has_private_part) folder_restrict(runs->folder);
+    return folder_write_parts(runs->folder, parts, &runs->twin, err) &&
            folder_write_results(runs->folder, &runs->plan, &runs->results, err);
 }

@@ -40,6 +40,13 @@ static void run_one(void *state, uint32_t task, Text *result)
     runs->run(runs->state, group, seed, result);
 }
 
+void runs_protect_folder(const Runs *runs, const Trace *trace)
+{
+    if (runs->folder && folder_access(runs->folder) != OUTPUT_PRIVATE &&
+        file_access_of_trace(trace) == OUTPUT_PRIVATE)
+        folder_restrict(runs->folder);
+}
+
 /* --- what comes back --- */
 
 static void take(void *state, uint32_t task, PoolEnd end, int signal_number, const char *result)

@@ -19,12 +19,13 @@
 typedef struct Runs {
     const char *path, *folder; /* if `folder` is NULL, no results are saved */
     SweepPlan plan;
-    ByteWriter source;    /* the scenario's Lua source, followed by a NUL */
-    uint64_t part, parts; /* from --shard; `parts` is 0 if all runs are played */
-    Text twin;            /* what the twin of a drill assumes; a part saves it for the merge */
-    uint32_t jobs;        /* the number of parallel processes; 0 for one per core */
-    double timeout;       /* the limit for one run, in seconds of real time */
-    bool by_seed;         /* play all settings with one seed first, not all seeds of one setting */
+    ByteWriter source;     /* the scenario's Lua source, followed by a NUL */
+    uint64_t part, parts;  /* from --shard; `parts` is 0 if all runs are played */
+    Text twin;             /* what the twin of a drill assumes; a part saves it for the merge */
+    bool has_private_part; /* a folder that is being merged has a password */
+    uint32_t jobs;         /* the number of parallel processes; 0 for one per core */
+    double timeout;        /* the limit for one run, in seconds of real time */
+    bool by_seed;          /* play all settings with one seed first, not all seeds of one setting */
     void *state;
     /* Plays one run, in a child process, and appends its result as a line of JSON. */
     void (*run)(void *state, const SweepGroup *group, uint64_t seed, Text *line);
@@ -49,6 +50,8 @@ bool runs_open(Runs *runs, bool resume, Error *err);
 bool runs_play(Runs *runs, Error *err);
 bool runs_close(Runs *runs, Error *err);
 void runs_deinit(Runs *runs);
+/* Makes the folder private if this run has used a password. Runs.run calls it, since only that has the trace. */
+void runs_protect_folder(const Runs *runs, const Trace *trace);
 /* Prints a warning if the results are from several releases of Slotscope. */
 void runs_warn_of_releases(const Runs *runs);
 

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #define PARTS_FORMAT "slotscope-parts"
+#define LOCK_NAME    ".slotscope-lock"
 
 static void name_in(const char *folder, const char *name, Text *out)
 {
@@ -39,6 +40,51 @@ bool folder_read_plan(const char *folder, SweepPlan *plan, Error *err)
                 plan_read(plan, (const char *)bytes.bytes, &why);
     bytes_deinit(&bytes);
     return fine || error_set(err, "%s is not the folder of a sweep: %s", folder, why.text);
+}
+
+/* --- passwords --- */
+
+OutputAccess folder_access(const char *folder)
+{
+    Text path = {0};
+    struct stat about;
+    name_in(folder, "sweep.json", &path);
+    bool is_private =
+        stat(text_chars(&path), &about) == 0 && !(about.st_mode & (S_IRWXG | S_IRWXO));
+    text_deinit(&path);
+    return is_private ? OUTPUT_PRIVATE : OUTPUT_DEFAULT;
+}
+
+void folder_restrict(const char *folder)
+{
+    static const char *const names[] = {
+        "sweep.json",   "scenario.lua", "results.jsonl", "results.csv",
+        "cluster.json", "parts.json",   LOCK_NAME,       NULL};
+    output_restrict_folder(folder, names);
+}
+
+static bool group_has_password(const SweepGroup *group)
+{
+    for (uint32_t i = 0; i < group->count; i++) {
+        if (run_setting_has_password((RunSetting){group->items[i].name, group->items[i].value}))
+            return true;
+    }
+    return false;
+}
+
+static OutputAccess access_of_inputs(const SweepPlan *plan, const ByteWriter *source)
+{
+    bool found = group_has_password(&plan->fixed);
+    for (uint32_t i = 0; i < plan->groups.count && !found; i++)
+        found = group_has_password(&plan->groups.items[i]);
+    return found ? OUTPUT_PRIVATE : file_access_of_scenario(source->bytes, source->size);
+}
+
+static bool write_text(const char *folder, const char *name, OutputRecognizer *is_own,
+                       const Text *text, Error *err)
+{
+    return file_write_in(folder, name, is_own, folder_access(folder), text_chars(text), text->size,
+                         err);
 }
 
 /* --- the files that a sweep may replace --- */
@@ -76,14 +122,15 @@ static bool has_scenario(const char *folder, const ByteWriter *source)
 
 /* Without a sweep.json, none of the files in the folder belongs to a sweep. The scenario itself may
  * be there already, as in `sweep scenario.lua -o .`. */
-static bool create(const char *folder, const Text *wanted, const ByteWriter *source, Error *err)
+static bool create(const char *folder, const Text *wanted, const ByteWriter *source,
+                   OutputAccess access, Error *err)
 {
     static const char *const later[] = {"results.jsonl", "results.csv", "cluster.json"};
     for (size_t i = 0; i < ARRAY_LENGTH(later); i++)
         if (!output_check_in(folder, later[i], NULL, err)) return false;
-    return (has_scenario(folder, source) ||
-            file_write_in(folder, "scenario.lua", NULL, source->bytes, source->size, err)) &&
-           file_write_in(folder, "sweep.json", NULL, text_chars(wanted), wanted->size, err);
+    return (has_scenario(folder, source) || file_write_in(folder, "scenario.lua", NULL, access,
+                                                          source->bytes, source->size, err)) &&
+           file_write_in(folder, "sweep.json", NULL, access, text_chars(wanted), wanted->size, err);
 }
 
 static bool reopen(const char *folder, const SweepPlan *wanted, const char *remedy, Error *err)
@@ -105,7 +152,7 @@ static bool reopen(const char *folder, const SweepPlan *wanted, const char *reme
 bool folder_lock(const char *folder, FileLock *lock, Error *err)
 {
     Text path = {0}, notice = {0};
-    name_in(folder, ".slotscope-lock", &path);
+    name_in(folder, LOCK_NAME, &path);
     text_append(&notice,
                 "slotscope: waiting for another process that writes to %s; parts run at the same "
                 "time only if each has its own folder",
@@ -121,11 +168,13 @@ bool folder_open(const char *folder, const SweepPlan *plan, const ByteWriter *so
                  const char *remedy, Error *err)
 {
     Text path = {0}, wanted = {0};
+    OutputAccess access = access_of_inputs(plan, source);
     plan_write(plan, &wanted);
     name_in(folder, "sweep.json", &path);
     bool ok = output_make_folder(folder, err) &&
               (is_there(text_chars(&path)) ? reopen(folder, plan, remedy, err)
-                                           : create(folder, &wanted, source, err));
+                                           : create(folder, &wanted, source, access, err));
+    if (ok && access == OUTPUT_PRIVATE) folder_restrict(folder);
     if (ok && !remedy) output_remove_orphans(folder);
     text_deinit(&path);
     text_deinit(&wanted);
@@ -165,7 +214,7 @@ bool folder_write_parts(const char *folder, uint64_t parts, const Text *twin, Er
     if (twin->size > 0) cJSON_AddStringToObject(root, "twin", text_chars(twin));
     json_print(root, JSON_INDENTED, &text);
     text_append(&text, "\n");
-    bool ok = file_write_in(folder, "parts.json", is_parts, text_chars(&text), text.size, err);
+    bool ok = write_text(folder, "parts.json", is_parts, &text, err);
     cJSON_Delete(root);
     text_deinit(&text);
     return ok;
@@ -192,6 +241,7 @@ FILE *folder_journal(const char *folder, Error *err)
     name_in(folder, "results.jsonl", &path);
     bool any = is_there(text_chars(&path));
     FILE *journal = output_append_in(folder, "results.jsonl", is_results_lines, err);
+    if (journal && folder_access(folder) == OUTPUT_PRIVATE) folder_restrict(folder);
     if (journal && any) fputc('\n', journal); /* the last line may be half a one */
     text_deinit(&path);
     return journal;
@@ -210,8 +260,7 @@ bool folder_write_cluster(const char *folder, const DrillCluster *cluster, Error
 {
     Text text = {0};
     cluster_write(cluster, &text);
-    bool fine =
-        file_write_in(folder, "cluster.json", is_cluster, text_chars(&text), text.size, err);
+    bool fine = write_text(folder, "cluster.json", is_cluster, &text, err);
     text_deinit(&text);
     return fine;
 }
@@ -223,10 +272,8 @@ bool folder_write_results(const char *folder, const SweepPlan *plan, const Sweep
     for (uint32_t i = 0; i < sorted->lines.count; i++)
         text_append(&lines, "%s\n", sorted->lines.items[i].chars);
     results_csv(sorted, plan->groups.items, &table);
-    bool fine =
-        file_write_in(folder, "results.jsonl", is_results_lines, text_chars(&lines), lines.size,
-                      err) &&
-        file_write_in(folder, "results.csv", is_results_table, text_chars(&table), table.size, err);
+    bool fine = write_text(folder, "results.jsonl", is_results_lines, &lines, err) &&
+                write_text(folder, "results.csv", is_results_table, &table, err);
     text_deinit(&lines);
     text_deinit(&table);
     return fine;

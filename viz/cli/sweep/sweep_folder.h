@@ -20,6 +20,10 @@ bool folder_lock(const char *folder, FileLock *lock, Error *err);
  * is NULL, that sweep is resumed instead, and must have the same plan. */
 bool folder_open(const char *folder, const SweepPlan *plan, const ByteWriter *source,
                  const char *remedy, Error *err);
+/* folder_open makes the folder private if the scenario or a setting has a password; folder_restrict does so later. The
+ * permissions of sweep.json record that, for the files that any process writes afterwards. */
+void folder_restrict(const char *folder);
+OutputAccess folder_access(const char *folder);
 /* Saves the number of parts and the account of a drill's twin in parts.json. If `parts` is 0, it removes that file. */
 bool folder_write_parts(const char *folder, uint64_t parts, const Text *twin, Error *err);
 /* Returns the number in parts.json, or 0 if there is none. An empty *twin gets the account; `twin` may be NULL. */

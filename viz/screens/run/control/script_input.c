@@ -4,7 +4,7 @@
 #include "sim/base/text/quote.h"
 #include "viz/app/learner_state.h"
 #include "viz/app/listing.h"
-#include "viz/os/output.h"
+#include "viz/os/files.h"
 #include "viz/os/place.h"
 
 #include <stdlib.h>
@@ -60,6 +60,7 @@ static void save(App *app)
         ok =
             error_set(&err, "%s exists. Save again to replace it, or change the name.", path.chars);
     }
+    file.access = file_access_of_scenario(text_chars(&panel->text), panel->text.size);
     panel->is_naming = !(ok && outfile_write(&file, panel->text.chars, panel->text.size, &err));
     if (panel->is_naming) text_append(&panel->notice, "%s", err.text);
     else append_saved(&app->source.options, path.chars, &panel->notice);
