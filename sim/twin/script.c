@@ -127,10 +127,13 @@ static void say_head(const Twin *twin, Text *out)
 
 /* --- the options of the cluster --- */
 
+/* The real release is only a default, so that --profile runs all nodes with another one. */
+#define PROFILE_OPTION "profile = setting(\"profile\", \"%s\")"
+
 static void append_version(const Twin *twin, Text *out)
 {
     if (twin->profile != PROFILE_REDIS_7_0)
-        text_append(out, "  profile = \"%s\",\n", profile_name(twin->profile));
+        text_append(out, "  " PROFILE_OPTION ",\n", profile_name(twin->profile));
 }
 
 /* As an option of `cluster`. The option `timeout` takes values such as 3600 for a mistake, so that goes into `conf`. */
@@ -169,7 +172,7 @@ static void append_settings(const Twin *twin, Text *out)
 static void append_own_options(const Twin *twin, uint32_t node, Text *out)
 {
     Profile profile = twin->nodes.items[node].profile;
-    if (profile != twin->profile) text_append(out, ", profile = \"%s\"", profile_name(profile));
+    if (profile != twin->profile) text_append(out, ", " PROFILE_OPTION, profile_name(profile));
     /* The primary rejects this password, which keeps the link down across restarts. */
     if (twin->nodes.items[node].is_unlinked) text_append(out, ", masterauth = \"link-is-down\"");
     for (uint32_t i = 0; i < twin->settings.count; i++) {

@@ -405,17 +405,17 @@ static void a_twin_has_the_version_of_the_cluster(void)
     static const struct {
         const char *info, *profile;
     } rows[] = {{"redis_version:7.0.15", NULL},
-                {"redis_version:8.6.2", "profile = \"redis-8.6\""},
+                {"redis_version:8.6.2", "profile = setting(\"profile\", \"redis-8.6\")"},
                 {"redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.1.3",
-                 "profile = \"valkey-8.1\""},
-                {"redis_version:7.2.5", "profile = \"redis-7.2\""},
+                 "profile = setting(\"profile\", \"valkey-8.1\")"},
+                {"redis_version:7.2.5", "profile = setting(\"profile\", \"redis-7.2\")"},
                 {"redis_version:7.2.5", "with the profile redis-7.2, which simulates 7.2.11"},
                 {"redis_version:7.1.0", "like the profile redis-7.0, which is the nearest"},
                 {"redis_version:6.2.6", NULL},
                 {"redis_version:8.2.1", "never compared"},
-                {"redis_version:7.4.1", "profile = \"redis-7.4\""},
+                {"redis_version:7.4.1", "profile = setting(\"profile\", \"redis-7.4\")"},
                 {"redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:9.1.0",
-                 "profile = \"valkey-9.1\""}};
+                 "profile = setting(\"profile\", \"valkey-9.1\")"}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Error err = {{0}};
         Twin *twin = new_twin();
