@@ -247,7 +247,7 @@ class Package(unittest.TestCase):
             records["loop"] = 'seed 7\nrepair while c.n1:call "PING" do end\n'
         for name, text in records.items():
             (self.folder / f"{name}.txt").write_text(text)
-        output = run([*self.program, "grade", *(f"{name}.txt" for name in records)], self.folder)[1]
+        output = run([*self.program, "grade", "--rules", "1", *(f"{name}.txt" for name in records)], self.folder)[1]
         self.assertRegex(output, "large.txt: not graded: .* memory")
         self.assertEqual("loop.txt: not graded: it exceeded the CPU time limit" in output, IS_THOROUGH)
         self.assertRegex((self.folder / "marks/marks.csv").read_text(encoding="utf-8"), r"\nfine,\d")

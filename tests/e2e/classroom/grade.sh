@@ -226,11 +226,12 @@ wants 0 exam "$exams/careful.txt"
 holds "no points" grep -q '^Points: 93 of 100, passed$' out
 wants 1 exam "$exams/hasty.txt"
 cp "$exams"/careful.txt "$exams"/hasty.txt .
-wants 0 grade careful.txt hasty.txt -o exams
+wants 0 grade careful.txt hasty.txt --rules 1 -o exams
+holds "the earlier rules are accepted silently" grep -q '2 exams under rules 1' out
 holds "the marks of exams" test "$(cut -d, -f1,2 exams/marks.csv | tr '\n' ' ')" = "student,3 a.m. careful,93 hasty,36 "
-wants 2 grade careful.txt hasty.txt --seed 107 -o exams
+wants 2 grade careful.txt hasty.txt --seed 107 --rules 1 -o exams
 holds "an exam of another night counts" grep -q '^hasty,0,0,100,' exams/marks.csv
-wants 0 grade --zip --seed 107 -o autograder.zip
+wants 0 grade --zip --seed 107 --rules 1 -o autograder.zip
 python3 -m zipfile -e autograder.zip unpacked
 for name in "Lesser General Public License" PUC-Rio "cJSON contributors" libuv "Marc Alexander Lehmann" "Valkey contributors"; do
     holds "the notices of the archive lack $name" grep -q "$name" unpacked/NOTICES.txt
@@ -250,12 +251,16 @@ wants 2 exam record.txt -o record.txt
 
 # Rules 2: the name and the attempt, and a class with both versions of the rules.
 cp "$exams/named.txt" .
-wants 0 grade named.txt careful.txt -o mixed
+wants 2 grade named.txt careful.txt -o mixed
 holds "the name, the rules or the attempt is missing" grep -q '^Mia Berg,84,.*rules 2; attempt 2' mixed/marks.csv
-holds "the earlier rules are not named" grep -q '^careful,93,.*rules 1' mixed/marks.csv
-holds "no warning of mixed rules" grep -q 'mixes rules' err
-wants 2 grade careful.txt --rules 2 -o strict
-holds "--rules accepts other rules" grep -q 'rules 2 are required' err
+holds "an exam under the earlier rules earns points" grep -q '^careful,0,' mixed/marks.csv
+holds "no remedy for the earlier rules" grep -q 'rules 2 are required.*--rules 1' err
+wants 2 grade named.txt careful.txt --rules 1 -o earlier
+holds "the earlier rules are not named" grep -q '^careful,93,.*rules 1' earlier/marks.csv
+holds "--rules accepts other rules" grep -q 'named.txt.*rules 1 are required' err
+mkdir earlier.in && cp careful.txt earlier.in
+wants 0 grade --hand-in earlier.in -o earlier.json
+holds "the autograder accepts the earlier rules" grep -q 'rules 2 are required' earlier.json
 printf 'Name,lost\nMia,33\n' >one.csv
 wants 0 grade quiz.lua --answers one.csv --rules 2 -o unused
 holds "a table ignores --rules silently" grep -q "no exam is graded" err
@@ -279,7 +284,7 @@ mkdir -p 'in/Student One' 'in/Student Two'
 printf 'Seed 3 \r\ncause 2 \r\n' >'in/Student One/exam.txt'
 printf 'seed 3\nrepair\nc:fix()\n' >'in/Student Two/exam.txt'
 echo 'Dear teacher' >'in/Student Two/letter.txt'
-wants 2 grade in -o folders
+wants 2 grade in --rules 1 -o folders
 holds "the folders do not name the students" test "$(cut -d, -f1 folders/marks.csv | tr '\n' ' ')" = "student Student One Student Two "
 holds "a script without its end is dropped silently" grep -q 'Student Two/exam.txt: the last script was not run' err
 
@@ -327,7 +332,7 @@ case $build in *asan*) ;; *)
     printf 'seed 7\nrepair while c.n1:call "PING" do end\n' >loop.txt
     printf 'seed 7\nrepair for i = 1, 9 do for _, n in ipairs(c.nodes) do n:call("SETRANGE", i, 500000000, "x") end end\n' >large.txt
     # shellcheck disable=SC3045
-    (ulimit -t 3 && "$program" grade loop.txt large.txt record.txt -o limits) >out 2>err
+    (ulimit -t 3 && "$program" grade loop.txt large.txt record.txt --rules 1 -o limits) >out 2>err
     holds "an endless loop is not named" grep -q '^slotscope: loop.txt: not graded: .* CPU time' err
     holds "a large value is not named" grep -q '^slotscope: large.txt: not graded: .* memory' err
     holds "the other student is not graded" grep -q '^record,[1-9]' limits/marks.csv
@@ -337,7 +342,7 @@ esac
 # A worker exists only after the signal handlers have been installed.
 if available pgrep "an interrupted grade"; then
     printf 'seed 7\nrepair while c.n1:call "PING" do end\n' >endless.txt
-    "$program" grade endless.txt -o stopped >out 2>err &
+    "$program" grade endless.txt --rules 1 -o stopped >out 2>err &
     while ! pgrep -P $! >/dev/null && kill -0 $!; do sleep 0.05; done
     kill -TERM $!
     wait $!

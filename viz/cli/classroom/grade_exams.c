@@ -44,10 +44,12 @@ static Submission read_submission(const char *path, const CommandLine *line)
             error_set(&submission.unusable,
                       "this exam has seed %" PRIu64 ", but seed %" PRIu64 " is required",
                       submission.record.header.seed, seed->number);
-        else if (rules->given && submission.record.header.rules != rules->number)
+        else if (submission.record.header.rules != rules->number)
             error_set(&submission.unusable,
-                      "this exam has rules %d, but rules %" PRIu64 " are required",
-                      (int)submission.record.header.rules, rules->number);
+                      "this exam has rules %d, but rules %" PRIu64 " are required; if the class "
+                      "took the exam under rules %d, grade it with --rules %d",
+                      (int)submission.record.header.rules, rules->number,
+                      (int)submission.record.header.rules, (int)submission.record.header.rules);
     }
     text_deinit(&text);
     return submission;
@@ -302,25 +304,17 @@ static bool print_messages(const Submissions *submissions, Gradebook *book)
     return has_error;
 }
 
-static void report_rules(const Submissions *submissions, Gradebook *book)
+static void report_rules(const Submissions *submissions, uint64_t rules, Gradebook *book)
 {
-    uint32_t earlier = 0, current = 0;
+    uint32_t graded = 0;
     for (uint32_t i = 0; i < submissions->count; i++) {
-        const ExamHeader *header = &submissions->items[i].record.header;
-        note_rules(header, &book->papers.items[i]);
-        if (book->papers.items[i].is_ungraded) continue;
-        if (header->rules == EXAM_RULES_1) earlier++;
-        else current++;
+        note_rules(&submissions->items[i].record.header, &book->papers.items[i]);
+        graded += !book->papers.items[i].is_ungraded;
     }
-    if (current > 0)
-        report_line("%u exam%s under rules 2: passing needs the right cause and node", current,
-                    current > 1 ? "s" : "");
-    if (earlier > 0)
-        report_line("%u exam%s under rules 1, of version 1.0: a repair alone can pass", earlier,
-                    earlier > 1 ? "s" : "");
-    if (earlier > 0 && current > 0)
-        report_warning("this class mixes rules, and rules 1 are easier to pass; marks.csv has the "
-                       "rules of each exam, and --rules 2 refuses the others");
+    if (graded == 0) return;
+    report_line("%u exam%s under %s", graded, graded > 1 ? "s" : "",
+                rules == EXAM_RULES_1 ? "rules 1, of version 1.0: a repair alone can pass"
+                                      : "rules 2: passing needs the right cause and node");
 }
 
 /* A student can type any name, so the path identifies her in the course system. */
@@ -347,7 +341,7 @@ static int mark_class(const CommandLine *line)
                       grade_exam};
     ok = ok && grade_jobs_run(&jobs, &err);
     bool has_error = ok && print_messages(&submissions, &book);
-    if (ok) report_rules(&submissions, &book);
+    if (ok) report_rules(&submissions, line->values[OPTION_RULES].number, &book);
     if (ok) note_paths(&submissions, &book);
     ok = ok && grade_write_book(line, &book, &err);
     gradebook_deinit(&book);
