@@ -25,7 +25,6 @@ function replay.replay(options)
     if core.save_setting(tostring(name), tostring(value)) and name == "profile" then
       local err = core.rules(tostring(value))
       if err and (tostring(value):find "^redis" or tostring(value):find "^valkey") then fail("replay: %s", err) end
-      if not err then core.setting(name) end -- marks the setting as read
     end
   end
   if options.ends then schedule(options.ends) end

@@ -169,9 +169,9 @@ struct Script {
     ScriptOptions options, given_options; /* the options now, and as given to script_create */
     char profile[PROFILE_NAME_SIZE];      /* the server version that new nodes get by default */
     uint64_t settings_used; /* bit i is set once the script has read options.settings[i] */
-    /* The --profile option (a server version), to warn if it has no effect; NULL once the script has read it.
-     * has_given_profile is set when a node runs that version. */
-    const ScriptSetting *given_profile;
+    /* The server version from --profile or a replay block, which the scenario must not override; NULL once the script
+     * has read it. has_given_profile is set when a node runs that version. */
+    const char *given_profile;
     bool has_given_profile;
     size_t memory;
     bool has_refused_memory; /* an allocation has failed at MEMORY_MAX */

@@ -4,6 +4,7 @@
 #include "lua/host/host.h"
 #include "lua/syntax/tokens.h"
 #include "sim/base/text/scan.h"
+#include "sim/config/profile.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -113,7 +114,12 @@ static int l_save_setting(lua_State *L)
     if (script->replay.settings.count == SCRIPT_SETTINGS_MAX)
         return host_error(L, "replay: more than %u settings", (unsigned)SCRIPT_SETTINGS_MAX);
     while (lua_gettop(L) > 0) luaL_ref(L, LUA_REGISTRYINDEX); /* keeps both strings alive */
-    array_push(NULL, &script->replay.settings, ((SavedSetting){.setting = setting}));
+    Profile profile; /* a server version applies without being read, as --profile does */
+    bool is_profile =
+        strcmp(setting.name, "profile") == 0 && profile_find(setting.value, &profile, NULL);
+    if (is_profile) script->given_profile = setting.value;
+    array_push(NULL, &script->replay.settings,
+               ((SavedSetting){.setting = setting, .is_used = is_profile}));
     lua_pushboolean(L, true);
     return 1;
 }

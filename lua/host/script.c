@@ -347,7 +347,7 @@ static bool choose_profile(Script *script, SimConfig *config, Error *err)
             strncmp(setting->value, "redis", 5) == 0 || strncmp(setting->value, "valkey", 6) == 0;
         if (!rules_profile(setting->value, &config->rules, is_meant ? err : NULL)) return !is_meant;
         script->settings_used |= UINT64_C(1) << i;
-        script->given_profile = setting;
+        script->given_profile = setting->value;
         snprintf(script->profile, sizeof(script->profile), "%s", setting->value);
         snprintf(config->profile, sizeof(config->profile), "%s",
                  profile_name((Profile)config->rules.profile));
@@ -365,11 +365,13 @@ void host_note_patch(Script *script, const char *profile, int line)
 
 void host_note_profile(Script *script, const char *profile)
 {
-    if (script->given_profile && strcmp(script->given_profile->value, profile) == 0)
+    Profile given, running; /* several names can select one profile */
+    if (script->given_profile && profile_find(script->given_profile, &given, NULL) &&
+        profile_find(profile, &running, NULL) && given == running)
         script->has_given_profile = true;
 }
 
-const ScriptSetting *script_overridden_profile(const Script *script)
+const char *script_overridden_profile(const Script *script)
 {
     return script->has_hosts && !script->has_given_profile ? script->given_profile : NULL;
 }
@@ -524,12 +526,17 @@ Sim *script_sim(Script *script)
     return script->sim;
 }
 
+Slice script_source(const Script *script)
+{
+    return (Slice){text_chars(&script->source), script->source.size};
+}
+
 bool script_has_checks(const Script *script)
 {
     static const char *const names[] = {"expect", "invariant", "assert", "error", "_ENV"};
     Tokens tokens = {0};
     bool has_checks = false;
-    tokens_cut((Slice){text_chars(&script->source), script->source.size}, &tokens);
+    tokens_cut(script_source(script), &tokens);
     for (uint32_t i = 0; i < tokens.count && !has_checks; i++)
         has_checks = token_is_any(&tokens, i, names, ARRAY_LENGTH(names));
     array_deinit(NULL, &tokens);
@@ -562,18 +569,10 @@ const ScriptSetting *script_setting(const Script *script, uint32_t index)
     return saved ? &saved->setting : NULL;
 }
 
-uint32_t script_first_unused_setting(const Script *script)
-{
-    const ScriptSetting *setting;
-    uint32_t i = 0;
-    while ((setting = script_setting(script, i)) != NULL &&
-           (!setting->value || script_uses_setting(script, i)))
-        i++;
-    return i;
-}
-
 const char *script_unused_setting(const Script *script)
 {
-    const ScriptSetting *setting = script_setting(script, script_first_unused_setting(script));
-    return setting ? setting->name : NULL;
+    const ScriptSetting *setting;
+    for (uint32_t i = 0; (setting = script_setting(script, i)) != NULL; i++)
+        if (setting->value && !script_uses_setting(script, i)) return setting->name;
+    return NULL;
 }

@@ -186,6 +186,7 @@ typedef struct ScriptWarning {
 /* Returns the warnings in the order in which they arose; a warning that the script repeats is listed once. They are
  * valid until the script runs again. */
 const ScriptWarning *script_warnings(const Script *script, uint32_t *count);
+Slice script_source(const Script *script); /* as it was compiled */
 /* Returns true if the script is a lesson, that is, if its source calls the built-in `beat`. */
 bool script_has_beats(const Script *script);
 /* Returns true if the code, without its comments and strings, names expect, invariant, assert or error, or can reach
@@ -201,13 +202,11 @@ int script_line_at(const Script *script, uint64_t seq, SimTime time);
 SimTime script_failed_at(const Script *script); /* virtual time, or SIM_TIME_NEVER */
 /* Returns the name of the first setting that the script has not read so far, which is probably misspelt; or NULL. */
 const char *script_unused_setting(const Script *script);
-/* Returns its index instead, or the number of settings. */
-uint32_t script_first_unused_setting(const Script *script);
 /* Returns a setting by its index, or NULL after the last. Those of ScriptOptions come before those of replay blocks. */
 const ScriptSetting *script_setting(const Script *script, uint32_t index);
 bool script_is_saved_setting(const Script *script, uint32_t index); /* it is from a replay block */
 bool script_uses_setting(const Script *script, uint32_t index);     /* the script has read it */
-/* Returns the --profile option if the script never read it and no node runs that server version; otherwise NULL. */
-const ScriptSetting *script_overridden_profile(const Script *script);
+/* Returns the value of the setting `profile` if the script never read it and no node runs that version; else NULL. */
+const char *script_overridden_profile(const Script *script);
 
 #endif

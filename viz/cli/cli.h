@@ -40,11 +40,12 @@ Script *cli_open_narrated(const char *path, const ByteWriter *source, RunUse use
                           ScriptOptions options, Error *err);
 /* Returns whether this version of Slotscope reproduces the recorded trace when it replays the run. */
 bool cli_reproduces(const Trace *recorded);
-/* Warns of each --set and --profile that has had no effect. */
+/* Warns of each setting that has had no effect. This is for a command that only shows the run. */
 void cli_warn_of_settings(Script *script, RunStatus status);
 /* Warns if an error has stopped the script of a saved scenario, whose run is shown nevertheless. */
 void cli_warn_of_stop(const Script *script);
-/* Fails with *err if the scenario has finished without reading a setting (--set). Else only warns of unused ones. */
+/* Fails with *err if a setting has had no effect. If the run was stopped before its scenario could read the setting,
+ * that is only a warning. */
 bool cli_check_settings(Script *script, RunStatus status, Error *err);
 /* Loads the files of --rdb into the nodes when the script first waits. Returns false and sets *err on failure. */
 bool cli_import(const CommandLine *line, Script *script, Error *err);

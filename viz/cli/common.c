@@ -93,7 +93,11 @@ void cli_warn_of_stop(const Script *script)
 
 bool cli_check_settings(Script *script, RunStatus status, Error *err)
 {
-    if (status == RUN_FINISHED && !unused_settings_check(script, err)) return false;
+    Error problem;
+    for (uint32_t i = 0; script_setting(script, i); i++)
+        if (unused_settings_has(script, status, i, &problem) &&
+            !unused_settings_is_pending(script, status, i))
+            return error_set(err, "%s", problem.text);
     cli_warn_of_settings(script, status);
     return true;
 }

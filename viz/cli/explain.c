@@ -55,8 +55,7 @@ static bool run_scenario(Subject *subject, Error *err)
     RunStatus status = runner_advance(subject->script, &goal, err);
     if (!runner_is_ok(status)) return false;
     cli_warn_of_stop(subject->script);
-    if (has_time) cli_warn_of_settings(subject->script, status);
-    else if (!cli_check_settings(subject->script, status, err)) return false;
+    if (!cli_check_settings(subject->script, status, err)) return false;
     subject->sim = script_sim(subject->script);
     subject->has_ended = status == RUN_FINISHED;
     return settle_time(subject, sim_now(subject->sim), err);

@@ -325,10 +325,10 @@ static int l_setting(lua_State *L)
 {
     Script *script = host_of(L);
     const char *name = luaL_checkstring(L, 1);
+    if (strcmp(name, "profile") == 0) script->given_profile = NULL;
     for (uint32_t i = 0; i < script->options.setting_count; i++) {
         if (strcmp(script->options.settings[i].name, name) == 0) {
             if (i < 64) script->settings_used |= UINT64_C(1) << i;
-            if (script->given_profile == &script->options.settings[i]) script->given_profile = NULL;
             lua_pushstring(L, script->options.settings[i].value);
             return 1;
         }

@@ -66,7 +66,7 @@ serves 0 -- sh -c "echo -a $secret >received"
 holds "the command does not get its password" grep -q "$secret" received
 serves 127 -- "REDIS_PASSWORD=$secret" true
 serves 127 -- "missing -a $secret"
-serves 0 protected.lua "--set=masterauth=$secret" -- true
+serves 0 protected.lua "--set=requirepass=$secret" -- true
 serves 2 protected.lua --set "conf=user app on <$secret" -- true
 
 # --- traces and pages ---

@@ -44,7 +44,13 @@ FILES = {
     "no-replica.lua": 'local c = cluster { replicas = 1, formed = true, node_timeout = "1s" } c.n4:kill() wait "3s"',
     "untyped.lua": 'setting "careful"',
     "class.csv": "name,nodes\nAda,3\n",
-    "exam.txt": "seed 7\n",
+    "exam.txt": "seed 7 rules 2\n",
+    "saved-typo.lua": 'replay { settings = { ["timout"] = "2s" } }\n' + PLAIN,
+    "saved-profile.lua": 'replay { settings = { profile = "valkey-9.1" } }\n' + START % '"redis-8.6"',
+    "saved-failure.lua": 'replay { settings = { late = "2" }, actions = { { "1s", function(c) c.n1:kill() end } } }\n'
+    + PLAIN.replace("wait", 'setting("late", 1)\nwait')
+    + 'expect(c:owner(0), "served")',
+    "odd-seeds.lua": PLAIN + 'if seed % 2 == 1 then setting("late", 1) end',
 }
 IMAGE = "-o out.png --size 640x360"
 LIMIT = "did not end within"
@@ -67,18 +73,18 @@ COMMANDS = [
     Command("run {}", 0, 2, None, 2, (0, NOT_REPRODUCED)),
     Command("explain {}", 0, 2, 2, 2, (0, NOT_REPRODUCED)),
     Command("drill {} --faults nodes --seeds 1", 1, 2, 2, 2, (2, NO_SCENARIO)),
-    Command("sweep {} --seeds 1", 0, 0, 1, 1, (2, NO_SCENARIO)),
-    Command("fork {} --at 1 --reseed 2", 0, 0, 0, 0, (0, NOT_REPRODUCED)),
+    Command("sweep {} --seeds 1", 0, 2, 1, 1, (2, NO_SCENARIO)),
+    Command("fork {} --at 1 --reseed 2", 0, 2, 0, 0, (0, NOT_REPRODUCED)),
     Command("fork {} --at 1 --reseed 2 " + IMAGE, 0, 0, 0, 0, (0, NOT_REPRODUCED)),
-    Command("odds {} --when 'failovers > 9' --runs 10", 0, 0, 2, 2, (0, NOT_REPRODUCED)),
-    Command("shrink {} --when 'failovers < 9' --runs 1", 0, 0, 0, 2, (0, NOT_REPRODUCED)),
+    Command("odds {} --when 'failovers > 9' --runs 10", 0, 2, 2, 2, (0, NOT_REPRODUCED)),
+    Command("shrink {} --when 'failovers < 9' --runs 1", 0, 2, 0, 2, (0, NOT_REPRODUCED)),
     Command("grade {} --answers class.csv", 0, 2, 2, 2, (2, NOT_REPRODUCED)),  # it has other questions
     Command("render {} --at end " + IMAGE, 0, 0, 0, 2, (0, "")),
     Command("render {} -o out.pdf", 0, 0, 0, 2, (0, "")),
     Command("plot {} " + IMAGE, 0, 0, 0, 2, (2, "has no client workload")),
     Command("view {} --from end --size 640x360", 0, 0, 0, 2, (0, "")),
     Command("page {} --player ./", 0, 0, 0, 0, (0, "")),
-    Command("serve {} -- true", 0, 0, 0, 2, (2, NO_SCENARIO)),
+    Command("serve {} -- true", 0, 2, 0, 2, (2, NO_SCENARIO)),
 ]
 
 # A command line that succeeds without a warning, and options that have no effect on it.
@@ -159,10 +165,33 @@ class RunEndings(unittest.TestCase):
         for command in COMMANDS:
             self.check(command.line.format("plain.lua --set timout=2s"), command.misspelt, "--set timout: the scenario")
 
+    def test_a_saved_setting_counts_like_an_option(self) -> None:
+        for file, text in {"saved-typo.lua": "settings.timout: the scenario", "saved-profile.lua": "has no effect"}.items():
+            for command in COMMANDS:
+                self.check(command.line.format(file), command.misspelt, text)
+
+    def test_a_reduced_scenario_reads_its_saved_settings(self) -> None:
+        self.check("shrink saved-failure.lua --runs 10 -o reduced.lua", 0)
+        self.check("run reduced.lua --quiet", 1, "served")
+
+    def test_serve_refuses_a_setting_in_its_reports_or_before_the_command(self) -> None:
+        self.check("serve plain.lua --set timout=2s --json serve.json --junit serve.xml -- true", 2, "--set timout")
+        self.assertIn("--set timout", json.loads(Path("serve.json").read_text())["problem"])
+        self.assertIn("<failure", Path("serve.xml").read_text())
+        self.check("serve --primaries 3 --set timout=2s -- touch started", 2, "--set timout")
+        self.assertFalse(Path("started").exists())
+
+    def test_one_run_of_a_sweep_must_read_a_setting(self) -> None:
+        self.check("sweep odd-seeds.lua --seeds 1..2 --vary late=1,2", 0)
+        self.check("sweep odd-seeds.lua --seeds 1..2 --set late=2 --shard 2/2 -o even", 0)
+        self.check("sweep odd-seeds.lua --seeds 2..2 --vary late=1,2", 2, "--set late")
+        self.assertNotIn("passed", call("sweep plain.lua --seeds 1 --vary timout=1s,2s").stdout)
+
     def test_a_sweep_reports_every_unread_setting(self) -> None:
         for text in ["--set a: the scenario", "--set b: the scenario", "the profile valkey-9.1 has no effect"]:
-            self.check("sweep fixed.lua --seeds 1 --set a=1 --set b=2 --profile valkey-9.1", 0, text)
-        self.check("sweep plain.lua --seeds 1 --set a=1 --set late=2 --set b=2 -o unread", 0, "--set b")
+            self.check("sweep fixed.lua --seeds 1 --set a=1 --set b=2 --profile valkey-9.1", 2, text)
+        self.check("sweep plain.lua --seeds 1 --set a=1 --set late=2 --set b=2 -o unread", 2, "--set b")
+        self.check("merge unread -o unread-merged", 2, "--set b")
         result = json.loads(Path("unread/results.jsonl").read_text())
         self.assertEqual((result["unread"], result["all_unread"]), ("a", ["a", "b"]))
 
@@ -170,15 +199,33 @@ class RunEndings(unittest.TestCase):
         for line in ["run --until 1", "explain --at 1", "sweep --seeds 1 --until 1", "render --at 1 " + IMAGE]:
             self.check(line + " plain.lua --set late=2", 0, "did not read this setting in the 1 s")
 
+    def test_a_stopped_run_does_not_excuse_a_misspelt_setting(self) -> None:
+        for line in ["run --until 1", "explain --at 1", "sweep --seeds 1 --until 1"]:
+            self.check(line + " plain.lua --set timout=2s", 2, "--set timout")
+            self.check(line + " saved-typo.lua", 2, "settings.timout")
+            self.check(line + " fixed.lua --profile valkey-9.1", 2, "has no effect")
+        self.check("run --until 1 plain.lua --set fault=n1", 0, "did not read this setting")
+
     def test_an_overridden_profile_is_reported(self) -> None:
         warning = "the profile valkey-9.1 has no effect"
         for command in COMMANDS:
-            self.check(command.line.format("fixed.lua --set profile=valkey-9.1"), command.plain, warning)
-        self.check("run global.lua --profile valkey-9.1", 0, warning)
-        self.check("sweep fixed.lua --seeds 1 --vary profile=redis-8.6,valkey-9.1", 0, warning)
+            self.check(command.line.format("fixed.lua --set profile=valkey-9.1"), command.misspelt, warning)
+        self.check("run global.lua --profile valkey-9.1", 2, warning)
+        self.check("sweep fixed.lua --seeds 1 --vary profile=redis-8.6,valkey-9.1", 2, warning)
         self.check("run plain.lua --profile valkey-9.1", 0)
         self.check("run default.lua --profile valkey-9.1", 0)
         self.check("run fixed.lua --profile redis-8.6", 0)
+        self.check("run fixed.lua --profile redis-8.6.0", 0, "expectations")
+
+    def test_a_twin_obeys_the_profile(self) -> None:
+        """One of its nodes has another release than the rest."""
+        nodes = [("0-5460", "7.2.11"), ("5461-10922", "7.2.11"), ("10923-16383", "7.4.1")]
+        state = [f"{i:040} 10.0.1.{i}:6379@16379 master - 0 0 {i} connected {slots}" for i, (slots, _) in enumerate(nodes, 1)]
+        state += [f"10.0.1.{i}:6379> info\n# Server\nredis_version:{version}" for i, (_, version) in enumerate(nodes, 1)]
+        Path("state.txt").write_text("\n".join(state) + "\n")
+        Path("twin.lua").write_text(call("twin state.txt").stdout + 'report("releases", c.n1:version() .. " " .. c.n3:version())')
+        self.check("run twin.lua", 0, "releases = redis-7.2 redis-7.4")
+        self.check("run twin.lua --profile valkey-9.1", 0, "releases = valkey-9.1 valkey-9.1")
 
     def test_the_window_opens_before_the_run_is_simulated(self) -> None:
         """It is closed as soon as it is open, which is long before the scenario fails."""

@@ -87,9 +87,9 @@ says "function(c)"
 scenario setting.lua 'replay { settings = { node_timout = "1s", node_timeout = "2s", profile = "valkey-9.1" } }' "$cluster" 'wait "1s"'
 for command in run "sweep --seeds 1..2" explain; do
     # shellcheck disable=SC2086
-    wants 0 $command setting.lua
+    wants 2 $command setting.lua
     says "settings.node_timout: the scenario has no such setting"
-    holds "$command warns only of the misspelt setting" test "$(grep -c 'such setting' err)" = 1
+    holds "$command names only the misspelt setting" test "$(grep -c 'such setting' err)" = 1
 done
 for block in 'ends = "2000h"' 'ends = "1s", actions = { { "2000h", heal } }'; do
     scenario long.lua "replay { $block }" "$cluster"

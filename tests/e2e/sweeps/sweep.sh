@@ -23,10 +23,10 @@ holds "not 80 lines" test "$(wc -l <whole/results.jsonl)" -eq 80
 holds "no table" grep -q '^T,seed,end,why,took,failover,' whole/results.csv
 
 holds "a warning about a setting that is read" test -z "$(grep 'no such setting' err)"
-wants 0 sweep heal.lua --seeds 1..2 --vary typo=1,2
-holds "no warning about a misspelt setting" grep -q 'typo: the scenario has no such setting' err
-wants 0 fork heal.lua --at 1s --reseed 2 --set typo=1
-holds "no warning about a misspelt setting in fork" grep -q 'typo: the scenario has no such setting' err
+wants 2 sweep heal.lua --seeds 1..2 --vary typo=1,2
+holds "a misspelt setting is not named" grep -q 'typo: the scenario has no such setting' err
+wants 2 fork heal.lua --at 1s --reseed 2 --set typo=1
+holds "fork does not name a misspelt setting" grep -q 'typo: the scenario has no such setting' err
 
 echo 'report("failed", 7)' >names.lua
 wants 0 sweep names.lua --seeds 1..2

@@ -62,14 +62,19 @@ static bool play(Fork *fork, int future, Error *err)
     return true;
 }
 
-/* The change may read a setting too. */
-static void warn_of_settings(const Fork *fork)
+/* As cli_check_settings, but the change may read a setting too. */
+static bool check_settings(const Fork *fork, Error *err)
 {
-    Error warning;
-    for (uint32_t i = 0; script_setting(fork->futures[0], i); i++)
-        if (unused_settings_has(fork->futures[1], RUN_STOPPED, i, &warning) &&
-            unused_settings_has(fork->futures[0], fork->ends[0], i, &warning))
-            report_warning(warning.text);
+    Error problem;
+    for (uint32_t i = 0; script_setting(fork->futures[0], i); i++) {
+        if (!unused_settings_has(fork->futures[1], RUN_STOPPED, i, &problem) ||
+            !unused_settings_has(fork->futures[0], fork->ends[0], i, &problem))
+            continue;
+        if (!unused_settings_is_pending(fork->futures[0], fork->ends[0], i))
+            return error_set(err, "%s", problem.text);
+        report_warning(problem.text);
+    }
+    return true;
 }
 
 /* Numbers are those of the same time in both. */
@@ -252,7 +257,7 @@ int cmd_fork(const CommandLine *line)
     if (fine && (!is_shown || trace->given || line->values[OPTION_BY_RULE].given)) {
         fine = play(&fork, 0, &err) && play(&fork, 1, &err);
         if (fine && !is_shown) cli_warn_of_stop(fork.futures[0]);
-        if (fine && !is_shown) warn_of_settings(&fork);
+        fine = fine && check_settings(&fork, &err);
         if (fine) level_out(&fork);
         fine = fine && tell(&fork, line, &err);
         fine = fine && (!trace->given || write_traces(&fork, trace->text, &err));

@@ -134,7 +134,7 @@ static bool play_run(Search *search, uint32_t runs, bool *holds, Error *err)
     RunStatus status = runner_advance(search->run, &search->origin.goal, err);
     if (!runner_is_ok(status)) return false;
     cli_warn_of_stop(search->run);
-    cli_warn_of_settings(search->run, status);
+    if (!cli_check_settings(search->run, status, err)) return false;
     ending_numbers(script_sim(search->run), &numbers);
     bool fine = condition_check(search->condition, &numbers, err);
     *holds = fine && condition_holds(search->condition, &numbers);

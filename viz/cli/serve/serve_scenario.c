@@ -74,7 +74,10 @@ bool serve_scenario_start(Serving *serving, Error *err)
     if (!serving->script) return false;
     warnings_check_source(serving->script);
     serve_scenario_run(serving, 1); /* afterwards, the scenario's first nodes exist */
-    return cli_import(line, serving->script, err);
+    /* If the result is known already, the user's command need not run in vain. */
+    bool has_finished = serving->scenario.is_over && serving->scenario.error.text[0] == '\0';
+    return (!has_finished || cli_check_settings(serving->script, RUN_FINISHED, err)) &&
+           cli_import(line, serving->script, err);
 }
 
 void serve_scenario_run(void *state, SimTime until)
@@ -168,6 +171,9 @@ static int verdict(Serving *serving, bool must_end, Error *problem)
         *problem = scenario->error;
         return EXIT_BAD_INPUT;
     }
+    if (!cli_check_settings(serving->script, scenario->is_over ? RUN_FINISHED : RUN_STOPPED,
+                            problem))
+        return EXIT_BAD_INPUT;
     if (failed > 0) {
         error_set(problem, "%u expectation%s of the scenario failed", failed,
                   failed > 1 ? "s" : "");
@@ -196,9 +202,6 @@ void serve_scenario_judge(Serving *serving)
     else if (!serving->scenario.is_over && outcome->has_command)
         print_unfinished(serving, "the rest was not run");
     serve_scenario_print_idle(serving);
-    if (serving->scenario.error.text[0] == '\0')
-        cli_warn_of_settings(serving->script,
-                             serving->scenario.is_over ? RUN_FINISHED : RUN_STOPPED);
     int status = verdict(serving, must_end, &outcome->problem);
     if (outcome->status == EXIT_FINE) outcome->status = status;
 }

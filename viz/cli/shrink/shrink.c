@@ -308,8 +308,8 @@ static bool find_failure(Shrink *shrink, const Text *source, Weight *weight, Err
     *weight = weigh(sim_trace(sim));
     bool fails = trial->wanted.is_there;
     if (trial->wanted.end == RUN_LIMITED) report_warning(err->text);
-    cli_warn_of_settings(script, trial->wanted.end);
-    if (!fails && trial->wanted.end == RUN_FAILED) {
+    if (!cli_check_settings(script, trial->wanted.end, err) ||
+        (!fails && trial->wanted.end == RUN_FAILED)) {
         script_destroy(script);
         return false; /* *err says what is wrong */
     }

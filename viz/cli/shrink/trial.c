@@ -1,6 +1,7 @@
 /* trial.c -- see trial.h. */
 #include "viz/cli/shrink/trial.h"
 
+#include "lua/run/unused_settings.h"
 #include "lua/shrink/shrink.h"
 #include "sim/analysis/branch/condition.h"
 #include "sim/analysis/branch/ending.h"
@@ -132,13 +133,24 @@ Script *trial_play(const Trial *trial, const Text *text, uint64_t seed, const Fa
     return play(trial, &(Variant){text, seed, {0}}, wanted, failure, err);
 }
 
+/* `run` would refuse such a text. A setting of the command line is instead left out of the printed command. */
+static bool ignores_saved_setting(Script *script, RunStatus end)
+{
+    Error ignored;
+    for (uint32_t i = 0; script_setting(script, i); i++)
+        if (script_is_saved_setting(script, i) && unused_settings_has(script, end, i, &ignored) &&
+            !unused_settings_is_pending(script, end, i))
+            return true;
+    return false;
+}
+
 static bool fails_so(const Trial *trial, const Variant *variant)
 {
     Error err;
     Failure failure = {0};
     Script *script = play(trial, variant, &trial->wanted, &failure, &err);
     /* An expect may be wrong because something was not healed, which the run that is known had healed. */
-    bool fails = script && failure.is_there &&
+    bool fails = script && failure.is_there && !ignores_saved_setting(script, failure.end) &&
                  (trial->wanted.is_rule || failure.standing <= trial->wanted.standing);
     script_destroy(script);
     trial_forget(&failure);

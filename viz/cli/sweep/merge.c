@@ -6,6 +6,7 @@
 #include "viz/cli/sweep/parts.h"
 #include "viz/cli/sweep/sweep_folder.h"
 #include "viz/cli/sweep/sweep_print.h"
+#include "viz/cli/sweep/sweep_settings.h"
 
 typedef struct Merge {
     Runs runs;
@@ -64,6 +65,7 @@ static int conclude(Merge *merge, const OptionValue *values)
         if (!merge->outputs.is_quiet) drill_print_subject(&merge->subject, &merge->cluster);
         return drill_conclude(&merge->outputs, &merge->subject, &merge->cluster, runs);
     }
+    if (!sweep_settings_check(runs)) return EXIT_BAD_INPUT;
     const char *scenario = text_chars(&merge->subject.path);
     return sweep_print(&runs->plan, scenario, &runs->results, NULL) > 0 ? EXIT_NOT_HELD : EXIT_FINE;
 }

@@ -18,7 +18,7 @@ static uint64_t seed_count(const Runs *runs)
     return runs->plan.last - runs->plan.first + 1;
 }
 
-static uint64_t runs_count(const Runs *runs)
+uint64_t runs_count(const Runs *runs)
 {
     return seed_count(runs) * runs->plan.groups.count;
 }

@@ -55,6 +55,7 @@ void runs_protect_folder(const Runs *runs, const Trace *trace);
 /* Prints a warning if the results are from several releases of Slotscope. */
 void runs_warn_of_releases(const Runs *runs);
 
+uint64_t runs_count(const Runs *runs); /* of the plan: all seeds with all settings, in all parts */
 /* Returns the part that plays this run, from 1, or 0 if there are no parts. In the order of the results, the runs are
  * dealt to the parts in turn. */
 uint64_t runs_part_of(const Runs *runs, uint32_t group, uint64_t seed);
