@@ -1861,6 +1861,7 @@ function Client:measures(options) end
 | `format`, `version` | `"slotscope-measures"` and 1 |
 | `scenario`, `seed`, `level` | The run's scenario, its seed as a string, and its trace level |
 | `length_s`, `step_s` | The length of the run, and that of each interval in `by_second` |
+| `finished` | `false` if a signal has interrupted the run; otherwise absent |
 | `missing` | Messages that say which metrics the trace lacks, and how to record them |
 | `all`, `clients`, `nodes`, `slots` | The metrics of all clients together, and lists whose entries have a `name` or a `slot` |
 | `by_second` | The same four fields for each interval, which starts at `from_s`. Its lists omit empty entries and zeros. |
@@ -2018,7 +2019,7 @@ function reseed(number) end
 ---Selects the [release](fidelity.md#releases) that new and existing nodes simulate, such as `"valkey-8.1"`. The argument is a name or a
 ---table of options.
 ---
----The default is the value of `--profile`, or else `redis-7.0`. To choose a default that `--profile` can override, give `cluster` the
+---The default is the value of `--profile`, or else `redis-7.0`. A run fails if its scenario overrides `--profile`. To choose only a default, give `cluster` the
 ---option `profile = setting("profile", "redis-8.6")`.
 ---
 ---```lua

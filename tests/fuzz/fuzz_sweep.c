@@ -52,7 +52,7 @@ static void use_sweep(const SweepPlan *plan, char *lines, const char *cluster)
     check_rewritten(plan);
     results_read(&results, lines, plan->groups.items, plan->groups.count);
     results_sort(&results);
-    results_csv(&results, plan->groups.items, &text);
+    results_csv(&results, plan->groups.items, 1, &text);
     results_table(&results, plan->groups.items, plan->groups.count, NULL, &text);
     plan_command(plan, 0, "run", plan->scenario, plan->first, &text);
     use_drill(cluster, plan, &results);

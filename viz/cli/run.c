@@ -18,6 +18,7 @@
 #include "viz/text/summary.h"
 
 #include "sim/base/text/quote.h"
+#include "sim/trace/narration/interruption.h"
 #include "sim/trace/record.h"
 #include "viz/os/report.h"
 
@@ -103,7 +104,7 @@ static bool wants_summary(const Run *run, const Summary *summary)
 {
     bool has_idle_settings = summary->idle_settings && summary->idle_settings[0];
     return !run->tells_story || !run->printer.is_lesson || summary->failed > 0 ||
-           summary->interrupted || has_idle_settings;
+           interrupt_signal || has_idle_settings;
 }
 
 /* --- the run --- */
@@ -246,9 +247,15 @@ static void complete_summary(Run *run)
     summary->events = sim_event_count(sim);
     summary->bus_bytes = sim_bus_bytes(sim);
     summary->repeated = sim_repeated_calls(sim);
-    summary->interrupted = interrupt_signal != 0;
     summary->chose_level =
         !run->has_level && trace_header(sim_trace(sim))->level < 2 && !summary->is_lab;
+}
+
+static void record_interruption(Run *run)
+{
+    Command note = {.kind = CMD_NOTE, .host = HOST_NONE, .text = slice_of(INTERRUPTION_TEXT)};
+    note.u.note.type = TRACE_SAY;
+    sim_submit(script_sim(run->script), &note, NULL, NULL);
 }
 
 static int finish(Run *run, RunStatus end, Error *err)
@@ -256,6 +263,8 @@ static int finish(Run *run, RunStatus end, Error *err)
     Summary *summary = &run->summary;
     Text idle = {0};
     const Sim *sim = script_sim(run->script);
+    bool is_interrupted = end == RUN_STOPPED && interrupt_signal;
+    if (is_interrupted) record_interruption(run);
     read_records(run);
     if (run->story) story_print(run->story, run->explain.chars);
     if (!run->quiet || run->measures.stream) metrics_read(run->metrics, sim_trace(sim));
@@ -272,7 +281,6 @@ static int finish(Run *run, RunStatus end, Error *err)
     text_deinit(&idle);
     bool written = write_files(run, sim_trace(sim), run->metrics, err);
     if (!written) return cli_refuse("%s", err->text);
-    bool is_interrupted = end == RUN_STOPPED && interrupt_signal;
     if (!is_interrupted && !cli_check_settings(run->script, end, err))
         return cli_refuse("%s", err->text);
     if (run->tells_story && !run->chose_story && !run->quiet)

@@ -87,6 +87,11 @@ bool file_is_trace(const ByteWriter *bytes)
     return bytes->size >= sizeof(magic) && memcmp(bytes->bytes, magic, sizeof(magic)) == 0;
 }
 
+bool file_head_is_trace(const char *head)
+{
+    return strcmp(head, "SLSCOPE") == 0; /* the magic of a trace file ends in a NUL */
+}
+
 bool file_holds_trace(const char *path)
 {
     Text head = {0};

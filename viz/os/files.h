@@ -23,7 +23,8 @@ bool file_read_head(const char *path, uint32_t max, Text *head);
 
 /* Do these bytes begin like a trace file? */
 bool file_is_trace(const ByteWriter *bytes);
-bool file_holds_trace(const char *path); /* also false for standard input and unreadable files */
+bool file_head_is_trace(const char *head); /* the same as an OutputRecognizer */
+bool file_holds_trace(const char *path);   /* also false for standard input and unreadable files */
 /* Returns NULL and sets *err if the file is not a trace. */
 Trace *file_read_trace(const char *path, Error *err);
 /* These return OUTPUT_PRIVATE if the trace, or the source of the scenario, has a password. */

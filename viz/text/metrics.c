@@ -5,6 +5,7 @@
 #include "sim/analysis/metrics/impact.h"
 #include "sim/base/array.h"
 #include "sim/base/text/duration.h"
+#include "sim/trace/narration/interruption.h"
 
 #include <cjson/cJSON.h>
 
@@ -194,6 +195,7 @@ static cJSON *header_of(const Metrics *measure, const Trace *trace, SimSpan span
     cJSON_AddStringToObject(root, "scenario", header->scenario);
     cJSON_AddStringToObject(root, "seed", seed);
     add_count(root, "level", header->level);
+    if (interruption_ends(trace)) cJSON_AddFalseToObject(root, "finished");
     add_number(root, "length_s", (double)trace_end(trace) / 1e9, 1e6);
     add_number(root, "step_s", (double)span / 1e9, 1e6);
     cJSON *missing = cJSON_AddArrayToObject(root, "missing");

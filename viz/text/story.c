@@ -6,6 +6,7 @@
 
 #include "sim/analysis/episodes/episodes.h"
 #include "sim/trace/file/file.h"
+#include "sim/trace/narration/interruption.h"
 #include "sim/trace/record.h"
 #include "viz/text/narrate_internal.h"
 
@@ -134,10 +135,11 @@ void story_print(StoryPrinter *self, const char *explain)
     TraceRecord record;
     uint32_t count;
     while (self->seq < trace_count(trace)) story_read_next(self, &record);
-    episodes_update(self->episodes, (Moment){self->seq, trace_end(trace)}, true);
+    bool has_ended = !interruption_ends(trace); /* only then is there a verdict */
+    episodes_update(self->episodes, (Moment){self->seq, trace_end(trace)}, has_ended);
     const Episode *list = episodes_list(self->episodes, &count);
     for (uint32_t i = 0; i < count; i++) print_episode(self, i, &list[i]);
     narrator_answer(self->narrator);
-    if (!self->caption.is_harmful || !explain) return;
+    if (!has_ended || !self->caption.is_harmful || !explain) return;
     text_append(&self->narrator->printer->out, "To see what would have helped: %s\n", explain);
 }

@@ -1,6 +1,7 @@
 /* summary.c -- see summary.h. */
 #include "viz/text/summary.h"
 
+#include "sim/trace/narration/interruption.h"
 #include "sim/trace/record.h"
 
 #include <ctype.h>
@@ -134,7 +135,8 @@ void summary_print(const Summary *summary, const Metrics *metrics, const Trace *
     SimTime first, last;
     uint32_t all = summary->held + summary->failed;
     text_append(&printer->out, "\n");
-    printer_rule(printer, summary->interrupted ? "stopped" : "summary");
+    bool is_interrupted = interruption_ends(trace);
+    printer_rule(printer, is_interrupted ? "stopped" : "summary");
     if (metrics_print_impact(metrics, trace, printer) && summary->is_lesson && !summary->is_lab)
         printer_wrap(printer, "          ", STYLE_PLAIN,
                      metrics_active(metrics, &first, &last)
@@ -147,8 +149,11 @@ void summary_print(const Summary *summary, const Metrics *metrics, const Trace *
         text_clear(&text);
         text_append(&text, "no expectations were checked");
     }
+    if (is_interrupted) text_append(&text, " before the interruption");
     printer_wrap(printer, "  ", STYLE_PLAIN, text_chars(&text),
-                 summary->failed > 0 ? STYLE_BAD : STYLE_GOOD);
+                 summary->failed > 0 ? STYLE_BAD
+                 : is_interrupted    ? STYLE_DOUBT
+                                     : STYLE_GOOD);
     summary_failures(summary, printer);
     print_reports(summary, printer);
     text_clear(&text);

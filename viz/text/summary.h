@@ -28,7 +28,6 @@ typedef struct Summary {
     uint32_t held, failed;
     bool is_lesson, is_lab; /* is_lesson is also true for a lab */
 
-    bool interrupted; /* the run was stopped by a signal; set by the caller */
     bool chose_level; /* set by the caller: the default trace level omitted most bus messages */
     const char *idle_settings; /* set by the caller: the redis.conf directives that had no effect */
     RepeatedCalls repeated;    /* set by the caller */

@@ -78,6 +78,7 @@ bool odds_file_read(OddsFile *file, const char *json, Error *err)
     bool fits = strcmp(json_text(root, "format"), "slotscope-odds") == 0 &&
                 number_of(root, "version", 1, &version) && number_of(root, "runs", 1e9, &runs) &&
                 runs >= 1;
+    bool is_unfinished = fits && cJSON_IsFalse(cJSON_GetObjectItemCaseSensitive(root, "finished"));
     if (fits) {
         file->odds.runs = (uint32_t)runs;
         file->seed = strtoull(json_text(root, "seed"), NULL, 10);
@@ -88,8 +89,12 @@ bool odds_file_read(OddsFile *file, const char *json, Error *err)
                read_steps(file, cJSON_GetObjectItemCaseSensitive(root, "steps"));
     }
     cJSON_Delete(root);
-    if (fits) return true;
+    if (fits && !is_unfinished) return true;
     odds_file_deinit(file);
+    if (is_unfinished)
+        return error_set(
+            err,
+            "odds.json is incomplete, because slotscope odds was interrupted; repeat that command");
     return error_set(err, "odds.json was not written by slotscope odds, or is damaged");
 }
 

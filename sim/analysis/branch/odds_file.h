@@ -15,7 +15,7 @@ typedef struct OddsFile {
     ARRAY_OF(uint64_t) records; /* for each jump in probability: the number of its trace record */
 } OddsFile;
 
-/* Returns false and sets *err if `json` is not a valid odds.json. */
+/* Returns false and sets *err if `json` is not a valid odds.json, or is that of an interrupted search. */
 bool odds_file_read(OddsFile *file, const char *json, Error *err);
 void odds_file_deinit(OddsFile *file);
 

@@ -270,10 +270,10 @@ static void sum_up(Drill *drill)
                          (drill->runs >= drill->runs_wanted && begun == drill->faults.count);
     bool is_complete =
         drill->is_finished && drill->broken == 0 && drill->cluster->other_primaries == 0;
-    uint32_t failures = drill->cluster->is_during ? drill->weak : drill->places.count;
-    drill->verdict = failures > 0  ? VERDICT_FAILS
-                     : is_complete ? VERDICT_SURVIVES
-                                   : VERDICT_INCOMPLETE;
+    drill->has_failure = (drill->cluster->is_during ? drill->weak : drill->places.count) > 0;
+    drill->verdict = drill->has_failure && drill->is_finished ? VERDICT_FAILS
+                     : is_complete                            ? VERDICT_SURVIVES
+                                                              : VERDICT_INCOMPLETE;
 }
 
 void drill_begin(Drill *drill, const DrillCluster *cluster, const SweepPlan *plan)

@@ -232,7 +232,7 @@ typedef struct
 typedef enum DrillVerdict {
     VERDICT_SURVIVES,
     VERDICT_FAILS,
-    VERDICT_INCOMPLETE /* nothing has failed, but results are missing */
+    VERDICT_INCOMPLETE /* the drill has not finished, or nothing has failed but results are missing */
 } DrillVerdict;
 
 typedef struct Drill {
@@ -243,6 +243,7 @@ typedef struct Drill {
     DrillRow rows[DRILL_KINDS], total;
     uint64_t runs, runs_wanted; /* runs played so far, with or without a result, and runs planned */
     bool is_finished;
+    bool has_failure; /* in the runs so far */
     DrillVerdict verdict;
     uint32_t broken;      /* runs without a result: timed out, crashed, or with a script error */
     char broken_why[200]; /* why the first run without a result has none */

@@ -211,6 +211,6 @@ void during_failure_text(const Drill *drill, Text *out)
         text_append(out, "The operation %s even without a failure.",
                     drill->faults.items[0].counts.stopped > 0 ? "fails" : "loses data");
     else
-        text_append(out, "The cluster stays down or loses data in %u of %u runs with a failure%s.",
-                    failed, runs, drill->is_finished ? "" : " so far");
+        text_append(out, "The cluster stays down or loses data in %u of %u runs with a failure.",
+                    failed, runs);
 }

@@ -37,13 +37,13 @@ void drill_verdict_text(const Drill *drill, Text *out)
     for (uint32_t i = 0; i < drill->faults.count; i++) failed += drill->faults.items[i].failed > 0;
     if (drill->cluster->state == DRILL_DOWN)
         text_append(out, "The cluster is down before any failure, so none was tried.");
+    else if (!drill->is_finished) text_append(out, "Incomplete: the drill has not finished.");
     else if (failed > 0 && drill->cluster->is_during) during_failure_text(drill, out);
     else if (failed > 0)
-        text_append(out, "The cluster does not survive %u of %u failures%s.", failed,
-                    drill->total.tried, drill->is_finished ? "" : " so far");
+        text_append(out, "The cluster does not survive %u of %u failures.", failed,
+                    drill->total.tried);
     else if (drill->verdict == VERDICT_FAILS)
         text_append(out, "Some requests fail before any failure.");
-    else if (!drill->is_finished) text_append(out, "Incomplete: the drill has not finished.");
     else if (drill->broken > 0) text_append(out, "Incomplete: some runs have no result.");
     else if (drill->verdict == VERDICT_INCOMPLETE)
         text_append(out, "Incomplete: the scenario has another cluster, which was not tested.");

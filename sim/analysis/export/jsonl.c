@@ -7,6 +7,7 @@
 #include "sim/analysis/export/line_numbers.h"
 #include "sim/analysis/facts/outline.h"
 #include "sim/base/text/quote.h"
+#include "sim/trace/narration/interruption.h"
 #include "sim/trace/record.h"
 #include "sim/trace/report_change.h"
 #include "sim/trace/state/state.h"
@@ -200,6 +201,7 @@ static void put_header(Writer *writer, const Trace *trace)
     put_named_text(out, "scenario", header->scenario);
     text_append(out, ",\"unix_base_ms\":\"%" PRIu64 "\"", header->unix_base_ms);
     text_append(out, ",\"end\":%" PRIu64, trace_end(trace));
+    if (interruption_ends(trace)) text_append(out, ",\"finished\":false");
     text_append(out, ",\"records\":%" PRIu64 "}\n",
                 line_numbers_first(&writer->lines, trace_count(trace) + 1) - 1);
 }

@@ -45,6 +45,9 @@ static bool has_cluster_failed(const ClientReport *report)
 static const char *find_caveat(const ClientReport *report)
 {
     const ClientFinding *no_requests = report_no_requests(report);
+    int status = report->outcome.status;
+    if (status == 129 || status == 130 || status == 143) /* SIGHUP, SIGINT and SIGTERM */
+        return "Incomplete: a signal has stopped the run.";
     if (no_requests) return text_chars(&no_requests->text);
     for (uint32_t i = 0; i < report->clients.count; i++)
         if (client_undecided(&report->clients.items[i]) > 0) return "Some writes are undecided.";

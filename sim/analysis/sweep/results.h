@@ -47,8 +47,12 @@ const char *results_next_release(const SweepResults *results, const char *previo
 bool results_are_mixed(const SweepResults *results); /* the runs are from several releases */
 void results_deinit(SweepResults *results);
 
-/* Appends the results as CSV. */
-void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out);
+/* The fields `end` and `why` of the entry that marks the results of an unfinished sweep. */
+#define RESULTS_INCOMPLETE     "incomplete"
+#define RESULTS_INCOMPLETE_WHY "runs are missing"
+
+/* Appends the results as CSV. If runs are `missing`, a last row says so. */
+void results_csv(const SweepResults *sorted, const SweepGroup *groups, uint64_t missing, Text *out);
 /* Appends a summary for people: how the runs ended, statistics of each result for each combination of settings, and a
  * histogram of the result `measure` (default: the script's first). Returns false if no result has that name. */
 bool results_table(const SweepResults *sorted, const SweepGroup *groups, uint32_t count,

@@ -85,7 +85,16 @@ static void put_headings(const SweepGroup *settings, cJSON *const *columns, Text
     array_deinit(NULL, &headings);
 }
 
-void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out)
+static void put_incomplete(const SweepGroup *settings, cJSON *const *columns, Text *out)
+{
+    for (uint32_t i = 0; i < settings->count; i++) text_append(out, ",");
+    text_append(out, "," RESULTS_INCOMPLETE "," RESULTS_INCOMPLETE_WHY);
+    for (int i = cJSON_GetArraySize(columns[0]) + cJSON_GetArraySize(columns[1]); i > 0; i--)
+        text_append(out, ",");
+    text_append(out, ",\n");
+}
+
+void results_csv(const SweepResults *sorted, const SweepGroup *groups, uint64_t missing, Text *out)
 {
     cJSON *columns[2] = {cJSON_CreateObject(), cJSON_CreateObject()};
     find_columns(columns, sorted);
@@ -114,5 +123,6 @@ void results_csv(const SweepResults *sorted, const SweepGroup *groups, Text *out
         text_append(out, "\n");
         cJSON_Delete(root);
     }
+    if (missing > 0) put_incomplete(&groups[0], columns, out);
     for (int kind = 0; kind < 2; kind++) cJSON_Delete(columns[kind]);
 }

@@ -206,11 +206,11 @@ class Scenario(Serve):
             self.finish(process, status)
 
     def test_a_scenario_may_follow_the_separator(self) -> None:
-        for name, nodes in ((self.scenario("node {}"), 1), ("whole", 6)):
+        for name, nodes, status in ((self.scenario("node {}"), 1, 0), ("whole", 6, 143)):  # the second has checks left
             process, ready = self.start_ready("--", name)
             self.assertEqual(len(ready["nodes"]), nodes)
             process.terminate()
-            self.finish(process, 0)
+            self.finish(process, status)
 
     def test_an_error_counts_after_a_fault_by_a_client(self) -> None:
         text = FORMED + 'while #c:running() == 6 do wait "10ms" end\nerror "a node is missing"'

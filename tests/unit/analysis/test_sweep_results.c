@@ -124,7 +124,7 @@ static void figures_do_not_depend_on_the_order(void)
     CU_ASSERT_EQUAL(series_quantile(values, count, 0.99), 99);
     CU_ASSERT_EQUAL(series_quantile(values, 1, 0.5), 1);
 
-    results_csv(&results, groups, &csv);
+    results_csv(&results, groups, 0, &csv);
     const char *begins = "T,seed,end,why,took,held,slotscope_release\n1s,1,held,\"a, "
                          "\"\"b\"\"\",,1,1.2 or earlier\n5s,1,held,";
     CU_ASSERT_EQUAL(strncmp(text_chars(&csv), begins, strlen(begins)), 0);

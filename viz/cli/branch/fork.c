@@ -212,11 +212,6 @@ static bool tell(const Fork *fork, const CommandLine *line, Error *err)
     return fine;
 }
 
-static bool is_trace(const char *head)
-{
-    return strcmp(head, "SLSCOPE") == 0; /* the magic of a trace file ends in a NUL */
-}
-
 /* Before anything is played or written. */
 static bool check_traces(const char *name, Error *err)
 {
@@ -224,7 +219,7 @@ static bool check_traces(const char *name, Error *err)
     for (int i = 0; ok && i < 2; i++) {
         Text path = {0};
         text_append(&path, "%s-%d.trace", name, i + 1);
-        ok = output_check_own(text_chars(&path), is_trace, err);
+        ok = output_check_own(text_chars(&path), file_head_is_trace, err);
         text_deinit(&path);
     }
     return ok;

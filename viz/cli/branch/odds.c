@@ -33,6 +33,7 @@ typedef struct Search {
     uint32_t played;  /* futures so far */
     uint32_t limited; /* those of them that did not end */
     Error mistake;    /* a future that could not be played */
+    bool is_finished; /* no signal has stopped the search */
     Progress progress;
 } Search;
 
@@ -107,9 +108,10 @@ static bool play_moment(Search *search, OddsMoment *moment, Error *err)
     search->hits = 0;
     if (runner_advance_to(search->script, moment->time, err) == RUN_FAILED) return false;
     if (!pool_run(&pool, err)) return false;
+    if (interrupt_signal) return true; /* it may have reached the branches too */
     if (search->mistake.text[0] != '\0') return error_set(err, "%s", search->mistake.text);
     moment->hits = search->hits;
-    moment->is_known = !interrupt_signal;
+    moment->is_known = true;
     return true;
 }
 
@@ -151,7 +153,8 @@ static bool find_moment(Search *search, Error *err)
         fine = look(search, &wanted, err);
     array_deinit(NULL, &wanted);
     progress_clear(&search->progress);
-    odds_find_steps(&search->odds);
+    search->is_finished = !interrupt_signal;
+    if (search->is_finished) odds_find_steps(&search->odds);
     return fine;
 }
 
@@ -193,9 +196,12 @@ static void tell_steps(const Search *search, Printer *printer)
 {
     const Odds *odds = &search->odds;
     if (odds->steps.count == 0)
-        printer_wrap(printer, "", STYLE_PLAIN,
-                     "No single moment decided the outcome: the probability never jumps.",
-                     STYLE_HEADING);
+        printer_wrap(
+            printer, "", STYLE_PLAIN,
+            search->is_finished
+                ? "No single moment decided the outcome: the probability never jumps."
+                : "Incomplete: the search was interrupted before it had measured all moments.",
+            STYLE_HEADING);
     for (uint32_t i = 0; i < odds->steps.count; i++) {
         const OddsStep *step = &odds->steps.items[i];
         Text head = {0}, text = {0};
@@ -228,6 +234,7 @@ static void write_curve(const Search *search, bool holds, Text *out)
     cJSON *root = cJSON_CreateObject();
     cJSON_AddStringToObject(root, "format", "slotscope-odds");
     cJSON_AddNumberToObject(root, "version", 1);
+    cJSON_AddBoolToObject(root, "finished", search->is_finished); /* early, for is_unfinished */
     cJSON_AddStringToObject(root, "release", SLOTSCOPE_VERSION);
     cJSON_AddStringToObject(root, "scenario", text_file_name(text_chars(&search->origin.path)));
     snprintf(digits, sizeof(digits), "%" PRIu64, search->origin.seed);
@@ -257,16 +264,22 @@ static void write_curve(const Search *search, bool holds, Text *out)
     cJSON_Delete(root);
 }
 
-/* Checked before the work begins. */
+static bool is_unfinished(const char *head)
+{
+    return strstr(head, "\"slotscope-odds\"") && strstr(head, "\"finished\":\tfalse");
+}
+
+/* Checked before the work begins. The files of an interrupted search are replaced. */
 static bool open_folder(const char *folder, Error *err)
 {
     Text path = {0};
     text_append(&path, "%s/odds.json", folder);
     bool is_there = access(text_chars(&path), F_OK) == 0;
     text_deinit(&path);
-    if (is_there)
+    if (is_there && !output_check_in(folder, "odds.json", is_unfinished, NULL))
         return error_set(err, "%s already contains results of odds; choose another folder", folder);
-    return output_make_folder(folder, err) && output_check_in(folder, "run.trace", NULL, err);
+    return output_make_folder(folder, err) &&
+           output_check_in(folder, "run.trace", is_there ? file_head_is_trace : NULL, err);
 }
 
 static bool write_folder(const Search *search, const char *folder, bool holds, Error *err)
@@ -279,8 +292,9 @@ static bool write_folder(const Search *search, const char *folder, bool holds, E
     write_curve(search, holds, &curve);
     trace_write(trace, &run);
     if (access == OUTPUT_PRIVATE) output_restrict_folder(folder, names);
-    bool fine = file_write_in(folder, "run.trace", NULL, access, run.bytes, run.size, err) &&
-                file_write_in(folder, "odds.json", NULL, access, curve.chars, curve.size, err);
+    bool fine =
+        file_write_in(folder, "run.trace", file_head_is_trace, access, run.bytes, run.size, err) &&
+        file_write_in(folder, "odds.json", is_unfinished, access, curve.chars, curve.size, err);
     text_deinit(&curve);
     bytes_deinit(&run);
     return fine;

@@ -73,7 +73,7 @@ int drill_conclude_part(const DrillCluster *cluster, const Runs *runs)
                 runs->part, runs->parts, drill.runs, drill.runs == 1 ? "" : "s", failed,
                 drill.broken);
     report_line("slotscope merge combines the parts, and gives the verdict.");
-    int status = drill.verdict == VERDICT_FAILS || drill.broken > 0 ? EXIT_NOT_HELD : EXIT_FINE;
+    int status = drill.has_failure || drill.broken > 0 ? EXIT_NOT_HELD : EXIT_FINE;
     drill_deinit(&drill);
     return interrupt_signal ? 128 + interrupt_signal : status;
 }

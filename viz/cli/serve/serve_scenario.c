@@ -195,8 +195,8 @@ void serve_scenario_judge(Serving *serving)
 {
     ServeOutcome *outcome = &serving->outcome;
     bool has_checks = serving->plan.has_file && script_has_checks(serving->script);
-    bool must_end = outcome->has_command && outcome->status == EXIT_FINE && has_checks;
-    if (!serving->scenario.is_over && must_end) play_rest(serving);
+    bool must_end = outcome->status == EXIT_FINE && has_checks;
+    if (!serving->scenario.is_over && must_end && outcome->has_command) play_rest(serving);
     else if (!serving->scenario.is_over && has_checks)
         print_unfinished(serving, "its remaining expectations were not checked");
     else if (!serving->scenario.is_over && outcome->has_command)

@@ -459,7 +459,10 @@ static bool write_result(const Shrink *shrink, const Weight *before, const char 
     Weight after = weigh(sim_trace(script_sim(script)));
     Text command = {0};
     append_command(shrink, script, path && strcmp(path, "-") != 0 ? path : "FILE", &command);
-    text_append(out, "-- The smallest scenario found for: ");
+    text_append(out,
+                interrupt_signal
+                    ? "-- Incomplete: the search was interrupted. A partly reduced scenario for: "
+                    : "-- The smallest scenario found for: ");
     end_comment(&failure.what, out);
     if (shrink->trial.condition) text_append(out, "-- It satisfies the condition with: ");
     else {

@@ -67,7 +67,7 @@ static int conclude(Merge *merge, const OptionValue *values)
     }
     if (!sweep_settings_check(runs)) return EXIT_BAD_INPUT;
     const char *scenario = text_chars(&merge->subject.path);
-    return sweep_print(&runs->plan, scenario, &runs->results, NULL) > 0 ? EXIT_NOT_HELD : EXIT_FINE;
+    return sweep_print(runs, scenario, NULL) > 0 ? EXIT_NOT_HELD : EXIT_FINE;
 }
 
 static int merge_parts(Merge *merge, const CommandLine *line)

@@ -83,13 +83,11 @@ bool parts_are_missing(const Runs *runs, Text *missing)
 
 bool parts_write(Runs *runs, Error *err)
 {
-    Text missing = {0};
-    uint64_t parts = parts_are_missing(runs, &missing) ? runs->parts : 0;
-    text_deinit(&missing);
+    uint64_t missing = runs_count_missing(runs), parts = missing > 0 ? runs->parts : 0;
     if (!folder_open(runs->folder, &runs->plan, &runs->source,
                      "choose a new folder for the merged results", err))
         return false;
     if (runs->has_private_part) folder_restrict(runs->folder);
     return folder_write_parts(runs->folder, parts, &runs->twin, err) &&
-           folder_write_results(runs->folder, &runs->plan, &runs->results, err);
+           folder_write_results(runs->folder, &runs->plan, &runs->results, missing, err);
 }

@@ -145,6 +145,22 @@ uint64_t runs_part_of(const Runs *runs, uint32_t group, uint64_t seed)
     return (group * seed_count(runs) + (seed - runs->plan.first)) % runs->parts + 1;
 }
 
+static bool is_missing(const Runs *runs, uint32_t group, uint64_t seed)
+{
+    return (runs->part == 0 || runs_part_of(runs, group, seed) == runs->part) &&
+           (!runs->wants || runs->wants(runs->state, group, seed)) &&
+           !results_have(&runs->results, group, seed);
+}
+
+uint64_t runs_count_missing(const Runs *runs)
+{
+    uint64_t count = 0;
+    for (uint32_t group = 0; group < runs->plan.groups.count; group++)
+        for (uint64_t i = 0; i < seed_count(runs); i++)
+            count += is_missing(runs, group, runs->plan.first + i);
+    return count;
+}
+
 static void list_runs(Runs *runs)
 {
     uint64_t seeds = seed_count(runs), groups = runs->plan.groups.count;
@@ -154,10 +170,7 @@ static void list_runs(Runs *runs)
     for (uint64_t i = 0; i < seeds * groups; i++) {
         uint64_t group = runs->by_seed ? i % groups : i / seeds;
         uint64_t seed = runs->by_seed ? i / groups : i % seeds;
-        if (runs_part_of(runs, (uint32_t)group, runs->plan.first + seed) != runs->part) continue;
-        if (runs->wants && !runs->wants(runs->state, (uint32_t)group, runs->plan.first + seed))
-            continue;
-        if (!results_have(&runs->results, (uint32_t)group, runs->plan.first + seed))
+        if (is_missing(runs, (uint32_t)group, runs->plan.first + seed))
             array_push(NULL, &runs->todo, group * seeds + seed);
     }
 }
@@ -236,7 +249,8 @@ bool runs_close(Runs *runs, Error *err)
     runs_warn_of_releases(runs);
     if (runs->journal) fclose(runs->journal);
     runs->journal = NULL;
-    return !runs->folder || folder_write_results(runs->folder, &runs->plan, &runs->results, err);
+    return !runs->folder || folder_write_results(runs->folder, &runs->plan, &runs->results,
+                                                 runs_count_missing(runs), err);
 }
 
 bool runs_carry_out(Runs *runs, bool resume, Error *err)

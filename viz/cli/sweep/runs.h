@@ -56,6 +56,8 @@ void runs_protect_folder(const Runs *runs, const Trace *trace);
 void runs_warn_of_releases(const Runs *runs);
 
 uint64_t runs_count(const Runs *runs); /* of the plan: all seeds with all settings, in all parts */
+/* Returns how many runs of this part, or else of the whole plan, have no result. The results must be sorted. */
+uint64_t runs_count_missing(const Runs *runs);
 /* Returns the part that plays this run, from 1, or 0 if there are no parts. In the order of the results, the runs are
  * dealt to the parts in turn. */
 uint64_t runs_part_of(const Runs *runs, uint32_t group, uint64_t seed);

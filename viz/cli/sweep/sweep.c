@@ -80,8 +80,7 @@ int cmd_sweep(const CommandLine *line)
     if (!read_line(runs, line, &err) || !runs_carry_out(runs, values[OPTION_RESUME].given, &err)) {
         cli_refuse("%s", err.text);
     } else if (sweep_settings_check(runs)) {
-        const char *measure = values[OPTION_MEASURE].text;
-        uint32_t bad = sweep_print(&runs->plan, runs->path, &runs->results, measure);
+        uint32_t bad = sweep_print(runs, runs->path, values[OPTION_MEASURE].text);
         status = interrupt_signal ? 128 + interrupt_signal : bad > 0 ? EXIT_NOT_HELD : EXIT_FINE;
     }
     runs_deinit(runs);

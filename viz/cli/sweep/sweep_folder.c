@@ -9,6 +9,9 @@
 
 #define PARTS_FORMAT "slotscope-parts"
 #define LOCK_NAME    ".slotscope-lock"
+/* A line of results.jsonl that is no run, since it has no seed. */
+#define INCOMPLETE_LINE                                                                            \
+    "{\"set\":{},\"end\":\"" RESULTS_INCOMPLETE "\",\"why\":\"" RESULTS_INCOMPLETE_WHY "\"}\n"
 
 static void name_in(const char *folder, const char *name, Text *out)
 {
@@ -242,7 +245,8 @@ FILE *folder_journal(const char *folder, Error *err)
     bool any = is_there(text_chars(&path));
     FILE *journal = output_append_in(folder, "results.jsonl", is_results_lines, err);
     if (journal && folder_access(folder) == OUTPUT_PRIVATE) folder_restrict(folder);
-    if (journal && any) fputc('\n', journal); /* the last line may be half a one */
+    if (journal && any) fputc('\n', journal);     /* the last line may be half a one */
+    if (journal) fputs(INCOMPLETE_LINE, journal); /* it stays if this process is killed */
     text_deinit(&path);
     return journal;
 }
@@ -266,12 +270,13 @@ bool folder_write_cluster(const char *folder, const DrillCluster *cluster, Error
 }
 
 bool folder_write_results(const char *folder, const SweepPlan *plan, const SweepResults *sorted,
-                          Error *err)
+                          uint64_t missing, Error *err)
 {
     Text lines = {0}, table = {0};
     for (uint32_t i = 0; i < sorted->lines.count; i++)
         text_append(&lines, "%s\n", sorted->lines.items[i].chars);
-    results_csv(sorted, plan->groups.items, &table);
+    if (missing > 0) text_append(&lines, INCOMPLETE_LINE);
+    results_csv(sorted, plan->groups.items, missing, &table);
     bool fine = write_text(folder, "results.jsonl", is_results_lines, &lines, err) &&
                 write_text(folder, "results.csv", is_results_table, &table, err);
     text_deinit(&lines);

@@ -3,7 +3,7 @@
  * The folder of a part (--shard) also has parts.json, so that `merge` can name the parts that are missing.
  *
  * While a sweep runs, results.jsonl grows in the order in which the runs end. At the end it is rewritten in the
- * order of settings and seeds, so it depends neither on the number of processes nor on interruptions. */
+ * order of settings and seeds, so a finished sweep depends neither on the number of processes nor on interruptions. */
 #ifndef CLI_SWEEP_FOLDER_H
 #define CLI_SWEEP_FOLDER_H
 
@@ -36,7 +36,8 @@ FILE *folder_journal(const char *folder, Error *err);
 /* These read and write cluster.json, which describes the cluster of a drill. */
 bool folder_read_cluster(const char *folder, DrillCluster *cluster, Error *err);
 bool folder_write_cluster(const char *folder, const DrillCluster *cluster, Error *err);
+/* If runs are `missing`, both files end with an entry that says so. */
 bool folder_write_results(const char *folder, const SweepPlan *plan, const SweepResults *sorted,
-                          Error *err);
+                          uint64_t missing, Error *err);
 
 #endif

@@ -5,6 +5,7 @@
 #include "sim/base/text/quote.h"
 #include "viz/os/report.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -102,12 +103,14 @@ static uint32_t print_failures(const SweepPlan *plan, const char *path, const Sw
     return failed;
 }
 
-uint32_t sweep_print(const SweepPlan *plan, const char *path, const SweepResults *sorted,
-                     const char *measure)
+uint32_t sweep_print(const Runs *runs, const char *path, const char *measure)
 {
+    const SweepPlan *plan = &runs->plan;
+    const SweepResults *sorted = &runs->results;
+    uint64_t missing = runs_count_missing(runs);
     Text table = {0};
     if (sorted->lines.count == 0) {
-        printf("no run has finished\n");
+        printf("%sno run has finished\n", missing > 0 ? "Incomplete: " : "");
         return 0;
     }
     bool is_known = results_table(sorted, plan->groups.items, plan->groups.count, measure, &table);
@@ -119,6 +122,9 @@ uint32_t sweep_print(const SweepPlan *plan, const char *path, const SweepResults
             "slotscope: --measure: no run has a measure named \"%s\"; the table lists the names\n",
             measure);
     uint32_t bad = print_failures(plan, path, sorted);
-    printf("\n%u runs, %u passed\n", sorted->lines.count, sorted->lines.count - bad);
+    if (missing > 0)
+        printf("\nIncomplete: only %u of %" PRIu64 " runs have finished, and %u of those failed\n",
+               sorted->lines.count, sorted->lines.count + missing, bad);
+    else printf("\n%u runs, %u passed\n", sorted->lines.count, sorted->lines.count - bad);
     return bad;
 }

@@ -2,11 +2,10 @@
 #ifndef CLI_SWEEP_PRINT_H
 #define CLI_SWEEP_PRINT_H
 
-#include "sim/analysis/sweep/plan.h"
+#include "viz/cli/sweep/runs.h"
 
 /* Prints the table of results, and each failed run with the command that reproduces it. `path` is that of the scenario.
  * Returns the number of failed runs. */
-uint32_t sweep_print(const SweepPlan *plan, const char *path, const SweepResults *sorted,
-                     const char *measure);
+uint32_t sweep_print(const Runs *runs, const char *path, const char *measure);
 
 #endif
