@@ -177,9 +177,12 @@ static bool may_write(const OutFile *file, const Target *target, Error *err)
 /* --- writing --- */
 
 /* Creates the temporary file in the target's folder, so that it can be renamed. Only its owner can read it. */
-static FILE *open_temporary(OutFile *file)
+static FILE *open_temporary(OutFile *file, const Target *target)
 {
     const char *path = text_chars(&file->path);
+    mode_t mask = umask(0);
+    umask(mask);
+    file->mode = target->exists ? target->about.st_mode : 0666 & ~mask;
     text_append_bytes(&file->temporary, path, (uint32_t)(text_file_name(path) - path));
     text_append(&file->temporary, TEMPORARY_PREFIX "%ld" TEMPORARY_SUFFIX, (long)getpid());
     interrupt_guard_outputs();
@@ -196,7 +199,7 @@ static FILE *open_temporary(OutFile *file)
 static FILE *open_stream(OutFile *file, const Target *target)
 {
     int descriptor = target->place.descriptor;
-    if (is_renamed(target)) return open_temporary(file);
+    if (is_renamed(target)) return open_temporary(file, target);
     if (descriptor < 0) return fopen(file->name, "wb"); /* a device or a pipe */
     if (descriptor == STDOUT_FILENO) return stdout;
     int copy = dup(descriptor);
@@ -258,16 +261,13 @@ static int close_stream(FILE *stream, bool replaces)
     return number;
 }
 
-/* A temporary file gets the permissions of the file that it replaces. A private output loses those of other users, even
- * if the shell has created it. */
-static void set_permissions(const OutFile *file, const Target *replaced)
+/* A private output loses the permissions of other users, even if the shell has created it. */
+static void set_permissions(const OutFile *file)
 {
     struct stat about;
     int descriptor = fileno(file->stream);
-    mode_t mask = umask(0), allowed = file->access == OUTPUT_PRIVATE ? S_IRWXU : 0777;
-    umask(mask);
-    if (file->temporary.size > 0)
-        fchmod(descriptor, (replaced->exists ? replaced->about.st_mode : 0666 & ~mask) & allowed);
+    mode_t allowed = file->access == OUTPUT_PRIVATE ? S_IRWXU : 0777;
+    if (file->temporary.size > 0) fchmod(descriptor, (mode_t)(file->mode & allowed));
     else if (file->access == OUTPUT_PRIVATE && fstat(descriptor, &about) == 0 &&
              S_ISREG(about.st_mode))
         fchmod(descriptor, about.st_mode & allowed);
@@ -279,7 +279,7 @@ bool outfile_finish(OutFile *file, Error *err)
     const char *temporary = text_chars(&file->temporary), *path = text_chars(&file->path);
     Target target = {.place = {.descriptor = -1, .path = file->path}};
     target.exists = *temporary != '\0' && stat(path, &target.about) == 0;
-    set_permissions(file, &target);
+    set_permissions(file);
 
     int number = close_stream(file->stream, target.exists);
     bool ok = number == 0 || refuse_errno(file->name, number, err);

@@ -37,7 +37,8 @@ typedef struct OutFile {
     Text path, temporary; /* `temporary` is "" if the file is written directly */
     const char *name;     /* as the user wrote it; borrowed */
     bool is_scenario;
-    OutputAccess access;  /* the caller may set it until the output is finished */
+    OutputAccess access; /* the caller may set it until the output is finished */
+    unsigned mode; /* the permissions for a temporary file: those of the file that it replaces */
     struct OutFile *next; /* links the open outputs, so an open OutFile must not move */
 } OutFile;
 

@@ -44,7 +44,7 @@ bool staging_add(Staging *staging, const char *name, Slice contents, Error *err)
     if (!outfile_open(&file, staged_path(staging, name), err)) return false;
     file.name = target_path(staging, name); /* error messages name the final path */
     bool replaces = stat(file.name, &old) == 0;
-    if (replaces) fchmod(fileno(file.stream), old.st_mode & 0777);
+    if (replaces) file.mode = old.st_mode;
     if (!outfile_append(&file, contents.chars, contents.size, err)) return false;
     /* The new file must be on disk before the old one is replaced. EINVAL means that the file system has no fsync. */
     if (fflush(file.stream) != 0 ||
