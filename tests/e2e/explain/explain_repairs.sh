@@ -142,6 +142,15 @@ for mark in '' " [1-<-$(id 1)]"; do
     says 'Bring back 10.7.0.2:6379' 'Decide about slot 1.* Its target is unknown: 10.7.0.2:6379 does not answer'
     lacks 'Finish migrating'
 done
+# Node 1 is empty and has a higher epoch too, but only node 3 has been a replica.
+{
+    { node 1 " [1->-$(id 2)]"; node 3; node 4; } | down | sed 's/ 1 connected/ 5 connected/'
+    info 1 role:master second_repl_offset:-1 '# Keyspace'
+    info 3 role:master second_repl_offset:900 '# Keyspace' db0:keys=500,expires=0
+} >state.txt
+explains 1 state.txt
+says '1\. Finish migrating slot 1 .* 10.7.0.3:6379 takes over from 10.7.0.2:6379' 'Bring back 10.7.0.2:6379'
+lacks 'will copy 10.7.0.1'
 # A node with a new ID answers at the address of the target.
 sed "s/^$(id 2) [^ ]* master,fail/$(id 2) :0@0 master,fail,noaddr/" latest.txt >state.txt
 explains 1 state.txt

@@ -689,7 +689,7 @@ delete_late_copies() {
 # If a replica is promoted meanwhile, it becomes the target, so that no client is redirected to the former one.
 recover_from_timeout() {
   printf '  %s\n' "$to has not answered MIGRATE in time. Writes to $from wait until it answers or is replaced." \
-    "If this script ends first, they resume within $((pause / 1000)) s. Then do not delete these keys yet: $1"
+    "If this script ends first, they resume within $((pause / 1000)) s. Then do not delete these keys until a new repair has moved them: $1"
   replicas=$(echo "$list" | awk -v id="$(node_id "$to")" '$4 == id { printf "%s ", $1 }')
   deadline=$(($(date +%s) + ${WAIT_SECONDS:-600}))
   while renewed=$(date +%s) && query_node "$from" CLIENT PAUSE "$pause" WRITE >/dev/null || abort_repair; do
@@ -728,7 +728,8 @@ send_batch() {
     *"1) (error) IOERR"*) recover_from_timeout "$2"; false ;;
     *"(error) TRYAGAIN"* | *"(error) ASK "* | *BUSYKEY*) ;;
     *"(error) OOM"*) abort_repair "$from refuses transactions, so raise its maxmemory" ;;
-    *"(error)"*) abort_repair "MIGRATE has failed ($(printf '%s\n' "$reply" | sed -n '/(error)/ { s/.*(error) //p; q; }'))" ;;
+    # The error for an unknown command repeats its arguments, which include the password.
+    *"(error)"*) abort_repair "MIGRATE has failed ($(printf '%s\n' "$reply" | sed -n '/(error)/ { s/, with args.*//; s/.*(error) //p; q; }'))" ;;
     *"1) OK"* | *"1) NOKEY"*) ;;
     *QUEUED*) abort_repair "$from has not answered EXEC" ;;
     PONG?OK* | PONG?NOKEY*) ;;

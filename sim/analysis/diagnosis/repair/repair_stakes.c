@@ -202,13 +202,13 @@ static void weigh_steps(Weighing *weighing, const Remedy *remedy)
     }
 }
 
-static void add_successor_stake(Weighing *weighing, const Action *action)
+static void add_successor_stake(Weighing *weighing, NodeId former, HostId successor)
 {
     const Survey *survey = weighing->survey;
     Text sentence = {0};
-    text_append(&sentence, "The writes of %s that %s has not received are lost.",
-                NAME(survey, action->former),
-                NAME(survey, input_host(survey->input, action->host)->node));
+    text_append(&sentence,
+                "%s takes over from %s, and any writes that it has not received are lost.",
+                NAME(survey, input_host(survey->input, successor)->node), NAME(survey, former));
     add_stake(weighing, 0, sentence);
 }
 
@@ -257,7 +257,14 @@ static void weigh_unsearched(Weighing *weighing, const Plan *plan, const Action 
     const OpenSlotState *mark =
         owner == NODE_NONE ? NULL
                            : survey_open_slot(survey, owner, (uint16_t)action->number, false);
-    if (mark && mark->peer < survey->node_count && !survey->nodes[mark->peer].runs)
+    bool is_down = mark && mark->peer < survey->node_count && !survey->nodes[mark->peer].runs;
+    HostId successor = HOST_NONE;
+    if (is_down) {
+        bitset_add(slots, action->number);
+        successor = successor_find(survey->input, mark->peer, slots, survey->nodes[owner].host);
+    }
+    if (successor != HOST_NONE) add_successor_stake(weighing, mark->peer, successor);
+    else if (is_down)
         add_about(weighing, 0, "Clients lose any moved keys that only the target ",
                   NAME(survey, mark->peer), " has.");
     if (proof != PROOF_EMPTY_SLOTS) return;
@@ -267,7 +274,7 @@ static void weigh_unsearched(Weighing *weighing, const Plan *plan, const Action 
         if (survey->owner[slot] == owner) continue;
         owner = survey->owner[slot];
         if (action->is_for_successor && owner == action->former)
-            add_successor_stake(weighing, action);
+            add_successor_stake(weighing, action->former, action->host);
         else if (owner != NODE_NONE && !survey->nodes[owner].runs)
             add_about(weighing, 1 + keys_of(weighing, owner), "Clients lose all keys of ",
                       NAME(survey, owner), ", also those on any disk.");

@@ -2,6 +2,7 @@
 #include "sim/analysis/diagnosis/repair/shard_copies.h"
 
 #include "sim/analysis/diagnosis/lists/list_problems.h"
+#include "sim/analysis/diagnosis/repair/successor.h"
 #include "sim/base/hash/hash.h"
 #include "sim/world/branch.h"
 
@@ -217,14 +218,30 @@ bool shard_copy_is_newer(const Survey *survey, NodeId node, NodeId other, bool *
 
 /* --- whose data a node takes --- */
 
-/* Guesses which node has replaced a primary that is down, which no node table records. To be safe it prefers a node
- * that lacks some of that primary's data, then the one promoted last. A primary with epoch 0 has never had slots. */
+static bool is_candidate(const Survey *survey, NodeId node, NodeId former)
+{
+    return survey->nodes[former].epoch > 0 && survey->nodes[node].runs &&
+           survey_may_have_replaced(survey, node, former);
+}
+
+static bool has_been_replica(const Survey *survey, NodeId node)
+{
+    return successor_has_been_replica(survey->input, survey->nodes[node].host);
+}
+
+/* Guesses which node has replaced a primary that is down, which no node table records. If some candidates have been
+ * replicas, the others count only if a restart may have erased that evidence. To be safe it prefers a node that lacks
+ * some of that primary's data, then the one promoted last. A primary with epoch 0 has never had slots. */
 static NodeId guess_successor(const Survey *survey, NodeId former)
 {
     NodeId best = NODE_NONE;
+    bool has_promoted = false;
+    for (EACH_NODE(node, &survey->voters))
+        has_promoted |= is_candidate(survey, node, former) && has_been_replica(survey, node);
     for (EACH_NODE(node, &survey->voters)) {
-        if (survey->nodes[former].epoch == 0 || !survey->nodes[node].runs ||
-            !survey_may_have_replaced(survey, node, former))
+        if (!is_candidate(survey, node, former) ||
+            (has_promoted && !has_been_replica(survey, node) &&
+             !has_restarted_since(survey, node, former)))
             continue;
         if (shard_copy_is_unique(shard_copy_compare(survey, node, former))) return node;
         if (best == NODE_NONE || survey->nodes[node].epoch > survey->nodes[best].epoch) best = node;

@@ -25,7 +25,7 @@ bool successor_has_keys(const DiagnosisInput *input, HostId host, const uint64_t
 }
 
 /* A promoted replica keeps the replication ID of its former primary as a second one (protocol.md §10.3). */
-static bool has_been_replica(const DiagnosisInput *input, HostId host)
+bool successor_has_been_replica(const DiagnosisInput *input, HostId host)
 {
     int64_t offset;
     if (!input->lists) return input->details[host].previous_point.is_known;
@@ -49,7 +49,8 @@ HostId successor_find(const DiagnosisInput *input, NodeId former, const uint64_t
         if (host == except || !(own->flags & entry->flags & FLAG_PRIMARY) ||
             entry->slots != SLOTS_EMPTY || entry->epoch == 0 || own->epoch <= entry->epoch)
             continue;
-        int evidence = (2 * successor_has_keys(input, host, slots)) + has_been_replica(input, host);
+        int evidence =
+            (2 * successor_has_keys(input, host, slots)) + successor_has_been_replica(input, host);
         if (evidence < best_evidence || (evidence == best_evidence && own->epoch <= best_epoch))
             continue;
         best = host;

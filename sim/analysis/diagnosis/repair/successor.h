@@ -18,6 +18,8 @@ HostId successor_find_partial(const DiagnosisInput *input, NodeId former, uint64
 /* Returns whether `former` is down, and may have been replaced by `target` while it imported a slot. In Valkey, it then
  * takes that slot with the highest epoch if it returns after the migration, and its shard copies it (protocol.md §13.8). */
 bool successor_may_be_deposed(const Survey *survey, NodeId target, NodeId former);
+/* Returns whether the input shows that this primary has been a replica. */
+bool successor_has_been_replica(const DiagnosisInput *input, HostId host);
 /* Returns whether the host has keys in these slots, in memory or else on disk. Only a simulator shows that. */
 bool successor_has_keys(const DiagnosisInput *input, HostId host, const uint64_t *slots);
 
