@@ -151,6 +151,10 @@ done
 explains 1 state.txt
 says '1\. Finish migrating slot 1 .* 10.7.0.3:6379 takes over from 10.7.0.2:6379' 'Bring back 10.7.0.2:6379'
 lacks 'will copy 10.7.0.1'
+sed 's/second_repl_offset:900/second_repl_offset:-1/' state.txt >unreplaced.txt
+explains 1 unreplaced.txt
+says 'Its target is unknown'
+lacks 'Finish migrating'
 # A node with a new ID answers at the address of the target.
 sed "s/^$(id 2) [^ ]* master,fail/$(id 2) :0@0 master,fail,noaddr/" latest.txt >state.txt
 explains 1 state.txt

@@ -160,10 +160,10 @@ class LostTarget(unittest.TestCase):
                 outcome = self.repair("Finish", accepts=True)
                 self.assertEqual((outcome.status, successor.call("CLUSTER", "COUNTKEYSINSLOT", SLOT)), (0, "20"), outcome.output)
 
-    def test_a_wrong_guess_changes_nothing(self) -> None:
+    def test_a_wrong_guess_changes_nothing_and_leads_to_the_successor(self) -> None:
         """The third shard has failed over later, so its primary is taken for the successor."""
-        for moved, profile, reason in ((NAMES[:10], "redis-7.0", "the keys are not on"), ([], "redis-8.6", "nothing shows")):
-            with self.subTest(reason):
+        for moved, profile in ((NAMES[:10], "redis-7.0"), ([], "redis-8.6")):
+            with self.subTest(profile):
                 self.replace_target(moved, profile)
                 if not moved and "redis_version:7.0" in self.source.call("INFO"):
                     self.skipTest("Redis 7.0 does not show the shard of a failed primary")
@@ -171,8 +171,11 @@ class LostTarget(unittest.TestCase):
                 other.must("CLUSTER", "FAILOVER")
                 wait_until("the replica is promoted", partial(is_primary, other))
                 views = self.cluster.settle()
-                self.assertIn(f"Stopped: {reason}", self.repair("Finish", accepts=True).output)
-                self.assertEqual(self.cluster.views(), views)
+                outcome = self.repair("Finish", accepts=True)
+                self.assertEqual((outcome.status, self.cluster.views()), (1, views), outcome.output)
+                self.assertTrue(self.operator.mark_holder(outcome), outcome.output)
+                self.assertEqual((self.repair("Finish", accepts=True).status, self.read(NAMES)), (0, ["old"] * 20))
+                self.assertTrue(self.cluster.all[3].view().myself.owns(SLOT))
 
     def test_one_list_is_enough_to_name_the_keys_that_a_restart_hides(self) -> None:
         self.open_slot(replicas=(0, 1, 0))

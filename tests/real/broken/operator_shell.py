@@ -87,6 +87,14 @@ class Operator:
                 return
         self.cluster.blocked.clear()
 
+    def mark_holder(self, outcome: Outcome) -> bool:
+        """Sends the command that a script has asked for because it had guessed a wrong successor, if it has."""
+        asked = re.search(r"Stopped: the target seems to be (\S+), and not \S+ Send it ([^.]*)\.", outcome.output)
+        if not asked or not (holder := self.cluster.find(asked[1])):
+            return False
+        holder.must(*asked[2].split())
+        return True
+
     def consider_question(self) -> None:
         """Whatever happens while the script waits for an answer."""
 

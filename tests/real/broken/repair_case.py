@@ -152,6 +152,9 @@ class Case:
         counts = {node: len(node.held_keys()) for node in cluster.answering()}
         outcome, calls = operator.run_failing(repair) if mode.fails_steps else (operator.run(repair), 0)
         self.transcript += outcome.output
+        # After several failovers, only the keys show which node has replaced the target of a migration.
+        if fingerprint(cluster) == before and operator.mark_holder(outcome):
+            return self.perform(operator, self.explain(read_all(cluster))[0], Mode())
         result = "works" if outcome.status == 0 else justify_stop(cluster, repair, mode, outcome.output, before, held)
         if mode.evidence != "twin" and any(not repair.announces(question) for question in outcome.losses):
             raise RuntimeError(f"only the script warns: {outcome.losses}")

@@ -288,7 +288,7 @@ find_strays() {
   known=$full strays=''
   for node in "$@"; do check_headroom "$node"; done
   [ "$full" = "$known" ] || ask_operator
-  searched=0
+  searched=0 searched_nodes=$*
   for node in "$@"; do
     searched=$((searched + 1)) cursor='0 -1'
     report_progress "Searching node $searched of $# for keys in slots that it does not own"
@@ -362,6 +362,21 @@ is_promoted() {
   esac
 }
 
+# abort_at_holder SLOT NODE: ends the script with the command that shows the next diagnosis the true successor.
+abort_at_holder() {
+  id=$(query_node "$2" CLUSTER NODES | describe_slot "$1" | awk '$4 == "owner" { print $1 }')
+  abort_to_diagnose "the target seems to be $2, and not $successor. Send it CLUSTER SETSLOT $1 IMPORTING ${id:-$former}"
+}
+
+# abort_unconfirmed SLOT: ends the script, and names another node that has replaced the former primary, if there is one.
+abort_unconfirmed() {
+  # shellcheck disable=SC2116 # zsh splits only the output of a command into words
+  for node in $(echo "$searched_nodes"); do
+    if is_promoted "$node" "$former"; then abort_at_holder "$1" "$node"; fi
+  done
+  abort_repair "nothing shows that $successor has replaced node $former"
+}
+
 # check_successor ID NODE RANGES...: stops unless the node has replaced the primary with that ID.
 # It must have keys of that primary in these slots, or else no node may have any.
 check_successor() {
@@ -370,9 +385,9 @@ check_successor() {
   check_node "$successor" "^$former [^ ]* master.*connected *$"
   if select_strays none "$@"; then
     echo "$found" | grep -F " $successor " >/dev/null ||
-      abort_repair "the keys are not on $successor, but on $(echo "$found" | awk '{ print $2 " (slot " $1 ")"; exit }')"
+      abort_at_holder "${found%% *}" "$(echo "$found" | awk '{ print $2; exit }')"
   else
-    is_promoted "$successor" "$former" || abort_repair "nothing shows that $successor has replaced node $former"
+    is_promoted "$successor" "$former" || abort_unconfirmed "$1"
   fi
   replaced="$replaced $former>$(query_node "$successor" --raw CLUSTER MYID)" || abort_repair
 }

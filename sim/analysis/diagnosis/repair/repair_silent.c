@@ -236,7 +236,10 @@ static bool is_former_target(const Survey *survey, NodeId former)
     for (EACH_NODE(node, &survey->members)) {
         for (EACH_ITEM(OpenSlotState, mark, &survey_state(survey, node)->open_slots)) {
             NodeId target = mark->importing ? node : mark->peer;
-            if (successor_may_be_deposed(survey, target, former)) return true;
+            if (target == former)
+                target = successor_find(survey->input, former, (uint64_t[SLOT_WORDS]){0}, node);
+            if (target != HOST_NONE && successor_may_be_deposed(survey, target, former))
+                return true;
         }
     }
     return false;

@@ -4,6 +4,9 @@
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/config/rule.h"
 
+/* A primary without replicas frees its backlog after this time by default, and with it its second replication ID. */
+static constexpr uint64_t BACKLOG_TTL_MS = 3600000;
+
 /* Returns the table entry that a running node has for itself, or nullptr for any other host. */
 static const Belief *own_entry(const DiagnosisInput *input, HostId host)
 {
@@ -32,10 +35,25 @@ bool successor_has_been_replica(const DiagnosisInput *input, HostId host)
     return lists_number(input->lists, host, "second_repl_offset", &offset) && offset > 0;
 }
 
+/* The script of a wrong guess asks the operator to set this mark on the node that has the keys. */
+static bool imports_any(const DiagnosisInput *input, HostId host, const uint64_t *slots)
+{
+    for (EACH_ITEM(OpenSlotState, mark, &input_host(input, host)->open_slots)) {
+        if (mark->importing && bitset_has(slots, mark->slot)) return true;
+    }
+    return false;
+}
+
+static int weigh_evidence(const DiagnosisInput *input, HostId host, const uint64_t *slots)
+{
+    return (4 * successor_has_keys(input, host, slots)) + (2 * imports_any(input, host, slots)) +
+           successor_has_been_replica(input, host);
+}
+
 /* A promoted replica has a higher epoch than its former primary, and has taken all slots that it listed for it. A
  * primary with epoch 0 has never had slots. Of equal candidates, the one with the highest epoch was promoted last. */
-HostId successor_find(const DiagnosisInput *input, NodeId former, const uint64_t *slots,
-                      HostId except)
+static HostId guess(const DiagnosisInput *input, NodeId former, const uint64_t *slots,
+                    HostId except)
 {
     HostId best = HOST_NONE;
     uint64_t best_epoch = 0;
@@ -49,8 +67,7 @@ HostId successor_find(const DiagnosisInput *input, NodeId former, const uint64_t
         if (host == except || !(own->flags & entry->flags & FLAG_PRIMARY) ||
             entry->slots != SLOTS_EMPTY || entry->epoch == 0 || own->epoch <= entry->epoch)
             continue;
-        int evidence =
-            (2 * successor_has_keys(input, host, slots)) + successor_has_been_replica(input, host);
+        int evidence = weigh_evidence(input, host, slots);
         if (evidence < best_evidence || (evidence == best_evidence && own->epoch <= best_epoch))
             continue;
         best = host;
@@ -58,6 +75,20 @@ HostId successor_find(const DiagnosisInput *input, NodeId former, const uint64_t
         best_evidence = evidence;
     }
     return best;
+}
+
+/* A primary can also lose its slots without a failover, so the guess is dropped if the input would show a promotion. */
+HostId successor_find(const DiagnosisInput *input, NodeId former, const uint64_t *slots,
+                      HostId except)
+{
+    const Lists *lists = input->lists;
+    HostId host = guess(input, former, slots, except);
+    int64_t offset;
+    if (host == HOST_NONE || weigh_evidence(input, host, slots) > 0) return host;
+    bool would_show = lists ? lists_number(lists, host, "second_repl_offset", &offset) &&
+                                  lists->nodes[former].silent_ms < BACKLOG_TTL_MS
+                            : input->sim != nullptr;
+    return would_show ? HOST_NONE : host;
 }
 
 HostId successor_find_partial(const DiagnosisInput *input, NodeId former, uint64_t *slots)
@@ -73,7 +104,7 @@ HostId successor_find_partial(const DiagnosisInput *input, NodeId former, uint64
     }
     for (uint32_t i = 0; i < SLOT_WORDS; i++) slots[i] |= listed[i] & ~claimed[i];
     if (bitset_count(slots, SLOT_WORDS) == 0) return HOST_NONE;
-    return successor_find(input, former, slots, HOST_NONE);
+    return guess(input, former, slots, HOST_NONE);
 }
 
 bool successor_may_be_deposed(const Survey *survey, NodeId target, NodeId former)
