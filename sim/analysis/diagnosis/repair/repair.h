@@ -59,8 +59,7 @@ typedef struct Action {
     /* The node that gets the slots, or the keys of a slot, is taken to have replaced `former` (successor.h). */
     bool is_for_successor;
     NodeId former;
-    bool
-        clears_claiming_bit; /* it is a DELSLOTS that only releases with the defect lost-slot need */
+    bool clears_claiming_bit; /* a DELSLOTS that only releases with the defect lost-slot need */
     bool may_miss_owner; /* the input does not show that `other` lists `host` as the slot's owner */
     SimSpan after;       /* when the action is due, counted from the start of the repair */
 } Action;

@@ -363,8 +363,8 @@ static CauseKind cause_of(const Proposal *proposal)
                      : CAUSE_KIND_COUNT;
 }
 
-/* Keys can move only while their owner serves and accepts transactions, and their target has memory. During an outage, changes of membership
- * wait for the next diagnosis. */
+/* Keys can move only while their owner serves and accepts transactions, and their target has memory. During an outage,
+ * changes of membership wait for the next diagnosis. */
 static bool is_possible_now(const Proposal *proposal)
 {
     const Survey *survey = proposal->survey;

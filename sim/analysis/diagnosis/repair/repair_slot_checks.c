@@ -122,6 +122,7 @@ static bool may_have_successor(const Survey *survey, NodeId node, uint64_t *slot
     if (!survey->input->lists || survey->nodes[node].owned == 0 ||
         survey->nodes[node].first_replica != NODE_NONE || lists_are_complete(survey))
         return false;
+    slots_add(slots, input_slots(survey->input, survey->nodes[node].listed));
     for (EACH_NODE(other, &survey->voters)) {
         if (survey->nodes[other].runs && survey->nodes[other].epoch > survey->nodes[node].epoch)
             return true;

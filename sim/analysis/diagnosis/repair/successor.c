@@ -51,7 +51,31 @@ static int weigh_evidence(const DiagnosisInput *input, HostId host, const uint64
 }
 
 /* A promoted replica has a higher epoch than its former primary, and has taken all slots that it listed for it. A
- * primary with epoch 0 has never had slots. Of equal candidates, the one with the highest epoch was promoted last. */
+ * primary with epoch 0 has never had slots. */
+static bool is_candidate(const DiagnosisInput *input, HostId host, NodeId former)
+{
+    const Belief *own = own_entry(input, host);
+    if (!own) return false;
+    const Belief *entry = state_belief(&input->state, host, former);
+    return (own->flags & entry->flags & FLAG_PRIMARY) && entry->slots == SLOTS_EMPTY &&
+           entry->epoch > 0 && own->epoch > entry->epoch;
+}
+
+/* This check is cheap, and excludes almost every primary. */
+static bool may_be_replaced(const DiagnosisInput *input, NodeId former)
+{
+    bool has_candidate = false;
+    for (uint32_t i = 0; i < input->state.hosts.count; i++) {
+        HostId host = (HostId)i;
+        const Belief *own = own_entry(input, host);
+        if (own && (input_host(input, host)->node == former || own->primary == former))
+            return false;
+        has_candidate |= is_candidate(input, host, former);
+    }
+    return has_candidate;
+}
+
+/* Of candidates with equal evidence, the one with the highest epoch was promoted last. */
 static HostId guess(const DiagnosisInput *input, NodeId former, const uint64_t *slots,
                     HostId except)
 {
@@ -60,18 +84,13 @@ static HostId guess(const DiagnosisInput *input, NodeId former, const uint64_t *
     int best_evidence = 0;
     for (uint32_t i = 0; i < input->state.hosts.count; i++) {
         HostId host = (HostId)i;
-        const Belief *own = own_entry(input, host);
-        if (!own) continue;
-        if (input_host(input, host)->node == former || own->primary == former) return HOST_NONE;
-        const Belief *entry = state_belief(&input->state, host, former);
-        if (host == except || !(own->flags & entry->flags & FLAG_PRIMARY) ||
-            entry->slots != SLOTS_EMPTY || entry->epoch == 0 || own->epoch <= entry->epoch)
-            continue;
+        if (host == except || !is_candidate(input, host, former)) continue;
+        uint64_t epoch = state_own_entry(&input->state, host)->epoch;
         int evidence = weigh_evidence(input, host, slots);
-        if (evidence < best_evidence || (evidence == best_evidence && own->epoch <= best_epoch))
+        if (evidence < best_evidence || (evidence == best_evidence && epoch <= best_epoch))
             continue;
         best = host;
-        best_epoch = own->epoch;
+        best_epoch = epoch;
         best_evidence = evidence;
     }
     return best;
@@ -82,7 +101,7 @@ HostId successor_find(const DiagnosisInput *input, NodeId former, const uint64_t
                       HostId except)
 {
     const Lists *lists = input->lists;
-    HostId host = guess(input, former, slots, except);
+    HostId host = may_be_replaced(input, former) ? guess(input, former, slots, except) : HOST_NONE;
     int64_t offset;
     if (host == HOST_NONE || weigh_evidence(input, host, slots) > 0) return host;
     bool would_show = lists ? lists_number(lists, host, "second_repl_offset", &offset) &&
@@ -93,6 +112,7 @@ HostId successor_find(const DiagnosisInput *input, NodeId former, const uint64_t
 
 HostId successor_find_partial(const DiagnosisInput *input, NodeId former, uint64_t *slots)
 {
+    if (!may_be_replaced(input, former)) return HOST_NONE;
     uint64_t listed[SLOT_WORDS] = {0};
     uint64_t claimed[SLOT_WORDS] = {0};
     for (uint32_t host = 0; host < input->state.hosts.count; host++) {

@@ -12,8 +12,8 @@
  * those in which it should have keys of `former`. */
 HostId successor_find(const DiagnosisInput *input, NodeId former, const uint64_t *slots,
                       HostId except);
-/* Returns the successor of a primary that is down, if that has not taken over all its slots; else HOST_NONE. Adds the
- * remaining slots to the bit set `slots` in either case. */
+/* Returns the successor of a primary that is down, if that has not taken over all its slots, and adds the remaining
+ * ones to the bit set `slots`. Otherwise returns HOST_NONE. */
 HostId successor_find_partial(const DiagnosisInput *input, NodeId former, uint64_t *slots);
 /* Returns whether `former` is down, and may have been replaced by `target` while it imported a slot. In Valkey, it then
  * takes that slot with the highest epoch if it returns after the migration, and its shard copies it (protocol.md §13.8). */
