@@ -57,12 +57,13 @@ static bool may_ask(const RedisCli *cli, const Members *members, uint32_t index)
 static void add_member(Members *members, const Twin *twin, const TwinRow *row)
 {
     char address[TWIN_NAME_SIZE];
-    if (!find_member(members, row->id)) {
+    Member *member = find_member(members, row->id);
+    if (!member) {
         Member added = {.list.words = list_command};
         snprintf(added.id, sizeof(added.id), "%s", row->id);
         array_push(NULL, members, added);
+        member = &members->items[members->count - 1];
     }
-    Member *member = find_member(members, row->id);
     member->flags |= row->flags;
     if (row->flags & (FLAG_HANDSHAKE | FLAG_NOADDR) || has_address(member)) return;
     snprintf(address, sizeof(address), "%.*s", (int)strcspn(row->address, "@"), row->address);

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/diagnosis/lists/lists.h"
 #include "sim/config/rule.h"
+#include "sim/world/branch.h"
 
 /* A primary without replicas frees its backlog after this time by default, and with it its second replication ID. */
 static constexpr uint64_t BACKLOG_TTL_MS = 3600000;
