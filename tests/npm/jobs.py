@@ -284,7 +284,7 @@ class Package(unittest.TestCase):
     def test_view_follows_the_file(self) -> None:
         self.assertIn("browser", self.slotscope("new", "my.lua"))
         scenario = self.folder / "my.lua"
-        scenario.write_text('cluster { primaries = 3, requirepass = "a local view never refuses" }\n')
+        scenario.write_text('cluster { primaries = 3, requirepass = "Pr0dSecret" }\n')  # a local view never refuses
         with self.running("view", "my.lua", BROWSER="no-such-browser") as process:
             self.await_from(process, "the first page", lambda: "in a browser" in self.output())
             (name,) = re.findall(r"open (.*) in a browser", self.output())
