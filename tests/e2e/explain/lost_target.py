@@ -33,6 +33,12 @@ NAMES = [f"{{b}}{number}" for number in range(20)]
 PAUSE_S = 11  # the node timeout and ten seconds
 
 
+def kill_script(script: subprocess.Popen[bytes]) -> None:
+    if script.poll() is None:
+        os.killpg(script.pid, signal.SIGKILL)
+    script.wait()
+
+
 def is_primary(node: Member) -> bool:
     return "master" in node.view().myself.flags
 
@@ -85,8 +91,7 @@ class LostTarget(unittest.TestCase):
             script = subprocess.Popen(
                 command, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True
             )
-        self.addCleanup(script.wait)
-        self.addCleanup(lambda: script.poll() is None and os.killpg(script.pid, signal.SIGKILL))
+        self.addCleanup(kill_script, script)
         wait_until("the script sends MIGRATE", (folder / "paused").exists, 120)
         self.assertIn("Writes to their source wait", log.read_text())
         self.target.freeze()
@@ -111,7 +116,7 @@ class LostTarget(unittest.TestCase):
         """Every key is deleted, so that no duplicate reveals the late copies."""
         self.open_slot()
         script, log = self.start_and_freeze()
-        os.killpg(script.pid, signal.SIGKILL)
+        kill_script(script)
         self.assertIn(f'"{NAMES[0]}"', log.read_text())
         self.assertEqual(self.source.call("DEL", *NAMES), str(len(NAMES)))
         self.target.bring_back()
@@ -162,7 +167,7 @@ class LostTarget(unittest.TestCase):
 
     def test_a_wrong_guess_changes_nothing_and_leads_to_the_successor(self) -> None:
         """The third shard has failed over later, so its primary is taken for the successor."""
-        for moved, profile in ((NAMES[:10], "redis-7.0"), ([], "redis-8.6")):
+        for moved, profile in ((NAMES[:10], "redis-7.0"), (NAMES[:0], "redis-8.6")):
             with self.subTest(profile):
                 self.replace_target(moved, profile)
                 if not moved and "redis_version:7.0" in self.source.call("INFO"):
