@@ -37,10 +37,7 @@ static bool is_costly(const Sim *sim)
 void trials_init(Trials *self, const TrialSubject *subject, ClientImpact impact, TrialPlayer player)
 {
     *self = (Trials){.results.original = impact, .subject = *subject, .player = player};
-    /* Without requests, the harm is known only when the whole trace has been read again. */
-    bool may_have_harm = subject->script && !impact.has_requests &&
-                         metrics_facts(subject->metrics)->faults.all.count > 0;
-    if (!impact_is_harmful(&impact) && !may_have_harm) return;
+    if (!impact_is_harmful(&impact)) return;
     self->results.status = !subject->script                         ? ALTERNATIVES_UNREPEATABLE
                            : is_costly(script_sim(subject->script)) ? ALTERNATIVES_COSTLY
                                                                     : ALTERNATIVES_WORKING;
@@ -87,7 +84,6 @@ static void prepare(Trials *self)
             self->conditions |= record.u.SERVER_CONDITION.flags;
     }
     if (self->scanned < trace_count(trace)) return;
-    impact_read_unserved(&results->original, trace, sim_now(sim));
     results->original.evicted = sim_tombstones(sim)->evictions;
     bool has_harm = impact_is_harmful(&results->original);
     if (has_harm) trials_choose_changes(self);
@@ -168,7 +164,6 @@ static ClientImpact measure(const Repetition *run)
     if (run->episodes) episodes_update(run->episodes, (Moment){run->measured, sim_now(sim)}, true);
     metrics_settle(run->metrics, sim_trace(sim));
     ClientImpact impact = impact_of(run->metrics, SIM_TIME_NEVER);
-    impact_read_unserved(&impact, sim_trace(sim), sim_now(sim));
     impact.evicted = sim_tombstones(sim)->evictions;
     return impact;
 }

@@ -552,7 +552,7 @@ static void an_outage_without_recovery_stays_open(void)
     const ReportedClient *app = &report.clients.items[0];
     CU_ASSERT_EQUAL(app->totals.without_service / SIM_SEC, 90);
     CU_ASSERT_TRUE(app->outages.count == 1 && app->outages.items[0].is_open &&
-                   report.impact.is_open);
+                   report.verdict.impact.is_open);
     client_report_deinit(&report);
     fixture_close(&fixture);
 }

@@ -294,11 +294,11 @@ static void add_edges(const ClusterSample *cluster, uint64_t edges[LOGGED_WORDS 
     }
 }
 
-UnservedSlots cluster_unserved(const ClusterSample *cluster, HostId from, Access access)
+UnservedSample cluster_unserved(const ClusterSample *cluster, HostId from, Access access)
 {
     const SampledMap *map = cluster->hosts[from]->map;
     uint64_t edges[LOGGED_WORDS + 1] = {0};
-    UnservedSlots unserved = {0};
+    UnservedSample unserved = {0};
     if (map) memcpy(edges, map->edges, sizeof(map->edges));
     add_edges(cluster, edges);
     for (uint32_t slot = 0, end; slot < SLOT_COUNT; slot = end) {

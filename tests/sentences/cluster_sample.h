@@ -66,11 +66,11 @@ RequestResult cluster_request(const ClusterSample *cluster, HostId from, uint16_
 RequestResult cluster_best_request(const ClusterSample *cluster, HostId from, uint16_t slot,
                                    Access access);
 
-typedef struct UnservedSlots {
+typedef struct UnservedSample {
     uint32_t count, paused;
     uint32_t unmapped; /* further slots that are served, but for which the client knows no node */
-} UnservedSlots;
+} UnservedSample;
 /* Counts the slots that fail for `from`. A client follows its slot map, and a node asks the best primary. */
-UnservedSlots cluster_unserved(const ClusterSample *cluster, HostId from, Access access);
+UnservedSample cluster_unserved(const ClusterSample *cluster, HostId from, Access access);
 
 #endif

@@ -46,7 +46,7 @@ static bool is_percent(PrintedCount percent, uint32_t slots)
  * that the client happens to ask. */
 static bool is_unserved_at(const Claim *claim, HostId place, Access access)
 {
-    UnservedSlots slots = cluster_unserved(&claim->now, place, access);
+    UnservedSample slots = cluster_unserved(&claim->now, place, access);
     return (count_is(claim->text.n, slots.count) && is_percent(claim->text.k, slots.count)) ||
            (count_is(claim->text.n, slots.count + slots.unmapped) &&
             is_percent(claim->text.k, slots.count + slots.unmapped));

@@ -142,8 +142,9 @@ static bool shows_seconds(const char *script, const char *stored)
     for (uint64_t seed = 1; seed <= 2; seed++) {
         ScriptRun run = script_run_whole(script, seed);
         Text line = {0};
-        line_write(plan.groups.items, seed, sim_trace(script_sim(run.script)), &(RunEnd){0}, "",
-                   &line);
+        line_finish(line_create(plan.groups.items, seed, sim_trace(script_sim(run.script)),
+                                &(RunEnd){0}, ""),
+                    &line);
         CU_ASSERT_TRUE(results_add(&results, text_chars(&line), plan.groups.items, 1));
         text_deinit(&line);
         script_run_close(&run);

@@ -113,7 +113,7 @@ static void review_run(const CommandLine *line, Subject *subject, Explanation *e
     TrialSubject original = {.script = subject->origin.is_retold ? NULL : subject->script,
                              .metrics = metrics,
                              .episodes = episodes};
-    trials_init(&trials, &original, explanation->impact,
+    trials_init(&trials, &original, explanation_of_run(explanation)->impact,
                 (TrialPlayer){open_varied, advance_varied, close_varied, subject});
     if (line->values[OPTION_TRY_CHANGES].given) trials_request(&trials);
     while (trials_work(&trials)) continue;
@@ -175,16 +175,16 @@ static int explain(const CommandLine *line, Subject *subject, OutFile *json)
     uint32_t first = 0; /* the first cluster that is not healthy, or else the last one */
     explanation_init(&explanation, subject->sim, subject->recorded, subject->time);
     if (!subject->has_ended) unused_options_warn(line, UNUSED_BEFORE_END, NULL);
-    else if (impact_is_harmful(&explanation.impact) &&
+    else if (impact_is_harmful(&explanation_of_run(&explanation)->impact) &&
              (json->stream || !line->values[OPTION_SCRIPT].given))
         review_run(line, subject, &explanation);
     explanation_print(&explanation, &printer);
     if (json->stream) explanation_write_json(&explanation, &document);
     const ExplainedCluster *clusters = explanation.clusters.items;
     while (first + 1 < explanation.clusters.count &&
-           diagnosis_is_healthy(&clusters[first].diagnosis))
+           diagnosis_is_healthy(&clusters[first].verdict.diagnosis))
         first++;
-    int status = write_results(line, &clusters[first].diagnosis, &printer, &document, json);
+    int status = write_results(line, &clusters[first].verdict.diagnosis, &printer, &document, json);
     explanation_deinit(&explanation);
     return status;
 }

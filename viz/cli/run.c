@@ -221,8 +221,9 @@ static bool sink_write(ExportSink *sink, const char *chars, size_t size)
     return fwrite(chars, 1, size, stream) == size;
 }
 
-static bool write_files(Run *run, const Trace *trace, const Metrics *measure, Error *err)
+static bool write_files(Run *run, const VerdictSubject *subject, Error *err)
 {
+    const Trace *trace = subject->trace;
     if (run->trace.stream && !outfile_write_trace(&run->trace, trace, err)) return false;
     if (run->json.stream) {
         FileSink sink = {.sink = {.write = sink_write}, .stream = run->json.stream};
@@ -231,8 +232,11 @@ static bool write_files(Run *run, const Trace *trace, const Metrics *measure, Er
         if (!outfile_finish(&run->json, err)) return false;
     }
     if (run->measures.stream) {
-        if (!metrics_write(measure, trace, run->measures.stream, err))
-            return outfile_fail(&run->measures, err);
+        Verdict verdict = {0};
+        verdict_judge(&verdict, subject, VERDICT_BASIC);
+        bool ok = metrics_write(subject->metrics, trace, &verdict, run->measures.stream, err);
+        verdict_deinit(&verdict);
+        if (!ok) return outfile_fail(&run->measures, err);
         if (!outfile_finish(&run->measures, err)) return false;
     }
     return true;
@@ -262,7 +266,8 @@ static int finish(Run *run, RunStatus end, Error *err)
 {
     Summary *summary = &run->summary;
     Text idle = {0};
-    const Sim *sim = script_sim(run->script);
+    Sim *sim = script_sim(run->script);
+    VerdictSubject subject = {sim_trace(sim), sim, .metrics = run->metrics};
     bool is_interrupted = end == RUN_STOPPED && interrupt_signal;
     if (is_interrupted) record_interruption(run);
     read_records(run);
@@ -274,12 +279,12 @@ static int finish(Run *run, RunStatus end, Error *err)
     if (run->quiet) summary_failures(summary, &run->printer);
     else finish_narration(run);
     bool has_summary = !run->quiet && wants_summary(run, summary);
-    if (has_summary) summary_print(summary, run->metrics, sim_trace(sim), &run->printer);
+    if (has_summary) summary_print(summary, &subject, &run->printer);
     write_text(run);
     int status = summary->failed > 0 ? EXIT_NOT_HELD : EXIT_FINE;
     if (interrupt_signal) status = 128 + interrupt_signal;
     text_deinit(&idle);
-    bool written = write_files(run, sim_trace(sim), run->metrics, err);
+    bool written = write_files(run, &subject, err);
     if (!written) return cli_refuse("%s", err->text);
     if (!is_interrupted && !cli_check_settings(run->script, end, err))
         return cli_refuse("%s", err->text);
@@ -358,8 +363,9 @@ static void narrate_trace(Run *run, const Trace *trace, const Summary *summary)
 }
 
 /* Everything but the last line comes from the stored records. */
-static void print_trace(Run *run, const Trace *trace, const Metrics *measure)
+static void print_trace(Run *run, const VerdictSubject *subject)
 {
+    const Trace *trace = subject->trace;
     Summary summary = {0};
 
     summary_read(&summary, trace);
@@ -367,7 +373,7 @@ static void print_trace(Run *run, const Trace *trace, const Metrics *measure)
         summary_failures(&summary, &run->printer);
     } else {
         narrate_trace(run, trace, &summary);
-        summary_print(&summary, measure, trace, &run->printer);
+        summary_print(&summary, subject, &run->printer);
     }
     summary_deinit(&summary);
     write_text(run);
@@ -387,17 +393,21 @@ static int read_trace(Run *run, const CommandLine *line, Error *err)
     if (run->quiet || run->json.stream || run->measures.stream)
         unused_options_warn(line, UNUSED_NO_NARRATION, NULL);
     Metrics *measure = create_metrics(run);
+    VerdictSubject subject = {trace, .metrics = measure};
     if (run->measures.stream || (!run->quiet && !run->json.stream)) {
         metrics_expect_reads(measure, sim_recorded_reads(trace));
         metrics_read(measure, trace);
     }
-    if (!run->json.stream && !run->measures.stream) print_trace(run, trace, measure);
+    if (!run->json.stream && !run->measures.stream) print_trace(run, &subject);
     else if (run->measures.stream && !run->quiet) {
-        metrics_print_impact(measure, trace, &run->printer);
+        Verdict verdict = {0};
+        verdict_judge(&verdict, &subject, VERDICT_BASIC);
+        metrics_print_verdict(&verdict, &run->printer);
+        verdict_deinit(&verdict);
         metrics_print(measure, &run->printer);
     }
     write_text(run);
-    ok = write_files(run, trace, measure, err);
+    ok = write_files(run, &subject, err);
     metrics_destroy(measure);
     trace_destroy(trace);
     return ok ? EXIT_FINE : cli_refuse("%s", err->text);

@@ -40,19 +40,14 @@ static void find_clusters(const Trace *trace, const TraceState *state, Explanati
     array_push(NULL, &explanation->clusters, all);
 }
 
-static void diagnose(const Explanation *explanation, Sim *sim, const Trace *trace,
-                     ExplainedCluster *cluster)
+static void judge_cluster(const Explanation *explanation, Sim *sim, const Trace *trace,
+                          ExplainedCluster *cluster)
 {
-    const uint64_t *hosts = explanation->clusters.count > 1 ? cluster->hosts : NULL;
-    Diagnosis *out = &cluster->diagnosis;
-    uint64_t seq = explanation->state.seq;
+    VerdictSubject subject = {trace, sim, .state = &explanation->state, .time = explanation->time,
+                              .hosts = explanation->clusters.count > 1 ? cluster->hosts : NULL};
     /* Add the hosts that this cluster's nodes still list, such as one that has lost its node ID. */
     if (sim) sim_add_acquainted(sim, cluster->hosts);
-    if (sim) diagnose_ahead(out, sim, hosts, BRANCH_BUDGET);
-    else diagnose_trace(out, trace, seq, explanation->time, hosts);
-    if (diagnosis_is_healthy(out)) return;
-    if (sim) diagnosis_test_repairs(out, sim, hosts);
-    else diagnosis_suggest_repairs(out, trace, seq, hosts);
+    verdict_judge(&cluster->verdict, &subject, VERDICT_OUTLOOK | VERDICT_REPAIRS);
 }
 
 void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded, SimTime time)
@@ -70,26 +65,28 @@ void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded,
     for (uint32_t i = 0; i < state->hosts.count; i++)
         array_push(NULL, &explanation->names, state->hosts.items[i].name);
     find_clusters(trace, state, explanation);
-    explanation->impact = impact_of_trace(trace, time);
-    impact_read_unserved(&explanation->impact, trace, time);
-    if (sim) explanation->impact.evicted = sim_tombstones(sim)->evictions;
     explanation->defects = defect_events_find(trace, state->seq);
     for (uint32_t i = 0; i < explanation->clusters.count; i++) {
         ExplainedCluster *cluster = &explanation->clusters.items[i];
-        diagnose(explanation, sim, trace, cluster);
+        judge_cluster(explanation, sim, trace, cluster);
         /* Add the causes that only the run's history shows. Do so last, since the tests of repairs cannot see them. */
         for (uint32_t k = 0; k < explanation->defects.count; k++) {
             const DefectEvent *event = &explanation->defects.items[k];
             if (bitset_has(cluster->hosts, event->host))
-                defect_add_hidden_cause(&cluster->diagnosis, event, state);
+                defect_add_hidden_cause(&cluster->verdict.diagnosis, event, state);
         }
     }
+}
+
+const Verdict *explanation_of_run(const Explanation *explanation)
+{
+    return &explanation->clusters.items[0].verdict;
 }
 
 bool explanation_is_healthy(const Explanation *explanation)
 {
     for (uint32_t i = 0; i < explanation->clusters.count; i++) {
-        if (!diagnosis_is_healthy(&explanation->clusters.items[i].diagnosis)) return false;
+        if (!diagnosis_is_healthy(&explanation->clusters.items[i].verdict.diagnosis)) return false;
     }
     return true;
 }
@@ -97,7 +94,7 @@ bool explanation_is_healthy(const Explanation *explanation)
 void explanation_deinit(Explanation *explanation)
 {
     for (uint32_t i = 0; i < explanation->clusters.count; i++)
-        diagnosis_deinit(&explanation->clusters.items[i].diagnosis);
+        verdict_deinit(&explanation->clusters.items[i].verdict);
     array_deinit(NULL, &explanation->clusters);
     array_deinit(NULL, &explanation->names);
     defect_events_deinit(&explanation->defects);
@@ -125,7 +122,7 @@ void explanation_verdict(const Explanation *explanation, const ExplainedCluster 
     if (explanation->clusters.count > 1)
         text_append(out, "of %s ",
                     explanation->names.items[bitset_next(cluster->hosts, HOSTS_MAX, 0)]);
-    text_append(out, "%s.", explanation_condition(&cluster->diagnosis));
+    text_append(out, "%s.", explanation_condition(&cluster->verdict.diagnosis));
 }
 
 static void print_verdict(const Explanation *explanation, const ExplainedCluster *cluster,
@@ -133,7 +130,7 @@ static void print_verdict(const Explanation *explanation, const ExplainedCluster
 {
     Text text = {0};
     explanation_verdict(explanation, cluster, &text);
-    const Diagnosis *diagnosis = &cluster->diagnosis;
+    const Diagnosis *diagnosis = &cluster->verdict.diagnosis;
     bool is_good =
         diagnosis_is_healthy(diagnosis) && diagnosis->lost_keys + diagnosis->keys_at_risk == 0;
     printer_wrap(printer, "", STYLE_PLAIN, text_chars(&text), is_good ? STYLE_GOOD : STYLE_BAD);
@@ -166,12 +163,14 @@ static void print_diagnosis(const Diagnosis *diagnosis, const char *const *names
     diagnosis_text_deinit(&layout);
 }
 
-static void print_impact(const ClientImpact *impact, Printer *printer)
+static void print_harm(const Verdict *verdict, Printer *printer)
 {
+    const VerdictOperation *failed = verdict_failed_operation(verdict);
     Text text = {0};
     text_append(&text, "So far: ");
-    impact_append(impact, &text);
-    text_append(&text, ".");
+    verdict_append(verdict, &text);
+    if (failed) text_append(&text, ": %s", text_chars(&failed->failure.text));
+    if (text.chars[text.size - 1] != '.') text_append(&text, ".");
     printer_wrap(printer, "", STYLE_PLAIN, text_chars(&text), STYLE_PLAIN);
     text_deinit(&text);
 }
@@ -248,9 +247,9 @@ static void print_defects(const DefectEvents *events, Printer *printer)
 
 void explanation_print(const Explanation *explanation, Printer *printer)
 {
-    bool has_impact = impact_exists(&explanation->impact);
+    bool has_impact = verdict_has_summary(explanation_of_run(explanation));
     if (has_impact && explanation->clusters.count > 1) { /* print the totals only once */
-        print_impact(&explanation->impact, printer);
+        print_harm(explanation_of_run(explanation), printer);
         text_append(&printer->out, "\n");
     }
     for (uint32_t i = 0; i < explanation->clusters.count; i++) {
@@ -258,8 +257,8 @@ void explanation_print(const Explanation *explanation, Printer *printer)
         if (i > 0) text_append(&printer->out, "\n");
         print_verdict(explanation, cluster, printer);
         if (has_impact && explanation->clusters.count == 1)
-            print_impact(&explanation->impact, printer);
-        print_diagnosis(&cluster->diagnosis, explanation->names.items, printer);
+            print_harm(explanation_of_run(explanation), printer);
+        print_diagnosis(&cluster->verdict.diagnosis, explanation->names.items, printer);
     }
     print_defects(&explanation->defects, printer);
     print_review(explanation, printer);
@@ -385,7 +384,7 @@ static void add_cluster(cJSON *object, const ExplainedCluster *cluster, const ch
         if (bitset_has(cluster->hosts, host))
             cJSON_AddItemToArray(nodes, cJSON_CreateString(names[host]));
     }
-    explanation_add_diagnosis(object, &cluster->diagnosis, names);
+    explanation_add_diagnosis(object, &cluster->verdict.diagnosis, names);
 }
 
 static void add_defects(cJSON *object, const DefectEvents *events, const char *const *names)
@@ -442,7 +441,8 @@ void explanation_write_json(const Explanation *explanation, Text *out)
     cJSON_AddBoolToObject(root, "healthy", explanation_is_healthy(explanation));
     cJSON_AddStringToObject(root, "verdict",
                             explanation_is_healthy(explanation) ? "healthy" : "unhealthy");
-    impact_add_json(&explanation->impact, root);
+    impact_add_json(&explanation_of_run(explanation)->impact, root);
+    verdict_add_json(explanation_of_run(explanation), root);
     add_defects(root, &explanation->defects, explanation->names.items);
     cJSON *clusters = cJSON_AddArrayToObject(root, "clusters");
     for (uint32_t i = 0; i < explanation->clusters.count; i++)

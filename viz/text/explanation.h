@@ -6,13 +6,13 @@
 #include "sim/analysis/branch/alternatives.h"
 #include "sim/analysis/diagnosis/causes/defects.h"
 #include "sim/analysis/diagnosis/diagnosis_text.h"
-#include "sim/analysis/metrics/impact.h"
+#include "sim/analysis/verdict/verdict.h"
 #include "sim/trace/state/state.h"
 #include "viz/text/printer.h"
 
 typedef struct ExplainedCluster {
     uint64_t hosts[BITSET_WORDS_HOSTS];
-    Diagnosis diagnosis;
+    Verdict verdict; /* only its diagnosis is about this cluster alone */
 } ExplainedCluster;
 
 typedef struct Explanation {
@@ -20,7 +20,6 @@ typedef struct Explanation {
     bool is_stored; /* the diagnosis uses only a trace file, which this version cannot replay */
     const char *omitted; /* a sentence about what the trace does not record, or NULL */
     TraceState state;
-    ClientImpact impact;          /* what the clients have suffered up to `time` */
     DefectEvents defects;         /* the known server defects that occurred up to `time` */
     ARRAY_OF(const char *) names; /* host names by HostId; the strings belong to `state` */
     ARRAY_OF(ExplainedCluster) clusters;
@@ -32,6 +31,8 @@ typedef struct Explanation {
 /* Diagnoses a simulator that has run up to `time`, and tests repairs on it. If `sim` is NULL, it diagnoses the records
  * of `recorded` instead. */
 void explanation_init(Explanation *explanation, Sim *sim, const Trace *recorded, SimTime time);
+/* Returns the verdict on the run up to that time. */
+const Verdict *explanation_of_run(const Explanation *explanation);
 bool explanation_is_healthy(const Explanation *explanation);
 /* Appends a sentence such as "At 10.000 s, the cluster is down." */
 void explanation_verdict(const Explanation *explanation, const ExplainedCluster *cluster,

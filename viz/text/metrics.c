@@ -2,7 +2,6 @@
 #include "viz/text/metrics.h"
 
 #include "sim/analysis/export/json.h"
-#include "sim/analysis/metrics/impact.h"
 #include "sim/base/array.h"
 #include "sim/base/text/duration.h"
 #include "sim/trace/narration/interruption.h"
@@ -36,13 +35,11 @@ static void append_kinds(const MetricsRow *all, Text *out)
     }
 }
 
-bool metrics_print_impact(const Metrics *measure, const Trace *trace, Printer *printer)
+bool metrics_print_verdict(const Verdict *verdict, Printer *printer)
 {
     Text text = {0};
-    ClientImpact impact = impact_of(measure, SIM_TIME_NEVER);
-    impact_read_unserved(&impact, trace, SIM_TIME_NEVER);
-    if (!impact_exists(&impact)) return false;
-    impact_append(&impact, &text);
+    if (!verdict_has_summary(verdict)) return false;
+    verdict_append(verdict, &text);
     say(printer, "  impact  ", &text);
     text_deinit(&text);
     return true;
@@ -229,11 +226,13 @@ static void put_events(FILE *stream, const Metrics *measure)
     fputs("]", stream);
 }
 
-bool metrics_write(const Metrics *measure, const Trace *trace, FILE *stream, Error *err)
+bool metrics_write(const Metrics *measure, const Trace *trace, const Verdict *verdict, FILE *stream,
+                   Error *err)
 {
     SimSpan span = metrics_tick(measure) > SIM_SEC ? metrics_tick(measure) : SIM_SEC;
     cJSON *root = header_of(measure, trace, span);
     Text header = {0};
+    verdict_add_json(verdict, root);
     json_print(root, JSON_ONE_LINE, &header);
     fprintf(stream, "%.*s,\n", (int)header.size - 1,
             text_chars(&header)); /* without its last brace */

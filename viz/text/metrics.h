@@ -3,17 +3,17 @@
 #ifndef TEXT_METRICS_H
 #define TEXT_METRICS_H
 
-#include "sim/analysis/metrics/metrics.h"
+#include "sim/analysis/verdict/verdict.h"
 #include "viz/text/printer.h"
 
 #include <stdio.h>
 
 /* Prints the clients' metrics, or nothing if no workload has run. */
 void metrics_print(const Metrics *measure, Printer *printer);
-/* Prints the outage, the failed requests and the losses, or for a run without requests how long slots were unserved.
- * Prints nothing and returns false if there is none of these. */
-bool metrics_print_impact(const Metrics *measure, const Trace *trace, Printer *printer);
+/* Prints the verdict as one line. Prints nothing and returns false if it has nothing to report. */
+bool metrics_print_verdict(const Verdict *verdict, Printer *printer);
 /* Writes all metrics as one JSON document. Returns false and sets *err if it cannot be written. */
-bool metrics_write(const Metrics *measure, const Trace *trace, FILE *stream, Error *err);
+bool metrics_write(const Metrics *measure, const Trace *trace, const Verdict *verdict, FILE *stream,
+                   Error *err);
 
 #endif

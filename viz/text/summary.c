@@ -128,21 +128,24 @@ static void append_grouped(Text *out, uint64_t number)
     }
 }
 
-void summary_print(const Summary *summary, const Metrics *metrics, const Trace *trace,
-                   Printer *printer)
+void summary_print(const Summary *summary, const VerdictSubject *run, Printer *printer)
 {
+    const Metrics *metrics = run->metrics;
+    Verdict verdict = {0};
     Text text = {0};
     SimTime first, last;
     uint32_t all = summary->held + summary->failed;
     text_append(&printer->out, "\n");
-    bool is_interrupted = interruption_ends(trace);
+    bool is_interrupted = interruption_ends(run->trace);
     printer_rule(printer, is_interrupted ? "stopped" : "summary");
-    if (metrics_print_impact(metrics, trace, printer) && summary->is_lesson && !summary->is_lab)
+    verdict_judge(&verdict, run, VERDICT_BASIC);
+    if (metrics_print_verdict(&verdict, printer) && summary->is_lesson && !summary->is_lab)
         printer_wrap(printer, "          ", STYLE_PLAIN,
                      metrics_active(metrics, &first, &last)
                          ? "for all scenes, hidden ones too, but only while their clients run"
                          : "for all scenes, hidden ones too",
                      STYLE_FAINT);
+    verdict_deinit(&verdict);
     print_repeated(summary->repeated, printer);
     text_append(&text, "%" PRIu32 " of %" PRIu32 " expectations passed", summary->held, all);
     if (all == 0) {

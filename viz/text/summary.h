@@ -40,8 +40,8 @@ void summary_take(Summary *summary, const TraceRecord *record);
 /* Reads the records that were added to the trace since the last call, and copies the trace's end time and seed. */
 void summary_read(Summary *summary, const Trace *trace);
 void summary_deinit(Summary *summary);
-void summary_print(const Summary *summary, const Metrics *metrics, const Trace *trace,
-                   Printer *printer);
+/* Prints the verdict on a finished run, and the rest of its summary. run->metrics must be set. */
+void summary_print(const Summary *summary, const VerdictSubject *run, Printer *printer);
 /* Prints only the failed expectations. */
 void summary_failures(const Summary *summary, Printer *printer);
 

@@ -86,8 +86,8 @@ static void add_cluster(cJSON *lines, const Explanation *explanation,
     DiagnosisText layout = {0};
     explanation_verdict(explanation, cluster, &verdict.text);
     array_push(NULL, &layout, verdict);
-    diagnosis_text_write(&layout, &cluster->diagnosis, explanation->names.items);
-    add_layout(lines, &layout, diagnosis_is_healthy(&cluster->diagnosis));
+    diagnosis_text_write(&layout, &cluster->verdict.diagnosis, explanation->names.items);
+    add_layout(lines, &layout, diagnosis_is_healthy(&cluster->verdict.diagnosis));
     diagnosis_text_deinit(&layout);
 }
 

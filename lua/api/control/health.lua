@@ -17,17 +17,20 @@ local function transient_problem()
   return core.has_partition() and "a partition is in effect; SLOTSCOPE HEAL ends it" or nil
 end
 
+local function vacancy(slots)
+  local down = selection.nodes(function(node) return not selection.is_running(node) end)
+  return format("%d slots have no running primary%s", slots,
+    #down > 0 and " (not running: " .. table.concat(tables.map(down, tostring), ", ") .. ")" or "")
+end
+
 local function cluster_problem()
   local owners = tables.filter(selection.nodes(selection.is_running), function(node) return node:slots() > 0 end)
-  local slots = 0
-  for _, node in ipairs(owners) do slots = slots + node:slots() end
-  local missing = -slots % 16384 -- slots without a running owner; the modulo covers runs with several clusters of 16384 slots each
-  if slots == 0 then return "no running node owns a slot" end
+  if #owners == 0 then return "no running node owns a slot" end
+  local unserved, vacant, host, refusal = core.unserved()
+  if vacant > 0 then return vacancy(vacant) end
   local disagreement = core.disagreement(core.hosts_of(owners, host_of))
-  if missing == 0 or slots > 16384 and disagreement then return disagreement end
-  local down = selection.nodes(function(node) return not selection.is_running(node) end)
-  return format("%d slots have no running primary%s", missing,
-    #down > 0 and " (not running: " .. table.concat(tables.map(down, tostring), ", ") .. ")" or "")
+  if disagreement or unserved == 0 then return disagreement end
+  return format("%d slots are not served%s", unserved, host and format(": %s %s", registry.by_host[host].name, refusal) or "")
 end
 
 local function node_problem(node)

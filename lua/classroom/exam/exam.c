@@ -139,7 +139,7 @@ bool exam_append_causes(const Exam *exam, Text *out)
     diagnose_sim(&diagnosis, script_sim(exam->script), NULL);
     for (uint32_t i = 0; i < diagnosis.causes.count && diagnosis.causes.items[i].is_decisive; i++) {
         if (i > 0) text_append(out, " ");
-        cause_append_plain(&diagnosis.causes.items[i], out);
+        diagnosis_append_plain(&diagnosis.causes.items[i].text, out);
     }
     bool recovers = diagnosis.outlook == OUTLOOK_HEALTHY || diagnosis.outlook == OUTLOOK_RECOVERS;
     diagnosis_deinit(&diagnosis);

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/diagnosis/causes/defects.h"
 #include "sim/analysis/diagnosis/diagnosis_text.h"
+#include "sim/analysis/verdict/verdict.h"
 
 /* The Lua instructions that one diagnosis counts as, so that a loop without a wait soon reaches the script's limit. */
 #define DIAGNOSIS_STEPS 20000
@@ -186,5 +187,19 @@ static int l_defects(lua_State *L)
     return 1;
 }
 
+/* core.unserved() -> the slots that accept no writes; those without a running primary; the node at which the first of
+ * them fails, or nil; and what that does, such as "replies OOM to writes" */
+static int l_unserved(lua_State *L)
+{
+    Verdict verdict = {0};
+    verdict_judge_slots(&verdict, host_of(L)->sim);
+    lua_pushinteger(L, verdict.unwritable_slots);
+    lua_pushinteger(L, verdict.vacant_slots);
+    if (verdict.unwritable_slots == 0 || verdict.refusal.host == HOST_NONE) return 2;
+    lua_pushinteger(L, verdict.refusal.host);
+    lua_pushstring(L, service_predicate(verdict.refusal.result));
+    return 4;
+}
+
 const luaL_Reg core_explain_functions[] = {
-    {"explain", l_explain}, {"defects", l_defects}, {NULL, NULL}};
+    {"explain", l_explain}, {"defects", l_defects}, {"unserved", l_unserved}, {NULL, NULL}};

@@ -21,7 +21,7 @@ static uint64_t larger(uint64_t a, uint64_t b)
 uint64_t alternative_harm(const ClientImpact *impact, AlternativeHarm harm)
 {
     const uint64_t harms[ALTERNATIVE_HARMS] = {
-        [ALTERNATIVE_OUTAGE] = (impact->outage + impact->unserved) / SIM_MS,
+        [ALTERNATIVE_OUTAGE] = impact_downtime(impact) / SIM_MS,
         [ALTERNATIVE_FAILED] = impact->failed,
         [ALTERNATIVE_LOSS] = larger(impact->discarded, impact->lost_keys) +
                              larger(impact->at_risk, impact->keys_at_risk) + impact->evicted};
@@ -43,8 +43,8 @@ void alternative_measure(Alternative *change, const ClientImpact *original,
         if (reduces(original, changed, harm)) change->tallies[harm] = (SeedTally){1, 1};
     }
     /* A row must not be listed for a difference that its rounded figures hide. */
-    OutageText before = impact_seconds(original->outage + original->unserved);
-    OutageText after = impact_seconds(changed->outage + changed->unserved);
+    OutageText before = impact_seconds(impact_downtime(original));
+    OutageText after = impact_seconds(impact_downtime(changed));
     if (strcmp(before.chars, after.chars) == 0)
         change->tallies[ALTERNATIVE_OUTAGE] = (SeedTally){0};
 }

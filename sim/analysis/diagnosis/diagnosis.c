@@ -26,10 +26,10 @@ const char *cause_rule(CauseKind kind)
     return kinds[kind].rule;
 }
 
-void cause_append_plain(const Cause *cause, Text *out)
+void diagnosis_append_plain(const Text *prose, Text *out)
 {
-    for (uint32_t i = 0; i < cause->text.size; i++) {
-        char character = cause->text.chars[i];
+    for (uint32_t i = 0; i < prose->size; i++) {
+        char character = prose->chars[i];
         if (character != '*' && character != '`') text_append_bytes(out, &character, 1);
     }
 }
@@ -84,6 +84,18 @@ static void diagnose_without_beliefs(Findings *findings)
     out->outlook = OUTLOOK_UNKNOWN;
     text_append(&out->clients, "The trace does not tell whether requests succeed.");
     text_append(&out->forecast, "The trace does not tell whether this cluster is healthy.");
+}
+
+MissingData diagnosis_missing_data(const TraceState *state)
+{
+    MissingData missing = {0};
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        const Observed *observed = &state->hosts.items[i].observed;
+        missing.keys +=
+            (int64_t)(observed->lost_keys + observed->keys_at_risk - observed->keys_in_transit);
+        missing.writes += (int64_t)(observed->discarded + observed->at_risk);
+    }
+    return missing;
 }
 
 static void sum_missing_keys(Diagnosis *out, const Survey *survey, const uint64_t *hosts)

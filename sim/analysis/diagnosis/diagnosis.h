@@ -85,6 +85,13 @@ typedef struct RepairStep {
     Text lua;      /* the step as one line of a scenario, which script_do can run */
 } RepairStep;
 
+/* The keys and acknowledged writes that clients cannot read, whether or not a copy remains. */
+typedef struct MissingData {
+    int64_t keys, writes;
+} MissingData;
+
+MissingData diagnosis_missing_data(const TraceState *state); /* of all hosts */
+
 typedef struct Repair {
     Text title; /* for a button: "Restart *n1*" */
     ARRAY_OF(RepairStep) steps;
@@ -94,6 +101,7 @@ typedef struct Repair {
     bool is_tested;     /* the repair has worked on a branch of the run */
     bool had_keys;      /* the test had keys; otherwise it proves nothing about data loss */
     uint32_t lost_keys; /* the keys that the test lost */
+    MissingData change; /* in the test; negative where the repair has brought data back */
     SimSpan takes;      /* how long the repair took when it was tested on a branch */
     Text loss;          /* a sentence about what the repair would lose; empty if nothing */
     Text summary;       /* for a real cluster: the first part of `loss`, in about two lines */
@@ -162,8 +170,8 @@ bool diagnosis_is_healthy(const Diagnosis *diagnosis);
 bool diagnosis_wants_repair(const Diagnosis *diagnosis);
 const char *cause_id(CauseKind kind);
 const char *cause_rule(CauseKind kind);
-const char *defect_id(DefectKind defect);               /* NULL for DEFECT_NONE */
-void cause_append_plain(const Cause *cause, Text *out); /* appends its text without markup */
+const char *defect_id(DefectKind defect);                  /* NULL for DEFECT_NONE */
+void diagnosis_append_plain(const Text *prose, Text *out); /* appends it without its markup */
 void diagnosis_deinit(Diagnosis *diagnosis);
 
 #endif

@@ -29,7 +29,7 @@ static HostId majority_place(const CauseQuery *query)
 static uint32_t count_unserved_by_owners(const TraceState *state, HostId from)
 {
     uint64_t served[BITSET_WORDS(SLOT_COUNT)] = {0};
-    service_served_slots(state, from, served);
+    service_served_slots(state, from, ACCESS_WRITE, served);
     return SLOT_COUNT - bitset_count(served, BITSET_WORDS(SLOT_COUNT));
 }
 

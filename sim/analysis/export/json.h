@@ -25,5 +25,6 @@ void json_print(const cJSON *root, JsonLayout layout, Text *out);
 /* Returns the document, to be freed with cJSON_Delete, or NULL if the text is not JSON. \u0000 becomes U+EF00. */
 cJSON *json_parse(const char *text);
 const char *json_text(const cJSON *object, const char *name); /* "" unless the member is a string */
+double json_number(const cJSON *object, const char *name);    /* 0 unless the member is a number */
 
 #endif

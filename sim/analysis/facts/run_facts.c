@@ -16,6 +16,8 @@ void run_facts_deinit(RunFacts *facts)
     faults_deinit(&facts->faults);
     failovers_deinit(&facts->failovers);
     outages_deinit(&facts->outages);
+    unserved_deinit(&facts->unserved);
+    array_deinit(NULL, &facts->operations);
     migrations_deinit(&facts->migrations);
     histories_deinit(&facts->histories);
     array_deinit(NULL, &facts->discards);
@@ -45,7 +47,15 @@ void run_facts_take(RunFacts *facts, const Trace *trace, const TraceRecord *reco
 {
     uint32_t discards = facts->discards.count;
     discards_take(&facts->discards, &facts->lost_keys, &facts->outline, record);
+    if (record->time > facts->unserved.changed_at)
+        unserved_settle(&facts->unserved, &facts->outline);
     bool has_changed = state_apply_outline(&facts->outline, record);
+    if (has_changed) unserved_take(&facts->unserved, &facts->outline, record);
+    operations_take(&facts->operations, record);
+    if (record->type == TRACE_SERVER_CONDITION && !facts->has_evicted) {
+        facts->has_evicted = record->u.SERVER_CONDITION.flags & CONDITION_HAS_EVICTED;
+        facts->evicted_at = record->time;
+    }
     faults_read(&facts->faults, record);
     empty_restarts_take(&facts->empty_restarts, &facts->outline, record);
     failovers_take(&facts->failovers, trace, &facts->outline, &facts->faults, record);

@@ -10,14 +10,20 @@
 #include "sim/analysis/facts/histories.h"
 #include "sim/analysis/facts/holders.h"
 #include "sim/analysis/facts/migrations.h"
+#include "sim/analysis/facts/operations.h"
 #include "sim/analysis/facts/outages.h"
+#include "sim/analysis/facts/unserved.h"
 
 typedef struct RunFacts {
     TraceState outline; /* the state after the last record, without the nodes' tables of peers */
     FaultList faults;
     Failovers failovers;
     Outages outages; /* the caller must feed it each client operation (outages_take_operation) */
+    UnservedSlots unserved; /* the caller must call unserved_settle before a query */
+    RunOperations operations;
     Discards discards, lost_keys;
+    bool has_evicted; /* some server has evicted keys, first at `evicted_at` */
+    SimTime evicted_at;
     DataSources sources;
     EmptyRestarts empty_restarts;
     Migrations migrations;

@@ -187,3 +187,12 @@ void sides_find_majority(const TraceState *state, uint64_t *majority)
             bitset_add(majority, i);
     }
 }
+
+HostId sides_find_center(const TraceState *state, const uint64_t *majority)
+{
+    uint32_t count = bitset_count(majority, BITSET_WORDS_HOSTS);
+    for (uint32_t i = 0; i < state->hosts.count; i++)
+        if (bitset_has(majority, i) && sides_count_reached(state, (HostId)i, majority) == count)
+            return (HostId)i;
+    return HOST_NONE;
+}

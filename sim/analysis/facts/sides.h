@@ -49,5 +49,7 @@ bool sides_reaches_quorum(const TraceState *state, HostId host, const uint64_t *
                           uint32_t needed);
 /* Fills the bit set `majority` with the responsive nodes that reach a quorum of responsive voters. */
 void sides_find_majority(const TraceState *state, uint64_t *majority);
+/* Returns a node of `majority` that reaches all its nodes, and so can stand for a client there; else HOST_NONE. */
+HostId sides_find_center(const TraceState *state, const uint64_t *majority);
 
 #endif

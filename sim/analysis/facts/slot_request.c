@@ -93,21 +93,22 @@ SlotResult service_of_slot(const TraceState *state, SlotRequest request)
     return best;
 }
 
-void service_served_slots(const TraceState *state, HostId from, uint64_t *slots)
+void service_served_slots(const TraceState *state, HostId from, Access access, uint64_t *slots)
 {
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const HostState *host = &state->hosts.items[i];
         SlotsId claim = service_claim(state, (HostId)i);
-        if (claim == SLOTS_EMPTY || observed_result(host, ACCESS_WRITE) != RESULT_SERVED ||
+        if (claim == SLOTS_EMPTY || observed_result(host, access) != RESULT_SERVED ||
             !service_connects(state, from, (HostId)i))
             continue;
         const uint64_t *words = bitpool_words(state->slots, claim);
-        for (uint32_t k = 0; k < BITSET_WORDS(SLOT_COUNT); k++) slots[k] |= words[k];
+        WordSpan span = bitpool_difference(state->slots, SLOTS_EMPTY, claim);
+        for (uint32_t k = span.first; k < span.end; k++) slots[k] |= words[k];
     }
     for (uint32_t i = 0; i < state->hosts.count; i++) {
         const OpenSlotStates *open = &state->hosts.items[i].open_slots;
         for (uint32_t k = 0; k < open->count; k++) {
-            SlotRequest request = {from, open->items[k].slot, ACCESS_WRITE};
+            SlotRequest request = {from, open->items[k].slot, access};
             if (service_of_slot(state, request).result == RESULT_SERVED)
                 bitset_add(slots, request.slot);
             else bitset_remove(slots, request.slot);

@@ -35,8 +35,8 @@ SlotResult service_through(const TraceState *state, SlotRequest request, HostId 
 /* Returns the result that a client with a current slot map gets. If several primaries claim the slot, the request goes
  * to one that serves it, or else to the one with the highest epoch. */
 SlotResult service_of_slot(const TraceState *state, SlotRequest request);
-/* Adds to the bit set `slots` all those for which service_of_slot serves a write of `from`. */
-void service_served_slots(const TraceState *state, HostId from, uint64_t *slots);
+/* Adds to the bit set `slots` all those for which service_of_slot serves a request of `from`. */
+void service_served_slots(const TraceState *state, HostId from, Access access, uint64_t *slots);
 
 /* Returns the result as the predicate of a sentence about a server, such as "replies OOM to writes". */
 const char *service_predicate(RequestResult result);

@@ -3,124 +3,115 @@
 
 #include <string.h>
 
-#include "sim/analysis/facts/outline.h"
-#include "sim/analysis/facts/slot_request.h"
-#include "sim/base/runs.h"
+#include "sim/analysis/facts/outages.h"
+#include "sim/analysis/facts/sides.h"
 #include "sim/trace/record.h"
 
-typedef struct Reader {
-    TraceState outline;
-    SimTime end;
-    SlotsId counted[HOSTS_MAX]; /* by host: the slots that it is counted as serving */
-    uint16_t primaries[SLOT_COUNT];
-    uint64_t claimed[UNSERVED_WORDS];    /* slots claimed by a working primary */
-    uint64_t was_served[UNSERVED_WORDS]; /* slots that were served at any time so far */
-    bool has_changed;
-} Reader;
+/* --- one moment --- */
 
-static bool works(const TraceState *outline, HostId host)
+/* Returns the next machine from `first` on from which service is judged, or HOSTS_MAX. HOST_NONE reaches all hosts. */
+static uint32_t next_sender(const TraceState *state, uint32_t first)
 {
-    return observed_result(&outline->hosts.items[host], ACCESS_WRITE) == RESULT_SERVED;
+    for (uint32_t i = first; i < state->hosts.count && state->rules.count > 0; i++)
+        if (state->hosts.items[i].status == PROCESS_NEVER) return i;
+    if (first > 0) return HOSTS_MAX;
+    if (state->rules.count == 0) return HOST_NONE;
+    uint64_t majority[BITSET_WORDS_HOSTS];
+    sides_find_majority(state, majority);
+    return sides_find_center(state, majority);
 }
 
-/* A fast path: adds 1 to, or subtracts 1 from, the number of primaries that claim each of 64 consecutive slots. Does
- * nothing and returns false unless that number is the same for all 64. */
-static bool count_word(Reader *reader, uint32_t word, bool is_claimed)
+SlotResult unserved_find_served(const TraceState *state, Access access,
+                                uint64_t slots[UNSERVED_WORDS])
 {
-    uint32_t first = word * 64, end = first + 64;
-    if (runs_end(reader->primaries, end, first) < end) return false;
-    uint16_t count = (uint16_t)(reader->primaries[first] + (is_claimed ? 1 : -1));
-    runs_fill(reader->primaries, first, end, count);
-    reader->claimed[word] = count > 0 ? UINT64_MAX : 0;
-    return true;
-}
-
-static void count_claims(Reader *reader, HostId host)
-{
-    const TraceState *outline = &reader->outline;
-    SlotsId now = works(outline, host) ? service_claim(outline, host) : SLOTS_EMPTY;
-    reader->has_changed = true;
-    if (now == reader->counted[host]) return;
-    const uint64_t *before = bitpool_words(outline->slots, reader->counted[host]);
-    const uint64_t *after = bitpool_words(outline->slots, now);
-    reader->counted[host] = now;
-    for (uint32_t i = 0; i < UNSERVED_WORDS; i++) {
-        bool is_whole = (before[i] ^ after[i]) == UINT64_MAX && (before[i] == 0 || after[i] == 0);
-        if (is_whole && count_word(reader, i, after[i] != 0)) continue;
-        for (uint64_t word = before[i] ^ after[i]; word; word &= word - 1) {
-            uint32_t slot = i * 64 + (uint32_t)__builtin_ctzll(word);
-            if (bitset_has(after, slot)) reader->primaries[slot]++;
-            else reader->primaries[slot]--;
-            if (reader->primaries[slot] > 0) bitset_add(reader->claimed, slot);
-            else bitset_remove(reader->claimed, slot);
-        }
+    HostId affected = HOST_NONE;
+    uint32_t first_unserved = SLOT_COUNT;
+    memset(slots, 0xFF, UNSERVED_WORDS * sizeof(*slots));
+    for (uint32_t sender = next_sender(state, 0); sender != HOSTS_MAX;
+         sender = next_sender(state, sender + 1)) {
+        uint64_t served[UNSERVED_WORDS] = {0};
+        service_served_slots(state, (HostId)sender, access, served);
+        for (uint32_t i = 0; i < UNSERVED_WORDS; i++) slots[i] &= served[i];
+        uint32_t first = bitset_next_clear(slots, SLOT_COUNT, 0);
+        if (first < first_unserved) affected = (HostId)sender;
+        first_unserved = first;
     }
-    bitpool_release(outline->slots);
+    if (first_unserved == SLOT_COUNT) return (SlotResult){RESULT_SERVED, HOST_NONE};
+    return service_of_slot(state, (SlotRequest){affected, (uint16_t)first_unserved, access});
 }
 
-static bool is_working_primary(const TraceState *outline, NodeId node)
-{
-    HostId host = state_host_of(outline, node);
-    return host != HOST_NONE && outline->hosts.items[host].node == node && works(outline, host) &&
-           state_belief(outline, host, node)->flags & FLAG_PRIMARY;
-}
+/* --- the periods --- */
 
-/* Removes from `served` the slots that `source` migrates to a target that does not serve: ASK sends clients there. */
-static void remove_stuck_slots(const Reader *reader, HostId source, uint64_t *served)
+static bool has_process(const TraceState *outline)
 {
-    const TraceState *outline = &reader->outline;
-    const OpenSlotStates *open = &outline->hosts.items[source].open_slots;
-    for (uint32_t i = 0; i < open->count; i++) {
-        const OpenSlotState *mark = &open->items[i];
-        if (!mark->importing && !is_working_primary(outline, mark->peer) &&
-            bitpool_has(outline->slots, reader->counted[source], mark->slot))
-            bitset_remove(served, mark->slot);
+    for (uint32_t i = 0; i < outline->hosts.count; i++) {
+        ProcessStatus status = outline->hosts.items[i].status;
+        if (status == PROCESS_RUNNING || status == PROCESS_IS_FROZEN) return true;
     }
+    return false;
 }
 
-/* Updates the periods of unserved slots. It runs after all records of `time`, so that they count as one change. */
-static void settle(Reader *reader, SimTime time, UnservedSlots *unserved)
+static bool has_loading_node(const TraceState *outline)
 {
+    for (uint32_t i = 0; i < outline->hosts.count; i++) {
+        const HostState *host = &outline->hosts.items[i];
+        if (host->status == PROCESS_RUNNING && host->observed.condition & CONDITION_LOADING)
+            return true;
+    }
+    return false;
+}
+
+void unserved_take(UnservedSlots *unserved, const TraceState *outline, const TraceRecord *record)
+{
+    unserved->has_changed = true;
+    unserved->changed_at = record->time;
+    if (record->type == TRACE_PROCESS_EXITED && !has_process(outline))
+        unserved->has_restarted = true;
+}
+
+static UnservedPeriod *last_period(const UnservedSlots *unserved)
+{
+    return unserved->list.count > 0 ? &unserved->list.items[unserved->list.count - 1] : NULL;
+}
+
+static bool is_same_period(const UnservedPeriod *a, const UnservedPeriod *b)
+{
+    return a->is_reload == b->is_reload && memcmp(a->slots, b->slots, sizeof(a->slots)) == 0;
+}
+
+/* Returns whether the last period is a short wait that follows no other period. */
+static bool is_short_wait(const UnservedSlots *unserved)
+{
+    const UnservedPeriod *last = last_period(unserved);
+    return result_is_wait(last->result) && last->to - last->from < OVERDUE &&
+           (unserved->list.count == 1 || last[-1].to < last->from);
+}
+
+void unserved_settle(UnservedSlots *unserved, const TraceState *outline)
+{
+    if (!unserved->has_changed) return;
     uint64_t served[UNSERVED_WORDS];
-    UnservedPeriod period = {.from = time, .to = reader->end};
-    reader->has_changed = false;
-    memcpy(served, reader->claimed, sizeof(served));
-    for (uint32_t i = 0; i < reader->outline.hosts.count; i++)
-        remove_stuck_slots(reader, (HostId)i, served);
+    UnservedPeriod period = {.from = unserved->changed_at, .to = SIM_TIME_NEVER};
+    period.result = unserved_find_served(outline, ACCESS_WRITE, served).result;
     for (uint32_t i = 0; i < UNSERVED_WORDS; i++) {
-        reader->was_served[i] |= served[i];
-        period.slots[i] = reader->was_served[i] & ~served[i];
+        unserved->was_served[i] |= served[i];
+        period.slots[i] = unserved->was_served[i] & ~served[i];
     }
+    uint32_t first = bitset_next(period.slots, SLOT_COUNT, 0);
+    unserved->has_changed = false;
     unserved->served = bitset_count(served, UNSERVED_WORDS);
-    UnservedPeriod *last =
-        unserved->list.count ? &unserved->list.items[unserved->list.count - 1] : NULL;
-    if (last && last->to == period.to) { /* the last period is still open */
-        if (memcmp(last->slots, period.slots, sizeof(period.slots)) == 0) return;
-        last->to = time;
-    }
-    if (bitset_count(period.slots, UNSERVED_WORDS) > 0) array_push(NULL, &unserved->list, period);
-}
+    unserved->has_restarted &= first < SLOT_COUNT;
+    period.is_reload = unserved->has_restarted && has_loading_node(outline);
 
-void unserved_read(UnservedSlots *unserved, const Trace *trace)
-{
-    SimTime time = 0;
-    Reader *reader = mem_alloc(NULL, sizeof(*reader));
-    state_init(&reader->outline, NULL);
-    reader->end = trace_end(trace);
-    array_clear(&unserved->list);
-    unserved->served = 0;
-    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
-        TraceRecord record;
-        trace_get(trace, seq, &record);
-        if (record.type == TRACE_SERVER_CONDITION) continue;
-        if (record.time > time && reader->has_changed) settle(reader, time, unserved);
-        time = record.time;
-        if (state_apply_outline(&reader->outline, &record) && record.host != HOST_NONE)
-            count_claims(reader, record.host);
+    UnservedPeriod *last = last_period(unserved);
+    if (last && last->to == SIM_TIME_NEVER) {
+        if (is_same_period(last, &period)) return;
+        last->to = period.from;
+        /* A query can settle between two records of one instant. */
+        if (last->from == last->to || (first == SLOT_COUNT && is_short_wait(unserved)))
+            unserved->list.count--;
     }
-    if (reader->has_changed) settle(reader, time, unserved);
-    state_deinit(&reader->outline);
-    mem_free(NULL, reader, sizeof(*reader));
+    if (first < SLOT_COUNT) array_push(NULL, &unserved->list, period);
 }
 
 void unserved_deinit(UnservedSlots *unserved)
@@ -128,11 +119,19 @@ void unserved_deinit(UnservedSlots *unserved)
     array_deinit(NULL, &unserved->list);
 }
 
-SimSpan unserved_total(const UnservedSlots *unserved, SimTime until)
+SimSpan unserved_within(const UnservedSlots *unserved, SimTime from, SimTime to)
 {
     SimSpan sum = 0;
     const UnservedPeriod *periods = unserved->list.items;
-    for (uint32_t i = 0; i < unserved->list.count && periods[i].from < until; i++)
-        sum += (periods[i].to < until ? periods[i].to : until) - periods[i].from;
+    uint32_t at;
+    array_search(at, 0, unserved->list.count, periods[at].to <= from);
+    for (; at < unserved->list.count && periods[at].from < to; at++)
+        sum += (periods[at].to < to ? periods[at].to : to) -
+               (periods[at].from > from ? periods[at].from : from);
     return sum;
+}
+
+bool unserved_is_at(const UnservedSlots *unserved, SimTime time)
+{
+    return unserved_within(unserved, time, time + 1) > 0;
 }

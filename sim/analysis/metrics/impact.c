@@ -5,7 +5,6 @@
 #include <stdio.h>
 
 #include "sim/analysis/export/json.h"
-#include "sim/analysis/facts/unserved.h"
 #include "sim/analysis/metrics/metrics_internal.h"
 
 static bool is_open_at(const Metrics *metrics, SimTime time)
@@ -35,7 +34,10 @@ ClientImpact impact_of(const Metrics *metrics, SimTime until)
     all.failed += overdue;
     all.pending += overdue;
     Stretch so_far = {0, until == SIM_TIME_NEVER ? until : until + 1};
+    SimTime end = until < metrics->end ? until : metrics->end;
     return (ClientImpact){.outage = all.outage,
+                          .unserved = unserved_within(&metrics->facts.unserved, 0, end),
+                          .is_unserved = unserved_is_at(&metrics->facts.unserved, end),
                           .failed = all.failed,
                           .pending = all.pending,
                           .requests = all.operations + all.failed,
@@ -57,6 +59,7 @@ ClientImpact impact_since(const Metrics *metrics, SimTime since, uint64_t failed
     metrics_gaps(metrics, METRIC_ALL, 0, &outages);
     Stretch window = {since, SIM_TIME_NEVER};
     impact.outage = stretches_within(&outages, since, SIM_TIME_NEVER);
+    impact.unserved = unserved_within(&metrics->facts.unserved, since, metrics->end);
     impact.failed -= failed_before;
     impact.discarded = discards_within(&metrics->facts.discards, HOST_NONE, window);
     impact.lost_keys = discards_within(&metrics->facts.lost_keys, HOST_NONE, window);
@@ -74,12 +77,16 @@ ClientImpact impact_of_trace(const Trace *trace, SimTime until)
     return impact;
 }
 
-void impact_read_unserved(ClientImpact *impact, const Trace *trace, SimTime until)
+/* A client notices an outage only with its next request to those slots. */
+bool impact_is_unnoticed(const ClientImpact *impact)
 {
-    UnservedSlots unserved = {0};
-    if (!impact->has_requests) unserved_read(&unserved, trace);
-    impact->unserved = unserved_total(&unserved, until);
-    unserved_deinit(&unserved);
+    if (!impact->has_requests) return impact->unserved > 0;
+    return impact->unserved >= impact->outage + impact->outage / 4 + OVERDUE;
+}
+
+SimSpan impact_downtime(const ClientImpact *impact)
+{
+    return impact_is_unnoticed(impact) ? impact->unserved : impact->outage;
 }
 
 bool impact_exists(const ClientImpact *impact)
@@ -89,9 +96,9 @@ bool impact_exists(const ClientImpact *impact)
 
 bool impact_is_harmful(const ClientImpact *impact)
 {
-    return impact->outage > 0 || impact->is_open || impact->failed > 0 || impact->unserved > 0 ||
-           impact->discarded > 0 || impact->at_risk > 0 || impact->lost_keys > 0 ||
-           impact->keys_at_risk > 0;
+    return impact_downtime(impact) > 0 || impact->is_open || impact->is_unserved ||
+           impact->failed > 0 || impact->discarded > 0 || impact->at_risk > 0 ||
+           impact->lost_keys > 0 || impact->keys_at_risk > 0;
 }
 
 OutageText impact_seconds(SimSpan outage)
@@ -124,7 +131,7 @@ static void append_count(uint64_t count, const char *noun, const char *state, Te
 void impact_append(const ClientImpact *impact, Text *out)
 {
     if (impact->has_requests) append_requests(impact, out);
-    if (impact->unserved > 0)
+    if (impact_is_unnoticed(impact))
         text_append(out, "slots unserved for %s s; ", impact_seconds(impact->unserved).chars);
     if (!impact->knows_writes) {
         text_append(out, "discarded writes unknown (not in this trace)");
@@ -157,7 +164,7 @@ void impact_add_json(const ClientImpact *impact, cJSON *object)
         cJSON_AddBoolToObject(object, "outage_open", impact->is_open);
         cJSON_AddNumberToObject(object, "operations_failed", (double)impact->failed);
     }
-    uint64_t unserved_us = impact->unserved / SIM_US;
+    uint64_t unserved_us = impact_is_unnoticed(impact) ? impact->unserved / SIM_US : 0;
     if (unserved_us > 0) cJSON_AddNumberToObject(object, "unserved_s", (double)unserved_us / 1e6);
     if (impact->evicted > 0) cJSON_AddNumberToObject(object, "evicted", (double)impact->evicted);
     if (!impact->knows_writes) return;

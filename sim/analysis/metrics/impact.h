@@ -10,8 +10,9 @@ typedef struct ClientImpact {
     uint64_t failed, requests;
     uint64_t pending; /* requests counted as failed that still wait, and could yet succeed */
     uint64_t discarded, at_risk, lost_keys, keys_at_risk;
-    SimSpan unserved;  /* set only by impact_read_unserved */
+    SimSpan unserved;  /* the time in which some slot was not served (unserved.h) */
     uint64_t evicted;  /* keys; not in the trace, so the caller sets it from the simulation */
+    bool is_unserved;  /* some slot is still not served */
     bool has_requests; /* a workload or a real client has sent requests */
     bool is_open;      /* the outage has not ended */
     bool knows_writes; /* the trace records which acknowledged writes are lost or may be */
@@ -25,8 +26,11 @@ ClientImpact impact_of(const Metrics *metrics, SimTime until);
  * because a Metrics that keeps only totals does not know it. */
 ClientImpact impact_since(const Metrics *metrics, SimTime since, uint64_t failed_before);
 ClientImpact impact_of_trace(const Trace *trace, SimTime until);
-/* For a run without requests, reads the trace for the time up to `until` in which slots had no working primary. */
-void impact_read_unserved(ClientImpact *impact, const Trace *trace, SimTime until);
+
+/* Returns whether slots were unserved for clearly longer than clients have noticed, as in a run without requests. */
+bool impact_is_unnoticed(const ClientImpact *impact);
+/* Returns the outage, or the time with unserved slots if that went unnoticed. */
+SimSpan impact_downtime(const ClientImpact *impact);
 
 /* Returns whether there is anything to report: requests, unserved slots, or writes or keys that are lost or may be. */
 bool impact_exists(const ClientImpact *impact);

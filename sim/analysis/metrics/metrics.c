@@ -415,6 +415,7 @@ void metrics_settle(Metrics *measure, const Trace *trace)
     measure->end = end;
     measure->pending_seq = measure->seq;
     if (has_grown) pending_read(measure, trace);
+    unserved_settle(&measure->facts.unserved, &measure->facts.outline);
     /* Later records complete the lag of the last tick. */
     if (measure->level >= 2 && measure->lag_until > 0 && measure->seq == trace_count(trace))
         note_lags(measure, end < measure->lag_until ? end : measure->lag_until - 1);

@@ -148,7 +148,7 @@ static void take_outage(ClientReport *report, ReportedClient *client, const Trac
     outage->recovered = recorded->recovered;
     outage->is_open = !recorded->recovered && record->time == sim_audit_ended(report->sim);
     /* Report the outage as unfinished even if it ended in the trace, after the real clients had exited. */
-    if (outage->is_open) report->impact.is_open = true;
+    if (outage->is_open) report->verdict.impact.is_open = true;
 }
 
 static void take_expectation(ClientReport *report, const TraceRecord *record, Dict *places)
@@ -285,11 +285,13 @@ static void read_unanswered(ClientReport *report)
 
 /* --- life --- */
 
-void client_report_init(ClientReport *report, const Sim *sim, const RunOutcome *outcome)
+void client_report_init(ClientReport *report, Sim *sim, const RunOutcome *outcome)
 {
     *report = (ClientReport){.sim = sim, .outcome = *outcome, .metrics = metrics_create()};
     metrics_read(report->metrics, sim_trace(sim));
-    report->impact = impact_of(report->metrics, SIM_TIME_NEVER);
+    verdict_judge(&report->verdict,
+                  &(VerdictSubject){sim_trace(sim), sim, .metrics = report->metrics},
+                  VERDICT_BASIC);
     report_list_events(report);
     report_find_manual_failovers(report);
     report_list_unserved(report);
@@ -332,6 +334,7 @@ void client_report_deinit(ClientReport *report)
     mem_free(NULL, report->replaced, report->event_count * sizeof(*report->replaced));
     mem_free(NULL, report->disrupts_until, report->event_count * sizeof(SimTime));
     array_deinit(NULL, &report->unserved);
+    verdict_deinit(&report->verdict);
     losses_deinit_real(&report->losses);
     metrics_destroy(report->metrics);
 }

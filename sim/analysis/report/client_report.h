@@ -7,7 +7,7 @@
 #define ANALYSIS_REPORT_CLIENT_REPORT_H
 
 #include "sim/analysis/branch/losses.h"
-#include "sim/analysis/metrics/impact.h"
+#include "sim/analysis/verdict/verdict.h"
 #include "sim/analysis/report/chaos_outcome.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/real_end.h"
@@ -125,7 +125,7 @@ typedef struct ClientReport {
     const Sim *sim;
     RunOutcome outcome;
     Metrics *metrics;
-    ClientImpact impact;
+    Verdict verdict;
     RealLosses losses;
     UnansweredWrites unanswered;
     uint64_t untracked;   /* unanswered writes beyond UNANSWERED_MAX; their fate is unknown */
@@ -141,7 +141,7 @@ typedef struct ClientReport {
 } ClientReport;
 
 /* Builds the report, which stays valid until the simulator advances. */
-void client_report_init(ClientReport *report, const Sim *sim, const RunOutcome *outcome);
+void client_report_init(ClientReport *report, Sim *sim, const RunOutcome *outcome);
 void client_report_deinit(ClientReport *report);
 
 /* The outage of the client at this node and time, or NULL. */

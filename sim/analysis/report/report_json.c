@@ -184,7 +184,8 @@ static void add_outcome(const ClientReport *report, cJSON *root)
     else cJSON_AddNullToObject(root, "command_status");
     if (outcome->problem[0] != '\0') cJSON_AddStringToObject(root, "problem", outcome->problem);
     else cJSON_AddNullToObject(root, "problem");
-    impact_add_json(&report->impact, root);
+    impact_add_json(&report->verdict.impact, root);
+    verdict_add_json(&report->verdict, root);
 }
 
 static void add_findings(const ClientReport *report, cJSON *root)

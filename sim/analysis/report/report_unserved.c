@@ -2,7 +2,6 @@
 #include "sim/analysis/report/client_report.h"
 
 #include "sim/analysis/facts/run_facts.h"
-#include "sim/analysis/facts/unserved.h"
 #include "sim/base/bitset.h"
 
 static void insert(ClientReport *report, Unserved period)
@@ -40,7 +39,8 @@ static bool disrupts(const Fault *fault, const UnservedPeriod *parts, uint32_t c
 /* Finds the faults behind an outage of `count` adjacent periods, and adds it to report->unserved if one is a crash. */
 static void take_period(ClientReport *report, const UnservedPeriod *parts, uint32_t count)
 {
-    Unserved period = {.from = parts[0].from, .to = parts[count - 1].to, .slots = SLOT_COUNT};
+    SimTime now = sim_now(report->sim), to = parts[count - 1].to;
+    Unserved period = {.from = parts[0].from, .to = to < now ? to : now, .slots = SLOT_COUNT};
     for (uint32_t i = 0; i < count; i++) {
         uint32_t slots = bitset_count(parts[i].slots, UNSERVED_WORDS);
         if (slots < period.slots) period.slots = slots;
@@ -55,17 +55,23 @@ static void take_period(ClientReport *report, const UnservedPeriod *parts, uint3
     if (period.cause) insert(report, period);
 }
 
+/* A primary that pauses or refuses writes still accepts connections, so its clients leave records. */
+static bool lacks_primary(const UnservedPeriod *part)
+{
+    return part->result != RESULT_PAUSED && part->result <= RESULT_CLUSTERDOWN;
+}
+
 static void list_slots(ClientReport *report)
 {
-    UnservedSlots outages = {0};
-    unserved_read(&outages, sim_trace(report->sim));
-    const UnservedPeriod *parts = outages.list.items;
-    for (uint32_t first = 0, end = 1; end <= outages.list.count; end++) {
-        if (end < outages.list.count && parts[end].from == parts[end - 1].to) continue;
-        take_period(report, parts + first, end - first);
+    const UnservedSlots *outages = &metrics_facts(report->metrics)->unserved;
+    const UnservedPeriod *parts = outages->list.items;
+    for (uint32_t first = 0, end = 1; end <= outages->list.count; end++) {
+        if (end < outages->list.count && parts[end].from == parts[end - 1].to &&
+            lacks_primary(&parts[end]) == lacks_primary(&parts[first]))
+            continue;
+        if (lacks_primary(&parts[first])) take_period(report, parts + first, end - first);
         first = end;
     }
-    unserved_deinit(&outages);
 }
 
 static bool has_client(const Sim *sim, const uint64_t *hosts)

@@ -51,7 +51,8 @@ static const char *find_caveat(const ClientReport *report)
     if (no_requests) return text_chars(&no_requests->text);
     for (uint32_t i = 0; i < report->clients.count; i++)
         if (client_undecided(&report->clients.items[i]) > 0) return "Some writes are undecided.";
-    if (report->impact.is_open) return "The run ended during an outage.";
+    if (report->verdict.impact.is_open || report->verdict.unwritable_slots > 0)
+        return "The run ended during an outage.";
     return report->event_count == 0 ? "No fault was injected." : NULL;
 }
 
@@ -177,8 +178,8 @@ void report_verdict_init(ReportVerdict *verdict, const ClientReport *report)
 {
     *verdict = (ReportVerdict){0};
     add_headline(verdict, report);
-    if (impact_exists(&report->impact))
-        impact_append(&report->impact, add_line(verdict, "impact", SUMMARY_PLAIN));
+    if (verdict_has_summary(&report->verdict))
+        verdict_append(&report->verdict, add_line(verdict, "impact", SUMMARY_PLAIN));
     if (report->clients.count > 0) {
         for (FindingTopic topic = 0; topic < TOPIC_COUNT; topic++)
             add_topic(verdict, report, topic);

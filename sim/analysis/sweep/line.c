@@ -1,7 +1,6 @@
 /* line.c -- see line.h. Numbers have at most six decimals, so that they are the same everywhere. */
 #include "sim/analysis/sweep/line.h"
 
-#include "sim/analysis/metrics/impact.h"
 #include "sim/base/version.h"
 #include "sim/trace/record.h"
 
@@ -23,7 +22,7 @@ static cJSON *begin(const SweepGroup *group, uint64_t seed, const char *end, con
     return root;
 }
 
-static void finish(cJSON *root, Text *out)
+void line_finish(cJSON *root, Text *out)
 {
     if (!cJSON_HasObjectItem(root, "release"))
         cJSON_AddStringToObject(root, "release", SLOTSCOPE_VERSION);
@@ -77,54 +76,37 @@ static cJSON *begin_run(const SweepGroup *group, uint64_t seed, const Trace *tra
     return root;
 }
 
-void line_write(const SweepGroup *group, uint64_t seed, const Trace *trace, const RunEnd *end,
-                const char *why, Text *out)
+static void add_reports(cJSON *root, const RunNumbers *numbers, SimTime at)
+{
+    cJSON_AddNumberToObject(root, "at", round((double)at / 1e3) / 1e6);
+    add_numbers(root, "reports", numbers, true);
+}
+
+cJSON *line_create(const SweepGroup *group, uint64_t seed, const Trace *trace, const RunEnd *end,
+                   const char *why)
 {
     RunNumbers numbers = {0};
     SimTime moment = numbers_read(&numbers, trace, end);
     cJSON *root = begin_run(group, seed, trace, why,
                             numbers_find_exact(&numbers, "failed", false)->value > 0);
-    cJSON_AddNumberToObject(root, "at", round((double)moment / 1e3) / 1e6);
-    add_numbers(root, "reports", &numbers, true);
+    add_reports(root, &numbers, moment);
     add_numbers(root, "measures", &numbers, false);
     numbers_deinit(&numbers);
-    finish(root, out);
+    return root;
 }
 
-void line_write_drill(const SweepGroup *group, uint64_t seed, const Trace *trace, const char *why,
-                      Text *out)
+cJSON *line_create_brief(const SweepGroup *group, uint64_t seed, const Trace *trace,
+                         bool has_failed, const RunNumbers *reports, SimTime at)
 {
-    SimTime step = 0;
-    RunNumbers numbers = {0};
-    bool has_failed = false;
-    Metrics *metrics = metrics_create_totals();
-    uint64_t failed_before = 0;
-    for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
-        TraceRecord record;
-        trace_get(trace, seq, &record);
-        metrics_take(metrics, trace, &record);
-        if (record.type == TRACE_STEP) {
-            step = record.time;
-            failed_before = metrics_row(metrics, METRIC_ALL, 0, 0, SIM_TIME_NEVER).failed;
-        }
-        if (record.type == TRACE_REPORT) numbers_add_report(&numbers, &record);
-        has_failed |= record.type == TRACE_EXPECT && !record.u.EXPECT.held;
-    }
-    cJSON *root = begin_run(group, seed, trace, why, has_failed);
-    cJSON_AddNumberToObject(root, "at", round((double)step / 1e3) / 1e6);
-    add_numbers(root, "reports", &numbers, true);
-    metrics_read(metrics, trace);
-    ClientImpact impact = impact_since(metrics, step, failed_before);
-    impact_add_json(&impact, cJSON_AddObjectToObject(root, "measures"));
-    metrics_destroy(metrics);
-    numbers_deinit(&numbers);
-    finish(root, out);
+    cJSON *root = begin_run(group, seed, trace, "", has_failed);
+    add_reports(root, reports, at);
+    return root;
 }
 
 void line_write_end(const SweepGroup *group, uint64_t seed, const char *end, const char *why,
                     Text *out)
 {
-    finish(begin(group, seed, end, why), out);
+    line_finish(begin(group, seed, end, why), out);
 }
 
 void line_add_unread(Text *line, const char *setting)
@@ -137,7 +119,7 @@ void line_add_unread(Text *line, const char *setting)
     }
     cJSON_AddItemToArray(all, cJSON_CreateString(setting));
     text_clear(line);
-    finish(root, line);
+    line_finish(root, line);
 }
 
 bool line_unread_at(const char *line, uint32_t index, Text *setting)

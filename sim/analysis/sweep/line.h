@@ -7,14 +7,16 @@
 #include "sim/analysis/sweep/results.h"
 #include "sim/trace/trace.h"
 
-/* Appends the JSON result line of a finished run. `why` is the error of the script; if it is "", the line lists the
- * failed expectations instead. */
-void line_write(const SweepGroup *group, uint64_t seed, const Trace *trace, const RunEnd *end,
-                const char *why, Text *out);
-/* Appends the JSON result line of one run of a drill. The impact on clients is measured only from the time at which the
- * drill injects its failure, which is that of the script's last step; the line gives that time as `at`. */
-void line_write_drill(const SweepGroup *group, uint64_t seed, const Trace *trace, const char *why,
-                      Text *out);
+/* Returns the result of a finished run, for line_finish. `why` is the error of the script; if it is "", the result
+ * lists the failed expectations instead. */
+cJSON *line_create(const SweepGroup *group, uint64_t seed, const Trace *trace, const RunEnd *end,
+                   const char *why);
+/* Does the same without reading the trace for measures. `reports` has the script's reports, and `at` is the moment to
+ * view. */
+cJSON *line_create_brief(const SweepGroup *group, uint64_t seed, const Trace *trace,
+                         bool has_failed, const RunNumbers *reports, SimTime at);
+/* Appends a result as a line of JSON, and frees it. */
+void line_finish(cJSON *root, Text *out);
 /* Appends the JSON result line of a run that left no trace; `end` is "crashed" or "endless". */
 void line_write_end(const SweepGroup *group, uint64_t seed, const char *end, const char *why,
                     Text *out);

@@ -3,7 +3,6 @@
 
 #include "sim/analysis/export/json.h"
 #include "sim/analysis/facts/run_facts.h"
-#include "sim/analysis/facts/unserved.h"
 #include "sim/analysis/metrics/impact.h"
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/analysis/sweep/results.h"
@@ -100,14 +99,10 @@ static void add_failovers(RunNumbers *numbers, const Failovers *failovers)
     add_measure(numbers, "failovers", count);
 }
 
-static void add_impact(RunNumbers *numbers, const Metrics *measure, const Trace *trace)
+static void add_impact(RunNumbers *numbers, const Metrics *measure)
 {
-    UnservedSlots unserved = {0};
     ClientImpact impact = impact_of(measure, SIM_TIME_NEVER);
-    unserved_read(&unserved, trace);
-    add_measure(numbers, "unserved_s",
-                (double)(unserved_total(&unserved, SIM_TIME_NEVER) / SIM_US) / 1e6);
-    unserved_deinit(&unserved);
+    add_measure(numbers, "unserved_s", (double)(impact.unserved / SIM_US) / 1e6);
     if (impact.has_requests) {
         add_measure(numbers, "outage_s", (double)impact.outage / 1e9);
         add_measure(numbers, "outage_open", impact.is_open);
@@ -133,7 +128,7 @@ SimTime numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
     SimTime moment = trace_end(trace);
     int interest = 0;
     uint32_t expectations[2] = {0}; /* indexed by whether they held */
-    Metrics *measure = metrics_create_totals();
+    Metrics *measure = end->metrics ? end->metrics : metrics_create_totals();
     for (uint64_t seq = 1; seq <= trace_count(trace); seq++) {
         TraceRecord record;
         trace_get(trace, seq, &record);
@@ -155,8 +150,8 @@ SimTime numbers_read(RunNumbers *numbers, const Trace *trace, const RunEnd *end)
     add_measure(numbers, "failed", expectations[false]);
     add_measure(numbers, "broken", end->broken);
     add_clients(numbers, measure, end);
-    add_impact(numbers, measure, trace);
-    metrics_destroy(measure);
+    add_impact(numbers, measure);
+    if (!end->metrics) metrics_destroy(measure);
     return moment;
 }
 

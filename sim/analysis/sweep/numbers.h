@@ -27,6 +27,8 @@ typedef struct RunEnd {
     uint64_t lost; /* acknowledged writes that were lost */
     bool has_lost;
     uint32_t broken; /* how often a rule of the protocol was broken (sim/analysis/check) */
+    struct Metrics
+        *metrics; /* if set, an empty Metrics that is to read the run for the caller too */
 } RunEnd;
 
 /* Adds the value of a REPORT record, which a script wrote. *numbers must be zero-initialized at first. */

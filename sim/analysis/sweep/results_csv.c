@@ -6,21 +6,25 @@
 
 static void put_value(Text *out, const cJSON *value)
 {
-    if (cJSON_IsNumber(value)) json_print(value, JSON_ONE_LINE, out);
+    if (cJSON_IsNumber(value) || cJSON_IsBool(value)) json_print(value, JSON_ONE_LINE, out);
     else if (cJSON_IsString(value)) quote_csv(out, slice_of(value->valuestring));
 }
 
-static const char *const fields[2] = {"reports", "measures"};
+enum { REPORTS, MEASURES, OUTCOME, FIELDS };
+static const char *const fields[FIELDS] = {"reports", "measures", "outcome"};
 
-/* Adds to each object in `columns` a member for each report or measure, in the order in which they first appear. */
+/* Adds to each object in `columns` a member for each value of its field, in the order in which they first appear.
+ * The lists of an outcome get no column, and neither do the counts that it shares with the measures. */
 static void find_columns(cJSON *const *columns, const SweepResults *sorted)
 {
     for (uint32_t i = 0; i < sorted->lines.count; i++) {
         cJSON *root = json_parse(sorted->lines.items[i].chars);
-        for (int kind = 0; kind < 2; kind++) {
+        for (int kind = 0; kind < FIELDS; kind++) {
             const cJSON *value;
             cJSON_ArrayForEach(value, cJSON_GetObjectItemCaseSensitive(root, fields[kind]))
             {
+                if (kind == OUTCOME && (cJSON_IsArray(value) || numbers_is_measure(value->string)))
+                    continue;
                 if (!cJSON_GetObjectItemCaseSensitive(columns[kind], value->string))
                     cJSON_AddNullToObject(columns[kind], value->string);
             }
@@ -66,9 +70,10 @@ static void put_headings(const SweepGroup *settings, cJSON *const *columns, Text
         add_heading(&headings, COLUMN_SETTING, settings->items[i].name);
     for (size_t i = 0; i < ARRAY_LENGTH(first); i++)
         add_heading(&headings, COLUMN_BUILT_IN, first[i]);
-    for (int kind = 0; kind < 2; kind++) {
+    for (int kind = 0; kind < FIELDS; kind++) {
         for (const cJSON *column = columns[kind]->child; column; column = column->next)
-            add_heading(&headings, kind == 0 ? COLUMN_REPORT : COLUMN_BUILT_IN, column->string);
+            add_heading(&headings, kind == REPORTS ? COLUMN_REPORT : COLUMN_BUILT_IN,
+                        column->string);
     }
     add_heading(&headings, COLUMN_BUILT_IN, "slotscope_release");
     for (uint32_t i = 0; i < headings.count; i++) {
@@ -89,14 +94,14 @@ static void put_incomplete(const SweepGroup *settings, cJSON *const *columns, Te
 {
     for (uint32_t i = 0; i < settings->count; i++) text_append(out, ",");
     text_append(out, "," RESULTS_INCOMPLETE "," RESULTS_INCOMPLETE_WHY);
-    for (int i = cJSON_GetArraySize(columns[0]) + cJSON_GetArraySize(columns[1]); i > 0; i--)
-        text_append(out, ",");
+    for (int kind = 0; kind < FIELDS; kind++)
+        for (int i = cJSON_GetArraySize(columns[kind]); i > 0; i--) text_append(out, ",");
     text_append(out, ",\n");
 }
 
 void results_csv(const SweepResults *sorted, const SweepGroup *groups, uint64_t missing, Text *out)
 {
-    cJSON *columns[2] = {cJSON_CreateObject(), cJSON_CreateObject()};
+    cJSON *columns[FIELDS] = {cJSON_CreateObject(), cJSON_CreateObject(), cJSON_CreateObject()};
     find_columns(columns, sorted);
     put_headings(&groups[0], columns, out);
     for (uint32_t i = 0; i < sorted->lines.count; i++) {
@@ -111,7 +116,7 @@ void results_csv(const SweepResults *sorted, const SweepGroup *groups, uint64_t 
         put_value(out, cJSON_GetObjectItemCaseSensitive(root, "end"));
         text_append(out, ",");
         put_value(out, cJSON_GetObjectItemCaseSensitive(root, "why"));
-        for (int kind = 0; kind < 2; kind++) {
+        for (int kind = 0; kind < FIELDS; kind++) {
             const cJSON *values = cJSON_GetObjectItemCaseSensitive(root, fields[kind]);
             for (const cJSON *column = columns[kind]->child; column; column = column->next) {
                 text_append(out, ",");
@@ -124,5 +129,5 @@ void results_csv(const SweepResults *sorted, const SweepGroup *groups, uint64_t 
         cJSON_Delete(root);
     }
     if (missing > 0) put_incomplete(&groups[0], columns, out);
-    for (int kind = 0; kind < 2; kind++) cJSON_Delete(columns[kind]);
+    for (int kind = 0; kind < FIELDS; kind++) cJSON_Delete(columns[kind]);
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #define OLD_OPERATION_PAUSED "somebody lets it go on" /* OPERATION_PAUSED in older traces */
+#define TARGET_ERROR         "Target instance replied with error: " /* how MIGRATE passes an error on */
 
 StepWait steps_read_wait(TraceText waits)
 {
@@ -46,6 +47,16 @@ StepFailure steps_read_failure(TraceText why)
     Slice command =
         is_answered ? after(reply, OPERATION_REPLY_END) : after(text, OPERATION_NO_REPLY);
     if (!is_answered) failure.brief_size -= command.size - scan_find(command, 0, " (");
+    if (command.size > 0) {
+        Slice sender = {
+            text.chars,
+            scan_find(text, 0, is_answered ? OPERATION_REPLY_BEGIN : OPERATION_NO_REPLY)};
+        while (scan_has(sender, " ")) sender = after(sender, " ");
+        failure.node = sender;
+        failure.command = (Slice){command.chars, scan_find(command, 0, " (")};
+        Slice error = scan_has(reply, TARGET_ERROR) ? after(reply, TARGET_ERROR) : reply;
+        failure.error = (Slice){error.chars, scan_over(error, 0, SCAN_UPPER)};
+    }
     if (!scan_starts(command, setslot)) return failure;
     Slice arguments = scan_trim(after(command, setslot), " ");
     failure.slot = leading_slot(arguments);

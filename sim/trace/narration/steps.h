@@ -15,6 +15,7 @@
 #ifndef TRACE_STEPS_H
 #define TRACE_STEPS_H
 
+#include "sim/base/slice.h"
 #include "sim/trace/trace.h"
 
 /* lua/api/admin writes these texts into the records of an operation. Readers match them, so they must not change. */
@@ -65,6 +66,9 @@ typedef struct StepFailure {
     uint32_t slot; /* of a failed CLUSTER SETSLOT; otherwise SLOT_COUNT */
     /* The size of `why` without the cause of a missing reply, if it has one. */
     uint32_t brief_size;
+    /* For a failed command, these point into `why`; otherwise they are empty. `error` is the first word of the error
+     * reply, such as OOM, and empty if there was no reply. */
+    Slice node, command, error;
 } StepFailure;
 
 StepFailure steps_read_failure(TraceText why);

@@ -341,7 +341,6 @@ static void check_impact(const Trace *trace, SimTime until, const char *want)
 {
     Text got = {0};
     ClientImpact impact = impact_of_trace(trace, until);
-    impact_read_unserved(&impact, trace, until);
     if (impact_exists(&impact)) impact_append(&impact, &got);
     if (strcmp(text_chars(&got), want) != 0) printf("the impact is \"%s\"\n", text_chars(&got));
     CU_ASSERT_STRING_EQUAL(text_chars(&got), want);

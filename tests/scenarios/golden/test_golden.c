@@ -70,7 +70,9 @@ static bool tell(const char *path, Text *events, Text *out)
         summary.bus_bytes = sim_bus_bytes(sim);
         Metrics *metrics = metrics_create_totals();
         metrics_read(metrics, sim_trace(sim));
-        summary_print(&summary, metrics, sim_trace(sim), &printer);
+        summary_print(&summary,
+                      &(VerdictSubject){sim_trace(sim), script_sim(script), .metrics = metrics},
+                      &printer);
         metrics_destroy(metrics);
         CU_ASSERT_EQUAL(summary.failed, 0);
         read_again(path, sim_trace(sim));

@@ -18,7 +18,10 @@ static cJSON *measures_of(const Trace *trace)
     FILE *stream = open_memstream(&chars, &size);
     Metrics *measure = metrics_create();
     metrics_read(measure, trace);
-    CU_ASSERT_TRUE(metrics_write(measure, trace, stream, &err));
+    Verdict verdict = {0};
+    verdict_judge(&verdict, &(VerdictSubject){trace, .metrics = measure}, VERDICT_BASIC);
+    CU_ASSERT_TRUE(metrics_write(measure, trace, &verdict, stream, &err));
+    verdict_deinit(&verdict);
     fclose(stream);
     cJSON *root = cJSON_Parse(chars);
     CU_ASSERT_PTR_NOT_NULL_FATAL(root);

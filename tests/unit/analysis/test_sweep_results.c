@@ -54,8 +54,9 @@ static void line_tells_reports_and_measures(void)
         1);
     SweepGroup group = {0};
     Text line = {0};
-    line_write(&group, UINT64_MAX, sim_trace(script_sim(run.script)),
-               &(RunEnd){.events = 5, .bus_bytes = 6}, "", &line);
+    line_finish(line_create(&group, UINT64_MAX, sim_trace(script_sim(run.script)),
+                            &(RunEnd){.events = 5, .bus_bytes = 6}, ""),
+                &line);
     const char *chars = text_chars(&line);
     CU_ASSERT_PTR_NOT_NULL(strstr(chars, "\"seed\":\"18446744073709551615\",\"end\":\"failed\""));
     CU_ASSERT_PTR_NOT_NULL(strstr(chars, "\"why\":\"one that fails\""));

@@ -2,6 +2,7 @@
 #include "lua/host/script_restart.h"
 #include "sim/analysis/branch/ending.h"
 #include "sim/analysis/sweep/line.h"
+#include "sim/analysis/verdict/verdict.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/sweep/runs.h"
 #include "viz/cli/sweep/sweep_print.h"
@@ -31,6 +32,21 @@ static Script *open_run(Sweeping *sweep, const SweepGroup *group, uint64_t seed,
     return cli_open_run(runs->path, &runs->source, RUN_MEASURED, options, err);
 }
 
+static void write_result(const SweepGroup *group, uint64_t seed, Sim *sim, const char *error,
+                         Text *result)
+{
+    Verdict verdict = {0};
+    RunEnd end = ending_read(sim);
+    end.metrics = metrics_create_totals();
+    cJSON *line = line_create(group, seed, sim_trace(sim), &end, error);
+    verdict_judge(&verdict, &(VerdictSubject){sim_trace(sim), sim, .metrics = end.metrics},
+                  VERDICT_BASIC);
+    verdict_add_json(&verdict, line);
+    line_finish(line, result);
+    verdict_deinit(&verdict);
+    metrics_destroy(end.metrics);
+}
+
 static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *result)
 {
     Sweeping *sweep = state;
@@ -46,13 +62,10 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *r
         goal = (RunGoal){
             .until = SIM_TIME_MAX, .limit = RUN_LIMIT_ANALYSIS, .remedy = RUN_REMEDY_UNTIL};
     RunStatus status = runner_advance(script, &goal, &err);
-    const Sim *sim = script_sim(script);
+    Sim *sim = script_sim(script);
     runs_protect_folder(runs, sim_trace(sim));
     if (status == RUN_LIMITED) line_write_end(group, seed, "endless", err.text, result);
-    else {
-        RunEnd end = ending_read(sim);
-        line_write(group, seed, sim_trace(sim), &end, status == RUN_FAILED ? err.text : "", result);
-    }
+    else write_result(group, seed, sim, status == RUN_FAILED ? err.text : "", result);
     if (runner_is_ok(status)) sweep_settings_record(script, result);
 }
 

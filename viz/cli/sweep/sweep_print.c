@@ -26,12 +26,6 @@ typedef struct Reasons {
     uint32_t count, unlisted;
 } Reasons;
 
-static const char *text_of(const cJSON *root, const char *name)
-{
-    const char *text = cJSON_GetStringValue(cJSON_GetObjectItemCaseSensitive(root, name));
-    return text ? text : "";
-}
-
 /* results.jsonl keeps the values of "end" that were released. */
 static const char *end_label(const char *end)
 {
@@ -79,10 +73,10 @@ static uint32_t print_failures(const SweepPlan *plan, const char *path, const Sw
     for (uint32_t i = 0; i < sorted->lines.count; i++) {
         const SweepLine *run = &sorted->lines.items[i];
         cJSON *root = json_parse(run->chars);
-        const char *end = text_of(root, "end");
+        const char *end = json_text(root, "end");
         if (strcmp(end, "held") != 0) {
             failed++;
-            add_failure(&reasons, run, end, text_of(root, "why"));
+            add_failure(&reasons, run, end, json_text(root, "why"));
         }
         const cJSON *others = cJSON_GetObjectItemCaseSensitive(root, "also_failed");
         for (const cJSON *item = others ? others->child : NULL; item; item = item->next) {
@@ -103,6 +97,68 @@ static uint32_t print_failures(const SweepPlan *plan, const char *path, const Sw
     return failed;
 }
 
+/* --- harm that no expectation need mention --- */
+
+typedef struct HarmCount {
+    const char *what;
+    uint32_t runs;
+    const SweepLine *example;
+    Text detail; /* of the example */
+} HarmCount;
+
+static void count_harm(HarmCount *harm, bool is_found, const SweepLine *run)
+{
+    if (is_found && harm->runs++ == 0) harm->example = run;
+}
+
+static void count_failed_operation(HarmCount *harm, const cJSON *outcome, const SweepLine *run)
+{
+    const cJSON *operation;
+    cJSON_ArrayForEach(operation, cJSON_GetObjectItemCaseSensitive(outcome, "operations"))
+    {
+        const cJSON *reason = cJSON_GetObjectItemCaseSensitive(operation, "reason");
+        if (!reason) continue;
+        if (harm->runs == 0)
+            text_append(&harm->detail, ", such as %s: %s", json_text(operation, "name"),
+                        json_text(reason, "text"));
+        count_harm(harm, true, run);
+        return;
+    }
+}
+
+static void print_harm(const SweepPlan *plan, const char *path, const SweepResults *sorted)
+{
+    enum { OPERATION, UNSERVED, OPEN, HIDDEN, EVICTED, KINDS };
+    HarmCount harms[KINDS] = {{.what = "an operation fails"},
+                              {.what = "slots are unserved at the end"},
+                              {.what = "a slot stays open"},
+                              {.what = "keys are lost or hidden"},
+                              {.what = "keys are evicted"}};
+    for (uint32_t i = 0; i < sorted->lines.count; i++) {
+        const SweepLine *run = &sorted->lines.items[i];
+        cJSON *root = json_parse(run->chars);
+        const cJSON *outcome = cJSON_GetObjectItemCaseSensitive(root, "outcome");
+        count_failed_operation(&harms[OPERATION], outcome, run);
+        count_harm(&harms[UNSERVED], json_number(outcome, "unwritable_slots") > 0, run);
+        count_harm(&harms[OPEN], json_number(outcome, "open_slots") > 0, run);
+        count_harm(&harms[HIDDEN],
+                   json_number(outcome, "lost_keys") + json_number(outcome, "hidden_keys") > 0,
+                   run);
+        count_harm(&harms[EVICTED], json_number(outcome, "evicted_keys") > 0, run);
+        cJSON_Delete(root);
+    }
+    for (HarmCount *harm = harms; harm < harms + KINDS; harm++) {
+        if (harm->runs == 0) continue;
+        Text command = {0};
+        plan_command(plan, harm->example->group, "explain", path, harm->example->seed, &command);
+        report_print(stdout, "\nIn %u of %u runs, %s%s\n", harm->runs, sorted->lines.count,
+                     harm->what, text_chars(&harm->detail));
+        report_line("    %s", text_chars(&command));
+        text_deinit(&command);
+        text_deinit(&harm->detail);
+    }
+}
+
 uint32_t sweep_print(const Runs *runs, const char *path, const char *measure)
 {
     const SweepPlan *plan = &runs->plan;
@@ -121,6 +177,7 @@ uint32_t sweep_print(const Runs *runs, const char *path, const char *measure)
             stderr,
             "slotscope: --measure: no run has a measure named \"%s\"; the table lists the names\n",
             measure);
+    print_harm(plan, path, sorted);
     uint32_t bad = print_failures(plan, path, sorted);
     if (missing > 0)
         printf("\nIncomplete: only %u of %" PRIu64 " runs have finished, and %u of those failed\n",

@@ -1,7 +1,7 @@
 /* compare.c -- what each future came to: who served which slots, and the moments at which the two differ. */
 #include "viz/screens/branch/screen.h"
 
-#include "sim/analysis/facts/unserved.h"
+#include "sim/analysis/facts/run_facts.h"
 #include "sim/base/bitset.h"
 #include "sim/base/hash/hash.h"
 #include "sim/trace/fault.h"
@@ -54,9 +54,10 @@ static void tell_states(const BranchScreen *futures, Branch *side, const Unserve
         if (outage->from > at) add_stretch(&side->states, at, outage->from, brief, served, false);
         text_clear(&words);
         outage_words(outage, &words);
-        add_stretch(&side->states, outage->from > at ? outage->from : at, outage->to, brief,
+        SimTime to = outage->to < futures->end ? outage->to : futures->end;
+        add_stretch(&side->states, outage->from > at ? outage->from : at, to, brief,
                     text_chars(&words), true);
-        at = outage->to;
+        at = to;
     }
     if (at < futures->end) add_stretch(&side->states, at, futures->end, brief, served, false);
     text_deinit(&words);
@@ -75,13 +76,13 @@ static BranchRow *add_row(BranchScreen *futures, const char *name, const char *f
     return &futures->rows.items[futures->rows.count - 1];
 }
 
-static void add_served(BranchScreen *futures, const UnservedSlots outages[2])
+static void add_served(BranchScreen *futures, const UnservedSlots *const outages[2])
 {
     char values[2][24];
     for (int i = 0; i < 2; i++)
-        snprintf(values[i], sizeof(values[i]), "%u%%", outages[i].served * 100 / SLOT_COUNT);
+        snprintf(values[i], sizeof(values[i]), "%u%%", outages[i]->served * 100 / SLOT_COUNT);
     BranchRow *row = add_row(futures, "Slots served at the end", values[0], values[1]);
-    for (int i = 0; i < 2; i++) row->is_bad[i] = outages[i].served < SLOT_COUNT;
+    for (int i = 0; i < 2; i++) row->is_bad[i] = outages[i]->served < SLOT_COUNT;
 }
 
 /* How often somebody asked for votes; by whom, if it was one node in both. */
@@ -150,15 +151,15 @@ static BranchRow *add_measure(BranchScreen *futures, const BranchDiff *parting, 
 }
 
 static void add_service(BranchScreen *futures, const BranchDiff *parting,
-                        const UnservedSlots outages[2])
+                        const UnservedSlots *const outages[2])
 {
     add_measure(futures, parting, "outage_s", "Outage", " s");
     add_measure(futures, parting, "operations_failed", "Failed requests", "");
     add_measure(futures, parting, "discarded", "Discarded writes", "");
     BranchRow *row = add_measure(futures, parting, "unserved_s", "Time with unserved slots", " s");
     for (int i = 0; row && i < 2; i++) {
-        uint32_t count = outages[i].list.count;
-        row->is_bad[i] = count > 0 && outages[i].list.items[count - 1].to >= futures->end;
+        uint32_t count = outages[i]->list.count;
+        row->is_bad[i] = count > 0 && outages[i]->list.items[count - 1].to >= futures->end;
     }
     if (row && row->is_bad[1]) snprintf(row->note, sizeof(row->note), "until the end");
 }
@@ -369,13 +370,13 @@ void branch_screen_read_end(BranchScreen *futures, uint32_t side)
 
 void branch_screen_compare(BranchScreen *futures, const BranchDiff *parting)
 {
-    UnservedSlots outages[2] = {{.served = 0}, {.served = 0}};
+    const UnservedSlots *outages[2];
     array_clear(&futures->rows);
     for (uint32_t i = 0; i < 2; i++) branch_screen_read_end(futures, i);
     for (int i = 0; i < 2; i++) {
         Branch *side = &futures->sides[i];
-        unserved_read(&outages[i], side->trace);
-        tell_states(futures, side, &outages[i]);
+        outages[i] = &side->index.facts->unserved;
+        tell_states(futures, side, outages[i]);
     }
     add_service(futures, parting, outages);
     add_served(futures, outages);
@@ -388,5 +389,4 @@ void branch_screen_compare(BranchScreen *futures, const BranchDiff *parting)
     find_differences(futures);
     branch_screen_find_reason(futures);
     futures->is_whole = true;
-    for (int i = 0; i < 2; i++) unserved_deinit(&outages[i]);
 }

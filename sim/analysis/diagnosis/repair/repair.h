@@ -213,6 +213,7 @@ typedef struct Holdings {
 
 typedef struct Loss {
     uint32_t keys, writes, overwritten;
+    MissingData change;
     uint64_t owners; /* a hash of the slots' owners at the time when the loss was counted */
     /* The primary whose restart explains all keys lost in the repair, and a replica of it. Each may be HOST_NONE. */
     HostId restarted, replica;

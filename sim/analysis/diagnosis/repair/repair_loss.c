@@ -190,7 +190,8 @@ static void count_keys(const Trial *trial, const Holdings *holdings, Loss *loss,
 
 /* Takes the lost writes from the counts that the simulator records (observed.h), as the summary of a run does. They are
  * those discarded during the repair, and those still at risk on a primary that the repair has replaced. */
-static uint32_t count_writes(const Trial *trial, const Survey *survey, const Outcome *outcome)
+static void count_writes(const Trial *trial, const Survey *survey, const Outcome *outcome,
+                         Loss *loss)
 {
     const TraceState *state = &survey->input->state;
     uint64_t replaced[BITSET_WORDS_HOSTS] = {0}, count = 0;
@@ -206,8 +207,10 @@ static uint32_t count_writes(const Trial *trial, const Survey *survey, const Out
         count += now->discarded - state->hosts.items[host].observed.discarded;
         if (bitset_has(replaced, host)) count += now->at_risk;
     }
+    loss->writes = (uint32_t)count;
+    MissingData was = diagnosis_missing_data(state), is = diagnosis_missing_data(&after.state);
+    loss->change = (MissingData){is.keys - was.keys, is.writes - was.writes};
     input_deinit(&after);
-    return (uint32_t)count;
 }
 
 uint64_t loss_owners(const Trial *trial)
@@ -227,7 +230,7 @@ Loss loss_measure(const Trial *trial, const Holdings *before)
     count_keys(trial, before, &loss, outcome);
     loss.risks = risks_judge(before->survey, outcome);
     loss.lacks_writes = !trace_has_observations(sim_trace(trial->sim));
-    loss.writes = count_writes(trial, before->survey, outcome);
+    count_writes(trial, before->survey, outcome, &loss);
     mem_free(NULL, outcome, sizeof(*outcome));
     loss.overwritten = trial->overwritten;
     loss.had_keys = before->keys.count > 0;
@@ -280,6 +283,7 @@ void loss_describe(const Loss *loss, const Survey *survey, Repair *repair)
     Risks risks = loss->risks;
     repair->had_keys = loss->had_keys;
     repair->lost_keys = loss->keys;
+    repair->change = loss->change;
     append_counts(loss, &survey->input->state, &repair->loss);
     if (loss->overwritten > 0)
         text_append(&repair->loss,
