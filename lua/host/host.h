@@ -21,7 +21,6 @@
 #include "sim/trace/fault.h"
 #include "sim/world/live_replay.h"
 #include "sim/world/query/agreement.h"
-#include "sim/world/query/service.h"
 
 #include <lauxlib.h>
 #include <lua.h>
@@ -37,8 +36,8 @@
 #define TURNS_MAX        100000 /* the most resumptions of coroutines at one virtual time */
 #define WAITS_MOST       500000 /* the most waits of one coroutine within a virtual second */
 #define ARGUMENTS_MAX    15     /* the most for a spawned function: what a new Lua stack holds */
-#define SERVICES         2
-#define COMMAND_STEPS    200 /* Lua instructions charged for a command, plus one per byte of text */
+
+#define COMMAND_STEPS 200 /* Lua instructions charged for a command, plus one per byte of text */
 
 typedef enum WaitKind {
     WAIT_READY,  /* the coroutine can run now, after those that became ready earlier */
@@ -124,12 +123,6 @@ typedef struct LineVisit { /* when the scenario's main code reached `line`; 0 is
     SimTime time;
     int line;
 } LineVisit;
-
-typedef struct Outage {    /* the cached count of slots that a drill's fault has left unserved */
-    uint64_t own, beliefs; /* the sim_revision values that the cache is valid for; 0 if empty */
-    uint32_t missing, vacant;
-    bool has_settled;
-} Outage;
 
 /* The inputs from which the cached ledger of acknowledged writes was computed. The struct must have no padding. */
 typedef struct LedgerQuery {
@@ -223,9 +216,8 @@ struct Script {
     Check *check; /* checks the protocol's invariants; NULL if the script watches none */
     ARRAY_OF(ScriptFault) faults; /* the random faults that nemesis() has injected */
     ARRAY_OF(ScriptWarning) warnings;
-    Service *served; /* which nodes served the slots before a drill's fault, and now; or NULL */
-    Outage outage;
-    bool is_warming_up; /* a drill's client load was started before its fault was chosen */
+    struct DrillRun *drill; /* NULL unless the run is one of a drill */
+    bool is_warming_up;     /* a drill's client load was started before its fault was chosen */
     bool has_skipped_tasks;
     ScriptOperation first_operation;
     LedgerQuery ledger_query;

@@ -5,6 +5,7 @@
 #include "lua/syntax/autocorrect.h"
 #include "lua/syntax/runtime_errors.h"
 #include "lua/syntax/tokens.h"
+#include "sim/analysis/drill/drill_run.h"
 #include "sim/base/text/scan.h"
 #include "sim/twin/settings.h"
 #include "sim/world/query/terminal.h"
@@ -471,7 +472,7 @@ static void end_run(Script *script)
     }
     array_deinit(NULL, &script->faults);
     array_deinit(NULL, &script->warnings);
-    mem_free(NULL, script->served, SERVICES * sizeof(*script->served));
+    drill_run_destroy(script->drill);
     host_end_measures(script);
     array_deinit(NULL, &script->tasks);
     array_deinit(NULL, &script->visits);

@@ -110,6 +110,8 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err);
 /* Starts the client load of a drill and runs it up to just before the fault, so that all faults can fork from this
  * state. The scenario must have finished with its setting `fault` NULL; set it before the next script_run. */
 void script_warm_up_drill(Script *script);
+/* Returns what watches and judges the run of a drill, or NULL before that has begun. */
+struct DrillRun *script_drill_run(const Script *script);
 typedef struct ScriptOperation {
     char name[24]; /* such as "reshard"; "" if there is none */
     SimTime time;

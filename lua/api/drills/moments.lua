@@ -57,7 +57,8 @@ local function choose(part, seed)
   local function length(phase) return #phase.nodes[part] > 0 and math.max((phase.last or last_microsecond()) - phase.first + 1, 0) or 0 end
   local total = 0
   for _, phase in ipairs(phases) do total = total + length(phase) end
-  local offset = (seed * GOLDEN >> 32) * total >> 32
+  local fraction = seed * GOLDEN >> 32 -- in units of 2^-32; `total` is multiplied in two halves, so that nothing overflows
+  local offset = fraction * (total >> 32) + (fraction * (total & 0xFFFFFFFF) >> 32)
   for _, phase in ipairs(phases) do
     if offset < length(phase) then
       local nodes, time = phase.nodes[part], phase.first + offset

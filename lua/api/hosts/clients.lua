@@ -144,13 +144,26 @@ end
 
 clients.cluster_of = {} -- client -> its cluster
 local weights = {}    -- client -> how many requests each of its simulated requests stands for (the option `weight`)
+local is_endless, is_stopped = {}, {} -- client -> whether it has a rate or loops, and no limit; whether client:stop() is in effect
 local function add_workload(cluster, client, keys, numbers)
   local seeds = {}
   for i, each in ipairs(registry.nodes_of(cluster, "client")) do seeds[i] = registry.node_hosts[each] end
   local number, err = core.workload_add(registry.client_hosts[client], keys, seeds, numbers)
   if not number then fail("client: %s", err) end
   workloads[client], clients.cluster_of[client], weights[client] = number, cluster, numbers.weight
+  is_endless[client] = numbers.rate + numbers.loops > 0 and numbers.limit == 0
   return client
+end
+
+---Returns whether a client keeps sending requests to the cluster.
+---@param cluster Cluster
+---@return boolean
+function clients.has_load(cluster)
+  for host = 0, registry.host_count - 1 do
+    local client = registry.by_host[host]
+    if clients.cluster_of[client] == cluster and is_endless[client] and not is_stopped[client] then return true end
+  end
+  return false
 end
 
 ---@param self Cluster
@@ -180,10 +193,16 @@ function clients.workload_of(self, method)
 end
 
 ---@param self Client
-function client_methods.stop(self) core.workload_go(clients.workload_of(self, "stop"), false) end
+function client_methods.stop(self)
+  core.workload_go(clients.workload_of(self, "stop"), false)
+  is_stopped[self] = true
+end
 
 ---@param self Client
-function client_methods.go(self) core.workload_go(clients.workload_of(self, "go"), true) end
+function client_methods.go(self)
+  core.workload_go(clients.workload_of(self, "go"), true)
+  is_stopped[self] = nil
+end
 
 ---@param self Client
 ---@param slot integer

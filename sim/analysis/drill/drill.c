@@ -4,6 +4,7 @@
 #include "sim/analysis/drill/drill_during.h"
 #include "sim/analysis/export/json.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -16,46 +17,47 @@ const char *place_kind_word(PlaceKind kind)
     return cause_words[kind];
 }
 
+PlaceKind place_kind_of(Slice word)
+{
+    for (uint32_t kind = 0; kind < PLACE_KINDS; kind++)
+        if (slice_is(word, cause_words[kind])) return (PlaceKind)kind;
+    return PLACE_OTHER;
+}
+
 /* --- the places --- */
 
-/* The cause "alone n6 n36" as a place. */
-static WeakPlace read_cause(const Drill *drill, const DrillFault *fault, const char *cause,
-                            size_t size)
+/* The same cause is another weak place after the loss of a zone than after the crash of two nodes. */
+static WeakPlace place_of(const Drill *drill, const DrillFault *fault, const DrillCause *cause)
 {
-    WeakPlace place = {.kind = PLACE_OPERATOR, .nodes = {DRILL_NONE, DRILL_NONE}};
-    size_t word = strcspn(cause, " ;");
-    for (uint32_t kind = 0; kind < PLACE_KINDS; kind++) {
-        if (strlen(cause_words[kind]) == word && memcmp(cause_words[kind], cause, word) == 0)
-            place.kind = (PlaceKind)kind;
-    }
-    if (word < size)
-        snprintf(place.words, sizeof(place.words), "%.*s", (int)(size - word - 1),
-                 cause + word + 1);
+    WeakPlace place = {.kind = cause->kind, .slot = cause->slot};
+    DRILL_COPY(place.cause, cause->id);
+    DRILL_COPY(place.words, cause->text);
+    if (place.kind == PLACE_SHARD && fault->kind == DRILL_ZONES) place.kind = PLACE_ZONE;
+    if (place.kind == PLACE_SHARD && fault->kind == DRILL_MACHINES) place.kind = PLACE_MACHINE;
     /* Any two of three primaries are a majority: that says nothing about these two. */
     if (place.kind == PLACE_MAJORITY && fault->kind == DRILL_PAIRS &&
-        drill_count_voters(drill->cluster, NULL) <= 4) {
+        drill_count_voters(drill->cluster, NULL) <= 4)
         place.kind = PLACE_HALF;
-        place.words[0] = '\0';
-    }
-    const char *at = place.words;
-    if (place.kind == PLACE_SHARD || place.kind == PLACE_DOWN)
-        place.words[0] = '\0'; /* all of them are one place */
-    if (place.kind == PLACE_MAJORITY && fault->kind != DRILL_PAIRS && fault->kind != DRILL_NODES)
-        return place; /* its words are not nodes */
-    if (place.kind == PLACE_OPEN) at += strcspn(at, " ") + (strchr(at, ' ') != NULL);
-    for (int i = 0; i < 2 && *at != '\0'; i++) {
-        size_t length = strcspn(at, " ");
-        place.nodes[i] = cluster_find_node(drill->cluster, at, length);
-        at += length + (at[length] == ' ');
+    for (int i = 0; i < 2; i++) {
+        const char *name = place.kind == PLACE_SHARD ? "" : cause->nodes[i]; /* all are one place */
+        place.nodes[i] = cluster_find_node(drill->cluster, name, strlen(name));
+        if (place.kind == PLACE_MAJORITY &&
+            (fault->kind == DRILL_PAIRS || fault->kind == DRILL_NODES))
+            place.nodes[i] = fault->nodes[i];
     }
     return place;
 }
 
-static uint32_t find_place(Drill *drill, const WeakPlace *wanted)
+/* A lost majority is a weak place of its failure alone. */
+static uint32_t find_place(Drill *drill, uint32_t fault, const WeakPlace *wanted)
 {
     for (uint32_t i = 0; i < drill->places.count; i++) {
         const WeakPlace *place = &drill->places.items[i];
-        if (place->kind == wanted->kind && strcmp(place->words, wanted->words) == 0) return i;
+        if (place->kind == wanted->kind && place->slot == wanted->slot &&
+            place->nodes[0] == wanted->nodes[0] && place->nodes[1] == wanted->nodes[1] &&
+            strcmp(place->words, wanted->words) == 0 &&
+            (place->kind != PLACE_MAJORITY || place->fault == fault))
+            return i;
     }
     array_push(NULL, &drill->places, *wanted);
     return drill->places.count - 1;
@@ -66,10 +68,16 @@ static uint32_t larger(uint32_t a, double b)
     return b > a && b < 4e9 ? (uint32_t)b : a;
 }
 
-static double number_in(const cJSON *reports, const char *name)
+void place_take_harm(WeakPlace *place, const DrillOutcome *outcome)
 {
-    const cJSON *item = cJSON_GetObjectItemCaseSensitive(reports, name);
-    return cJSON_IsNumber(item) ? item->valuedouble : 0;
+    place->slots = larger(place->slots, outcome->vacant_slots);
+    place->refused = larger(place->refused, outcome->unwritable_slots - outcome->vacant_slots);
+    place->keys = larger(place->keys, outcome->counted_keys);
+    place->writes = larger(place->writes, outcome->counted_writes);
+    place->evicted = larger(place->evicted, outcome->evicted_keys);
+    place->evicted_anyway = larger(place->evicted_anyway, outcome->baseline_evictions);
+    if ((outcome->fails_by & (FAILS_DOWN | FAILS_OUTAGE)) == FAILS_OUTAGE)
+        place->outage = fmax(place->outage, outcome->longest_outage_s);
 }
 
 /* The example of a weak place is the failure that does the least else: the one with the lowest rank. */
@@ -90,7 +98,8 @@ static void link_place(Drill *drill, uint32_t number, uint32_t index)
     if (place->faults == 0 ||
         example_rank(fault) < example_rank(&drill->faults.items[place->fault])) {
         place->fault = number;
-        place->slots = place->keys = place->refused = 0;
+        place->slots = place->refused = place->keys = place->writes = 0;
+        place->outage = place->evicted = place->evicted_anyway = 0;
     }
     place->is_inferred = fault->is_inferred && (place->faults == 0 || place->is_inferred);
     place->faults++;
@@ -98,37 +107,14 @@ static void link_place(Drill *drill, uint32_t number, uint32_t index)
     place->kinds |= 1u << fault->kind;
 }
 
-static void add_cause(Drill *drill, uint32_t number, const char *cause, size_t size,
-                      const cJSON *reports)
+static void add_cause(Drill *drill, uint32_t number, const DrillCause *cause,
+                      const DrillOutcome *outcome)
 {
-    WeakPlace wanted = read_cause(drill, &drill->faults.items[number], cause, size);
-    uint32_t index = find_place(drill, &wanted);
+    WeakPlace wanted = place_of(drill, &drill->faults.items[number], cause);
+    uint32_t index = find_place(drill, number, &wanted);
     link_place(drill, number, index);
     WeakPlace *place = &drill->places.items[index];
-    if (place->fault != number) return;
-    place->slots = larger(place->slots, number_in(reports, "slots lost"));
-    place->keys = larger(place->keys, number_in(reports, "keys lost"));
-    place->refused = larger(place->refused, number_in(reports, "slots refused"));
-}
-
-/* Every failed run gets a weak place, even if it names no cause. */
-static void add_causes(Drill *drill, uint32_t number, const cJSON *root, bool has_failed)
-{
-    const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
-    const char *at = json_text(reports, "causes");
-    if (has_failed && *at == '\0') {
-        Text cause = {0};
-        if (strcmp(json_text(reports, "back"), "yes") == 0)
-            text_append(&cause, "expect %s", json_text(root, "why"));
-        else text_append(&cause, "other Some slots are unavailable for more than 60 s");
-        add_cause(drill, number, text_chars(&cause), cause.size, reports);
-        text_deinit(&cause);
-    }
-    while (*at != '\0') {
-        size_t size = strcspn(at, ";");
-        add_cause(drill, number, at, size, reports);
-        at += size + strspn(at + size, "; ");
-    }
+    if (place->fault == number) place_take_harm(place, outcome);
 }
 
 /* What the check before the first failure has found. An open slot that the runs have exposed is not listed twice. */
@@ -161,48 +147,60 @@ static void raise_impact(DrillImpact *highest, DrillImpact impact)
     highest->is_open |= impact.is_open;
 }
 
-static void add_result(Drill *drill, const SweepLine *line, const cJSON *root, bool has_failed)
+static DrillImpact read_impact(const cJSON *measures, const DrillOutcome *outcome)
+{
+    if (!cJSON_HasObjectItem(measures, "outage_s"))
+        return (DrillImpact){.outage = outcome->longest_outage_s, .is_partial = true};
+    return (DrillImpact){
+        fmax(json_number(measures, "outage_s"), json_number(measures, "unserved_s")),
+        json_number(measures, "operations_failed"), json_number(measures, "discarded"),
+        .is_open = cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(measures, "outage_open"))};
+}
+
+/* The scenario's own expectations count only if the failure comes after its end. */
+static void add_result(Drill *drill, const SweepLine *line, const cJSON *root,
+                       DrillOutcome *outcome)
 {
     DrillFault *fault = &drill->faults.items[line->group];
-    const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
-    const cJSON *measures = cJSON_GetObjectItemCaseSensitive(root, "measures");
-    double longest = number_in(reports, "without service");
-    if (!has_failed && number_in(measures, "operations_pending") > 0) {
-        double waited = number_in(measures, "without_service_s");
-        if (waited > longest) longest = waited;
-        drill->pending++;
-    }
-    if (fault->runs == 0 || (has_failed && fault->failed == 0))
-        fault->example = (DrillExample){.seed = line->seed, .at = number_in(root, "at")};
+    bool is_during = drill->cluster->is_during, is_down = outcome->fails_by & FAILS_DOWN;
+    bool has_failed =
+        is_during ? outcome->fails_by != 0 : strcmp(json_text(root, "end"), "failed") == 0;
+    DrillExample example = {.seed = line->seed, .at = json_number(root, "at")};
+    DRILL_COPY(example.fault, outcome->fault);
+    DRILL_COPY(fault->model, outcome->model);
+    if (fault->runs == 0 || (has_failed && fault->failed == 0)) fault->example = example;
     fault->runs++;
     fault->failed += has_failed;
-    if (longest > fault->longest) fault->longest = longest;
-    bool is_known = cJSON_HasObjectItem(measures, "outage_s");
-    raise_impact(
-        &fault->impact,
-        (DrillImpact){is_known ? number_in(measures, "outage_s") : longest,
-                      number_in(measures, "operations_failed"), number_in(measures, "discarded"),
-                      !is_known,
-                      cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(measures, "outage_open"))});
-    fault->is_back = fault->is_back && strcmp(json_text(reports, "back"), "yes") == 0;
-    fault->slots = larger(fault->slots, number_in(reports, "slots lost"));
-    drill->last_writes += !fault->is_inferred && number_in(reports, "last writes lost") > 0;
-    add_causes(drill, line->group, root, has_failed);
+    fault->longest = fmax(fault->longest, outcome->longest_outage_s);
+    if (!is_during || !is_down)
+        raise_impact(&fault->impact,
+                     read_impact(cJSON_GetObjectItemCaseSensitive(root, "measures"), outcome));
+    fault->is_back &= !(outcome->fails_by & (FAILS_DOWN | FAILS_OUTAGE));
+    fault->slots = larger(fault->slots, outcome->vacant_slots);
+    drill->last_writes += !fault->is_inferred && outcome->last_writes > 0;
+    if (is_during) {
+        during_add_run(drill, line->group, &example, outcome);
+        return;
+    }
+    DrillCause expectation = {.kind = PLACE_EXPECT};
+    DRILL_COPY(expectation.text, json_text(root, "why"));
+    if (has_failed && outcome->causes.count == 0) outcome_add_cause(outcome, &expectation);
+    for (uint32_t i = 0; i < outcome->causes.count; i++)
+        add_cause(drill, line->group, &outcome->causes.items[i], outcome);
 }
 
 void drill_add_run(Drill *drill, const SweepLine *line)
 {
     DrillFault *fault = &drill->faults.items[line->group];
+    DrillOutcome outcome;
     cJSON *root = json_parse(line->chars);
-    const cJSON *reports = cJSON_GetObjectItemCaseSensitive(root, "reports");
     const char *end = json_text(root, "end"), *why = json_text(root, "why");
-    bool has_failed = strcmp(end, "failed") == 0;
     fault->is_inferred = cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(root, "inferred"));
-    snprintf(fault->model, sizeof(fault->model), "%s", json_text(reports, "inferred from"));
     drill->runs += !fault->is_inferred;
-    if ((has_failed || strcmp(end, "held") == 0) && json_text(reports, "back")[0] != '\0') {
-        if (drill->cluster->is_during) during_add_result(drill, line, root);
-        else add_result(drill, line, root, has_failed);
+    if (outcome_read(&outcome, root) && (strcmp(end, "failed") == 0 || strcmp(end, "held") == 0)) {
+        add_result(drill, line, root, &outcome);
+    } else if (strcmp(end, DRILL_SKIPPED) == 0) {
+        fault->skipped++;
     } else {
         fault->broken++;
         if (!fault->is_inferred && drill->broken++ == 0) {
@@ -211,6 +209,7 @@ void drill_add_run(Drill *drill, const SweepLine *line)
                      why[0] != '\0' ? why : "the failure was not injected");
         }
     }
+    outcome_deinit(&outcome);
     cJSON_Delete(root);
 }
 
@@ -261,7 +260,7 @@ static void sum_up(Drill *drill)
     uint32_t begun = 0;
     for (uint32_t i = 0; i < drill->faults.count; i++) {
         const DrillFault *fault = &drill->faults.items[i];
-        begun += fault->runs + fault->broken > 0;
+        begun += fault->runs + fault->broken + fault->skipped > 0;
         if (fault->runs == 0) continue;
         if (!drill->cluster->is_during) add_to_row(&drill->rows[fault->kind], fault);
         add_to_row(&drill->total, fault);

@@ -1,8 +1,8 @@
 /* drill.h -- A drill injects one failure at a time, each with many seeds, and finds the *weak places* of the cluster
  * that explain the failures that it did not survive (docs/howto/twin.md).
  *
- * A drill is a sweep with one group for each failure, given by the setting `fault`. The runs report their causes as
- * text (lua/api/drill.lua); this module plans the failures and merges those causes into weak places.
+ * A drill is a sweep with one group for each failure, given by the setting `fault`. Each run has an outcome with
+ * its causes (drill_outcome.h); this module plans the failures and merges those causes into weak places.
  *
  * A drill *during* an operation has one group for each part that a node can play in it. The undisturbed run of each
  * seed chooses the nodes and moments for the other runs of that seed (lua/api/drills/during.lua). */
@@ -10,11 +10,16 @@
 #define ANALYSIS_SWEEP_DRILL_H
 
 #include "sim/analysis/sweep/plan.h"
+#include "sim/base/slice.h"
 #include "sim/base/text/ip.h"
 
 struct cJSON;
 
-#define DRILL_NONE UINT32_MAX
+#define DRILL_NONE       UINT32_MAX
+#define DRILL_OUTAGE_MAX (60 * SIM_SEC) /* a longer outage fails a run, even if it ends */
+#define DRILL_ID_SIZE    24
+#define DRILL_FAULT_SIZE 48
+#define DRILL_TEXT_SIZE  400
 
 /* The columns: enumerator, name on the command line, title in tables, and whether the kind is tried by default. */
 #define DRILL_KINDS_TABLE(V)                                                                       \
@@ -111,6 +116,9 @@ bool drill_has_shared_machine(const DrillCluster *cluster);
 /* Adds a note to cluster->untried for each of these kinds that does not apply to the cluster, with the reason. */
 void drill_note_inapplicable(DrillCluster *cluster, uint32_t kinds);
 
+/* The field `end` of a run that was not played, because no node has its part with that seed. */
+#define DRILL_SKIPPED "skipped"
+
 /* Returns whether `line` is the result of an undisturbed run. It is not if the scenario reads the setting `fault`. */
 bool drill_line_is_undisturbed(const char *line);
 /* Appends the setting `fault` that the undisturbed run in `line` has chosen for a part; false if it has none. */
@@ -127,12 +135,13 @@ typedef struct DrillImpact {
 
 typedef struct DrillExample { /* a run that can be shown */
     uint64_t seed;
-    double at;      /* the time of its failure, in seconds */
-    char fault[48]; /* during an operation, its setting `fault`, such as "n1 at 2.5s"; else "" */
+    double at; /* the time of its failure, in seconds */
+    char fault
+        [DRILL_FAULT_SIZE]; /* during an operation, its setting `fault`, such as "n1 at 2.5s"; else "" */
 } DrillExample;
 
 typedef struct DrillCounts { /* how many runs during an operation had each outcome */
-    uint32_t down, lost, open, stopped, evicting;
+    uint32_t down, long_outage, lost, open, stopped, evicting;
 } DrillCounts;
 
 typedef struct DrillFault { /* one failure of a drill, with the results of its runs */
@@ -141,15 +150,17 @@ typedef struct DrillFault { /* one failure of a drill, with the results of its r
     uint32_t nodes[2];
     uint32_t runs, failed; /* runs with a result (an inferred one is 1), and those not survived */
     uint32_t broken;       /* runs that gave no result; not included in `runs` */
+    uint32_t skipped;      /* seeds with which no node has this part in the operation */
     bool is_inferred;
     char model[IP_TEXT_SIZE + 8]; /* the equivalent failure whose results this one copies */
-    double longest;               /* the longest time without service of any slot, in seconds */
-    DrillImpact impact;
-    uint32_t slots;       /* the maximum number of slots without an owner at the end */
-    bool is_back;         /* all slots were served again, in every run */
-    DrillExample example; /* the first run that was not survived, or else the first run */
+    double longest;               /* the longest outage without interruption, in seconds */
+    DrillImpact impact;           /* during an operation, only of the runs that do not stay down */
+    uint32_t slots;               /* the maximum number of slots without an owner at the end */
+    bool is_back;                 /* all slots were served again, in every run */
+    DrillExample example;         /* the first run that was not survived, or else the first run */
     DrillCounts counts;
-    double took;               /* the longest time of the undisturbed operations, in seconds */
+    double took; /* the longest time of the undisturbed operations, in seconds */
+    double evicted_keys;
     double memory_percent;     /* of the fullest primary after them; 0 without a limit */
     ARRAY_OF(uint32_t) places; /* indexes of the weak places that explain the failure */
 } DrillFault;
@@ -168,12 +179,14 @@ static inline bool fault_is_survived(const DrillFault *fault)
     return fault->runs > 0 && fault->failed == 0 && fault->broken == 0;
 }
 
-/* The kinds of weak place, the worst first: enumerator, and the first word of the cause in lua/api/drill.lua. */
+/* The kinds of weak place, the worst first: enumerator, and its name in JSON. */
 #define PLACE_KINDS_TABLE(V)                                                                       \
     V(PLACE_UNDISTURBED, "undisturbed") /* the operation fails without any failure */              \
-    V(PLACE_OUTAGE, "outage") /* the cluster stays down after a failure during the operation */    \
-    V(PLACE_LOSS, "loss")     /* data is lost during the operation */                              \
-    V(PLACE_DOWN, "down")     /* slots are not served before the failure */                        \
+    V(PLACE_OUTAGE, "outage")    /* the cluster stays down after a failure during the operation */ \
+    V(PLACE_LOSS, "loss")        /* data is lost during the operation */                           \
+    V(PLACE_LONG, "long-outage") /* an outage during the operation ends too late */                \
+    V(PLACE_EVICTION, "eviction")   /* nodes evict keys that they would otherwise keep */          \
+    V(PLACE_DOWN, "down")           /* slots are not served before the failure */                  \
     V(PLACE_MAJORITY, "majority")   /* a majority of the primaries is lost at once */              \
     V(PLACE_MACHINE, "machine")     /* a whole shard is on one machine */                          \
     V(PLACE_ZONE, "zone")           /* a whole shard is in one zone */                             \
@@ -181,6 +194,7 @@ static inline bool fault_is_survived(const DrillFault *fault)
     V(PLACE_OPEN, "open")           /* a half-moved slot */                                        \
     V(PLACE_STUCK, "stuck")         /* a replica that did not take over */                         \
     V(PLACE_REFUSES, "refuses")     /* a node owns its slots, but requests to it fail */           \
+    V(PLACE_CLIENT, "client")       /* all slots are served, but a client does not recover */      \
     V(PLACE_KEYS, "keys")           /* a replica lacks keys of its primary */                      \
     V(PLACE_WRITES, "writes")       /* acknowledged writes were lost */                            \
     V(PLACE_OPERATOR, "operator")   /* the administrative operation itself fails */                \
@@ -198,23 +212,37 @@ typedef enum PlaceKind { PLACE_KINDS_TABLE(PLACE_NAME) PLACE_KINDS } PlaceKind;
 #undef PLACE_NAME
 
 const char *place_kind_word(PlaceKind kind);
+PlaceKind place_kind_of(Slice word); /* PLACE_OTHER if it is unknown */
+
+typedef struct DrillRepair {
+    char title[200];             /* "" if there is no repair */
+    char price[DRILL_TEXT_SIZE]; /* what it loses, and what to check first */
+    double lost_keys;
+} DrillRepair;
 
 typedef struct WeakPlace {
     PlaceKind kind;
-    char words[400]; /* the details that the run reports with the cause, such as "n6 n36" */
-    uint32_t nodes[2];
+    char cause[DRILL_ID_SIZE];   /* as DrillCause.id */
+    char words[DRILL_TEXT_SIZE]; /* the cause as a sentence, if its kind does not say all */
+    uint32_t nodes[2], slot;
     /* How many failures this weak place explains, and how many of those are not crashes of two nodes at once. */
     uint32_t faults, single;
     uint32_t fault; /* index of the simplest failure that exposes this weakness, or DRILL_NONE */
-    uint32_t slots, keys, refused; /* slots lost, keys lost, slots refused; worst run of `fault` */
-    uint32_t kinds;                /* a bit for the DrillKind of each failure that it explains */
+    /* Of the worst run of `fault`: slots without an owner, further unserved slots, and missing data. */
+    uint32_t slots, refused, keys, writes, evicted, evicted_anyway;
+    double outage;    /* in seconds, if it was too long but has ended; else 0 */
+    uint32_t kinds;   /* a bit for the DrillKind of each failure that it explains */
     bool is_inferred; /* the weak place appears only in results copied from equivalent failures */
-    /* During an operation: the diagnosed cause of an outage, the runs with this finding, the first of them, and the
-     * repair that was tested in that run. */
-    char cause[24], repair[200];
+    /* During an operation: the runs with this finding, the worst of them, and its repair. `harmful` is the most
+     * costly repair that has worked in any of them. */
+    DrillRepair repair, harmful;
     uint32_t runs;
     DrillExample example;
 } WeakPlace;
+
+struct DrillOutcome;
+/* Raises the counts of a weak place to those of a run. */
+void place_take_harm(WeakPlace *place, const struct DrillOutcome *outcome);
 
 /* Returns whether the weak place is unavoidable: no cluster with these numbers of nodes survives the failure. */
 static inline bool place_is_usual(const WeakPlace *place)
@@ -248,7 +276,6 @@ typedef struct Drill {
     uint32_t broken;      /* runs without a result: timed out, crashed, or with a script error */
     char broken_why[200]; /* why the first run without a result has none */
     bool has_timed_out;   /* the first run without a result reached its time limit */
-    uint32_t pending; /* runs that were survived, with client requests still pending at the end */
     uint32_t last_writes; /* runs that lost writes from just before a primary died */
 } Drill;
 
@@ -275,8 +302,9 @@ void drill_fault_text(const Drill *drill, const DrillFault *fault, Text *out);
 /* Appends whether the operation of a drill succeeds when no failure is injected. */
 void drill_undisturbed_text(const Drill *drill, Text *out);
 void drill_verdict_text(const Drill *drill, Text *out); /* one sentence */
-/* These functions append a weak place's title, its description, advice, and a command. The last two may be empty. */
+/* These functions append a weak place's title, its description, its remedy, a command, and a repair to avoid. The
+ * last three may be empty. */
 typedef void PlaceWords(const Drill *drill, const WeakPlace *place, Text *out);
-PlaceWords place_title, place_what, place_help, place_command;
+PlaceWords place_title, place_what, place_help, place_command, place_avoid;
 
 #endif

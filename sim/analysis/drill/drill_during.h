@@ -1,17 +1,18 @@
-/* drill_during.h -- This module sums up the runs of a drill during an operation, and words its findings. It is private
- * to sim/analysis/drill. lua/api/drills writes the reports that it reads. */
+/* drill_during.h -- This module groups the runs of a drill during an operation into findings, and words them. It is
+ * private to sim/analysis/drill. */
 #ifndef ANALYSIS_DRILL_DURING_H
 #define ANALYSIS_DRILL_DURING_H
 
-#include "sim/analysis/drill/drill.h"
+#include "sim/analysis/drill/drill_outcome.h"
 
-/* Adds a run that has a result; `root` is its parsed line. */
-void during_add_result(Drill *drill, const SweepLine *line, const struct cJSON *root);
+/* Adds a run of the failure with index `fault` to its counts and to the findings. */
+void during_add_run(Drill *drill, uint32_t fault, const DrillExample *example,
+                    const DrillOutcome *outcome);
 
-/* These stand for place_title, place_what and place_help. */
+/* These stand for place_title, place_what and place_help. during_help returns false if no run has a repair. */
 void during_title(const WeakPlace *place, Text *out);
 void during_what(const Drill *drill, const WeakPlace *place, Text *out);
-void during_help(const WeakPlace *place, Text *out);
+bool during_help(const Drill *drill, const WeakPlace *place, Text *out);
 /* Appends the verdict of a drill in which some run has failed. */
 void during_failure_text(const Drill *drill, Text *out);
 

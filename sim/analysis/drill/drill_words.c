@@ -2,6 +2,7 @@
 #include "sim/analysis/drill/drill.h"
 
 #include "sim/analysis/drill/drill_during.h"
+#include "sim/base/text/scan.h"
 
 #include <string.h>
 
@@ -85,7 +86,10 @@ void place_title(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_UNDISTURBED:
     case PLACE_OUTAGE:
     case PLACE_LOSS:
+    case PLACE_LONG:
     case PLACE_LEFT_OPEN: during_title(place, out); break;
+    case PLACE_EVICTION: text_append(out, "Keys are evicted"); break;
+    case PLACE_CLIENT: text_append(out, "A client does not recover"); break;
     case PLACE_DOWN:
         text_append(out, "%s down before any failure",
                     drill->cluster->state == DRILL_DOWN ? "The cluster is" : "Some slots are");
@@ -109,10 +113,7 @@ void place_title(const Drill *drill, const WeakPlace *place, Text *out)
                     zone_of(drill, place->nodes[0]));
         break;
     case PLACE_ALONE: text_append(out, "%s has no working replica", first); break;
-    case PLACE_OPEN:
-        text_append(out, "Slot %.*s is partly migrated", (int)strcspn(place->words, " "),
-                    place->words);
-        break;
+    case PLACE_OPEN: text_append(out, "Slot %u is partly migrated", place->slot); break;
     case PLACE_STUCK: text_append(out, "%s does not take over from %s", second, first); break;
     case PLACE_KEYS: text_append(out, "The replica of %s is missing keys", first); break;
     case PLACE_WRITES: text_append(out, "Acknowledged writes are lost"); break;
@@ -135,19 +136,21 @@ static void append_loss(const WeakPlace *place, Text *out)
     if (place->refused > 0) text_append(out, " The other nodes then reject requests too.");
 }
 
-void place_what(const Drill *drill, const WeakPlace *place, Text *out)
+static void append_effect(const Drill *drill, const WeakPlace *place, Text *out)
 {
     const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
     switch (place->kind) {
     case PLACE_UNDISTURBED:
     case PLACE_OUTAGE:
     case PLACE_LOSS:
-    case PLACE_LEFT_OPEN: during_what(drill, place, out); break;
+    case PLACE_LONG:
+    case PLACE_EVICTION:
+    case PLACE_LEFT_OPEN: break;
     case PLACE_DOWN:
     case PLACE_DEGRADED: text_append(out, "%s", main_finding(drill)); break;
     case PLACE_REFUSES:
         drill_fault_text(drill, &drill->faults.items[place->fault], out);
-        text_append(out, ", and then%s.", place->words + strcspn(place->words, " "));
+        text_append(out, ", and then %s.", place->words);
         break;
     case PLACE_MACHINE:
         text_append(out, "If machine %s is lost, ", machine_of(drill, place->nodes[0]));
@@ -173,20 +176,20 @@ void place_what(const Drill *drill, const WeakPlace *place, Text *out)
         text_append(out, "Its migration from %s to %s was interrupted. ", first, second);
         if (place->keys > 0)
             text_append(out, "If either crashes, %u keys become unreachable.", place->keys);
+        else if (strcmp(place->cause, "open-slot") == 0)
+            text_append(out, "If %s crashes, requests for the slot fail.", second);
         else text_append(out, "If %s crashes, %s rejects all requests.", first, second);
         break;
-    case PLACE_STUCK: {
-        const char *why = strchr(place->words, ' ');
-        why = why ? strchr(why + 1, ' ') : NULL;
+    case PLACE_STUCK:
         text_append(out, "If %s crashes, ", first);
         append_loss(place, out);
-        if (why) text_append(out, " Reason:%s.", why);
+        if (place->words[0] != '\0') text_append(out, " Reason: %s.", place->words);
         break;
-    }
     case PLACE_KEYS: text_append(out, "When it is promoted, %u keys are lost.", place->keys); break;
     case PLACE_WRITES:
         text_append(out, "Cause: %s. See section 10.5 of the protocol description.", place->words);
         break;
+    case PLACE_CLIENT:
     case PLACE_EXPECT:
     case PLACE_OPERATOR: text_append(out, "%s", place->words); break;
     case PLACE_ELECTION:
@@ -211,6 +214,41 @@ void place_what(const Drill *drill, const WeakPlace *place, Text *out)
     }
 }
 
+void place_what(const Drill *drill, const WeakPlace *place, Text *out)
+{
+    if (drill->cluster->is_during && place->fault != DRILL_NONE) during_what(drill, place, out);
+    else append_effect(drill, place, out);
+    if (place->kind == PLACE_EVICTION)
+        text_append(out, "%u keys are evicted, and %u would be if nothing happened.",
+                    place->evicted, place->evicted_anyway);
+    if (place->outage > 0 && (place->kind == PLACE_LONG || place->kind == PLACE_REFUSES ||
+                              place->kind == PLACE_ELECTION || place->kind == PLACE_OTHER))
+        text_append(out, " The outage ends after %.0f s.", place->outage);
+}
+
+/* Returns what prevents the harm from a diagnosed cause, an error reply or a kind of loss; "" if that is unknown. */
+static const char *prevention_of(const char *cause)
+{
+    static const char *const rows[][2] = {
+        {"oom eviction memory-full",
+         "The data does not fit. Raise maxmemory, delete data, or keep more primaries."},
+        {"noreplicas min-replicas",
+         "Give each primary more replicas than min-replicas-to-write, or lower that setting."},
+        {"misconf disk-full", "Free disk space."},
+        {"wrong-address", "Correct the address that the node announces."},
+        {"client-port-closed", "Open the client port in the firewall."},
+        {"no-failover", "Set cluster-replica-no-failover to no."},
+        {"never-synced stale-replica", "Wait until the replica is in sync."},
+        {"awaiting-timeout election-retry split-vote", "Lower the node timeout."},
+        {"client", "Make the client refresh its slot map, and give it a timeout."},
+        {"lag", "Give the replicas enough bandwidth to keep up with their primaries."},
+        {"unsaved no-replica starting",
+         "Give each primary a replica, and enable the append-only file."}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++)
+        if (scan_is_one_of(slice_of(cause), rows[i][0])) return rows[i][1];
+    return "";
+}
+
 void place_help(const Drill *drill, const WeakPlace *place, Text *out)
 {
     const char *first = name_of(drill, place->nodes[0]), *second = name_of(drill, place->nodes[1]);
@@ -218,7 +256,16 @@ void place_help(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_UNDISTURBED:
     case PLACE_OUTAGE:
     case PLACE_LOSS:
-    case PLACE_LEFT_OPEN: during_help(place, out); break;
+    case PLACE_LONG:
+    case PLACE_EVICTION:
+    case PLACE_LEFT_OPEN:
+    case PLACE_CLIENT:
+    case PLACE_REFUSES:
+    case PLACE_STUCK:
+    case PLACE_OPERATOR:
+    case PLACE_OTHER:
+        if (!during_help(drill, place, out)) text_append(out, "%s", prevention_of(place->cause));
+        break;
     case PLACE_DOWN:
     case PLACE_DEGRADED:
         text_append(out, "Repair it first. If it recovers by itself, let the scenario wait.");
@@ -228,8 +275,6 @@ void place_help(const Drill *drill, const WeakPlace *place, Text *out)
                     is_of_machine(drill, place) ? "machines" : "zones");
         break;
     case PLACE_MACHINE: text_append(out, "Move a replica of %s to another machine.", first); break;
-    case PLACE_REFUSES: text_append(out, "Reproduce the run and inspect %s.", first); break;
-    case PLACE_EXPECT: text_append(out, "Reproduce the run and check the expectation."); break;
     case PLACE_ZONE: text_append(out, "Move a replica of %s to another zone.", first); break;
     case PLACE_ALONE:
         if (place->nodes[1] != DRILL_NONE) text_append(out, "Forget %s. ", second);
@@ -238,20 +283,18 @@ void place_help(const Drill *drill, const WeakPlace *place, Text *out)
     case PLACE_OPEN:
         text_append(out, "Complete the migration first, with the commands of the diagnosis.");
         break;
-    case PLACE_STUCK: text_append(out, "Reproduce the run and inspect %s.", second); break;
     case PLACE_ELECTION: text_append(out, "Lower the node timeout."); break;
-    case PLACE_OTHER: text_append(out, "Reproduce the run and read its diagnosis."); break;
     case PLACE_KEYS: text_append(out, "Wait until the replica is in sync."); break;
     case PLACE_WRITES:
         text_append(out, "Use WAIT against failovers, and appendfsync always against restarts.");
         break;
-    case PLACE_OPERATOR: text_append(out, "Repair the cluster first."); break;
     case PLACE_ADDRESSES:
         text_append(out, "Introduce the nodes to each other at their new addresses.");
         break;
     case PLACE_UNSAVED:
         text_append(out, "Enable the append-only file, then run CONFIG REWRITE.");
         break;
+    case PLACE_EXPECT:
     case PLACE_SHARD:
     case PLACE_HALF:
     case PLACE_KINDS: break;

@@ -3,6 +3,7 @@
  * The scenario is run once for each seed. The failures of that seed go on from there, each in a process of its own that
  * begins as a copy of this one. So a run is the same as `slotscope run FILE --seed N --set fault=...`, and needs a
  * part of the time. With --during, drill_operation.h plays the runs instead. */
+#include "sim/analysis/drill/drill_run.h"
 #include "sim/analysis/sweep/line.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/drill/drill_operation.h"
@@ -88,12 +89,11 @@ static void play(void *state, Text *line)
     Error err = {{0}};
     drilling->settings[drilling->setting_count - 1].value = failure->group->items[0].value;
     if (drilling->cluster.nodes.count <= SMALL_NODES_MAX) child_avoid_huge_pages();
-    SimTime until = 2 * runner_limit_time(RUN_LIMIT_ANALYSIS); /* the scenario, and the failure */
-    if (runner_advance_to(drilling->script, until, &err) == RUN_STOPPED)
-        error_set(&err, "the failure is not over after an hour");
-    runs_protect_folder(&drilling->runs, sim_trace(script_sim(drilling->script)));
-    line_write_drill(failure->group, failure->seed, sim_trace(script_sim(drilling->script)),
-                     err.text, line);
+    Script *script = drilling->script;
+    bool ok = runner_advance_to(script, SIM_TIME_MAX, &err) == RUN_FINISHED;
+    runs_protect_folder(&drilling->runs, sim_trace(script_sim(script)));
+    if (ok) drill_run_write(script_drill_run(script), failure->group, failure->seed, line);
+    else line_write_end(failure->group, failure->seed, "mistake", err.text, line);
 }
 
 static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *line)

@@ -1,6 +1,7 @@
 /* drill_operation.c -- see drill_operation.h. */
 #include "viz/cli/drill/drill_operation.h"
 
+#include "sim/analysis/drill/drill_run.h"
 #include "sim/analysis/sweep/line.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/drill/drill_survey.h"
@@ -19,12 +20,21 @@ static Script *open_run(const Runs *runs, const char *fault, uint64_t seed,
     return cli_open_run(runs->path, &runs->source, RUN_STREAMED, options, err);
 }
 
+/* An operation that begins within the limit may take any time, as long as it makes progress. */
 static bool play_to_end(Script *script, Error *err)
 {
-    RunGoal goal = {.until = SIM_TIME_MAX,
-                    .limit = RUN_LIMIT_LESSON,
-                    .remedy = "a drill plays the whole operation"};
-    return runner_advance(script, &goal, err) == RUN_FINISHED;
+    SimSpan limit = runner_limit_time(RUN_LIMIT_LESSON);
+    for (SimTime until = limit;;) {
+        RunStatus status = runner_advance_to(script, until, err);
+        if (status != RUN_STOPPED) return status == RUN_FINISHED;
+        DrillRun *run = script_drill_run(script);
+        SimTime progress = run ? drill_run_progress(run, limit) : 0;
+        if (progress + limit <= until) {
+            runner_describe_limit(until, "a drill plays the whole scenario", err);
+            return false;
+        }
+        until = progress + limit;
+    }
 }
 
 static void play(const Runs *runs, const SweepGroup *group, const char *fault, uint64_t seed,
@@ -34,7 +44,7 @@ static void play(const Runs *runs, const SweepGroup *group, const char *fault, u
     RunSetting settings[RUN_SETTINGS_MAX];
     Script *script = open_run(runs, fault, seed, settings, &err);
     if (script && play_to_end(script, &err))
-        line_write_drill(group, seed, sim_trace(script_sim(script)), "", line);
+        drill_run_write(script_drill_run(script), group, seed, line);
     else line_write_end(group, seed, "mistake", err.text, line);
     if (script) runs_protect_folder(runs, sim_trace(script_sim(script)));
     script_destroy(script);
@@ -62,9 +72,9 @@ void drill_operation_run(const Runs *runs, const SweepGroup *group, uint64_t see
     read_undisturbed(runs, seed, &undisturbed);
     if (drill_chosen_fault(text_chars(&undisturbed), drill_fault_value(group), &fault))
         play(runs, group, text_chars(&fault), seed, line);
-    else
-        line_write_end(group, seed, "mistake",
-                       "with some seeds, the undisturbed run has no node for a part", line);
+    else if (drill_line_is_undisturbed(text_chars(&undisturbed)))
+        line_write_end(group, seed, DRILL_SKIPPED, "no node has this part with this seed", line);
+    else line_write_end(group, seed, "mistake", "the undisturbed run has no result", line);
     text_deinit(&undisturbed);
     text_deinit(&fault);
 }
@@ -80,7 +90,7 @@ Script *drill_operation_probe(const Runs *runs, RunSetting settings[RUN_SETTINGS
         script_destroy(script);
         return NULL;
     }
-    line_write_drill(&(SweepGroup){0}, runs->plan.first, sim_trace(script_sim(script)), "", line);
+    drill_run_write(script_drill_run(script), &(SweepGroup){0}, runs->plan.first, line);
     return script;
 }
 

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define ROW_PLACES_MAX 10u
-#define PART_ROW       "%-31s %4s %11s %11s %10s %16s\n"
+#define PART_ROW       "%-30s %4s %11s %11s %10s %6s %9s %7s\n"
 
 /* What has no slots, no replica to copy and no fault is not counted as a shard. */
 void drill_print_subject(const DrillSubject *subject, const DrillCluster *cluster)
@@ -110,6 +110,7 @@ static void tell_place(const Drill *drill, const SweepPlan *plan, const DrillSub
     print_text("\n   ", place_what, drill, place);
     print_text("\n   Remedy: ", place_help, drill, place);
     if (!drill->cluster->is_during) print_text("   ", place_command, drill, place);
+    print_text("\n   Avoid: ", place_avoid, drill, place);
     Text command = {0};
     if (place->is_inferred)
         report_print(stdout, "\n   Inferred from the same failure of %s.",
@@ -146,10 +147,6 @@ static void print_untried(const DrillNotes *untried)
 
 static void print_exceptions(const Drill *drill)
 {
-    if (drill->pending > 0)
-        printf("\nIn %u runs all slots recovered, but client requests were still pending at the "
-               "end.\nTheir waiting time counts as an outage; give the client a timeout.\n",
-               drill->pending);
     if (drill->last_writes > 0)
         printf("\nIn %u runs a primary crashed after acknowledging a write and before replicating "
                "it.\nAny Redis Cluster can lose such a write, so the drill does not count it.\n",
@@ -184,19 +181,25 @@ static void print_parts(const Drill *drill)
         keys |= drill->cluster->nodes.items[i].keys;
     printf("\n");
     printf(PART_ROW, "Failure during the operation", "runs", "stays down", "loses data",
-           "open slot", "operation stops");
+           "open slot", "stops", "outage", "failed");
     for (uint32_t i = 0; i < drill->faults.count; i++) {
         const DrillFault *fault = &drill->faults.items[i];
         const DrillCounts *counts = &fault->counts;
         const uint32_t numbers[] = {fault->runs, counts->down, counts->lost, counts->open,
                                     counts->stopped};
-        char cells[ARRAY_LENGTH(numbers)][12];
-        if (fault->kind == DRILL_UNDISTURBED) continue;
+        char cells[ARRAY_LENGTH(numbers)][12], outage[24] = "-", failed[24] = "-";
+        if (counts->down < fault->runs)
+            snprintf(outage, sizeof(outage), "%.1f s", fault->impact.outage);
+        if (counts->down < fault->runs && !fault->impact.is_partial)
+            snprintf(failed, sizeof(failed), "%.0f", fault->impact.failed);
         for (size_t k = 0; k < ARRAY_LENGTH(numbers); k++)
             snprintf(cells[k], sizeof(cells[k]), "%u", numbers[k]);
         printf(PART_ROW, drill_kind_title(fault->kind), cells[0], cells[1],
-               keys == 0 && counts->lost == 0 ? "unknown" : cells[2], cells[3], cells[4]);
+               keys == 0 && counts->lost == 0 ? "unknown" : cells[2], cells[3], cells[4], outage,
+               failed);
     }
+    printf(
+        "The outage and the failed requests are the highest of the runs that do not stay down.\n");
     if (keys == 0)
         printf("The cluster has no keys before the operation, so a loss may not show.\n");
 }
@@ -207,9 +210,12 @@ static void print_during(const Drill *drill, const SweepPlan *plan, const DrillS
     drill_undisturbed_text(drill, &text);
     report_line("%s", text_chars(&text));
     if (drill->faults.count > 1) print_parts(drill);
-    for (uint32_t i = 0; i < drill->places.count; i++) tell_place(drill, plan, subject, i);
-    if (drill->places.count > 0)
-        printf("\nReplace view by explain to see the steps of its remedy.\n");
+    bool has_repair = false;
+    for (uint32_t i = 0; i < drill->places.count; i++) {
+        tell_place(drill, plan, subject, i);
+        has_repair |= drill->places.items[i].repair.title[0] != '\0';
+    }
+    if (has_repair) printf("\nReplace view by explain to see the steps of a repair.\n");
     print_exceptions(drill);
     print_untried(&drill->cluster->untried);
     text_clear(&text);

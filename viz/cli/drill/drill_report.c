@@ -40,7 +40,8 @@ static void add_place(const DrillReport *report, uint32_t index, cJSON *item)
     } parts[] = {{"title", place_title},
                  {"effect", place_what},
                  {"remedy", place_help},
-                 {"command", place_command}};
+                 {"command", place_command},
+                 {"avoid", place_avoid}};
     const Drill *drill = report->drill;
     const WeakPlace *place = &drill->places.items[index];
     Text text = {0};
@@ -68,11 +69,13 @@ static void add_place(const DrillReport *report, uint32_t index, cJSON *item)
 static void add_counts(const DrillFault *fault, cJSON *item)
 {
     cJSON_AddNumberToObject(item, "down_runs", fault->counts.down);
+    cJSON_AddNumberToObject(item, "long_outage_runs", fault->counts.long_outage);
     cJSON_AddNumberToObject(item, "lost_runs", fault->counts.lost);
     cJSON_AddNumberToObject(item, "open_runs", fault->counts.open);
     cJSON_AddNumberToObject(item, "stopped_runs", fault->counts.stopped);
     if (fault->kind != DRILL_UNDISTURBED) return;
     cJSON_AddNumberToObject(item, "evicting_runs", fault->counts.evicting);
+    cJSON_AddNumberToObject(item, "evicted_keys", fault->evicted_keys);
     cJSON_AddNumberToObject(item, "longest_operation_s", fault->took);
     cJSON_AddNumberToObject(item, "memory_percent", fault->memory_percent);
 }
@@ -90,7 +93,7 @@ static void add_failure(const DrillReport *report, uint32_t index, cJSON *item)
     cJSON_AddNumberToObject(item, "failed_runs", fault->is_inferred ? 0 : fault->failed);
     if (report->drill->cluster->is_during) add_counts(fault, item);
     cJSON_AddNumberToObject(item, "longest_outage_s", fault->longest);
-    if (fault->runs > 0 && !fault->impact.is_partial && fault->kind != DRILL_UNDISTURBED) {
+    if (fault->runs > fault->counts.down && !fault->impact.is_partial) {
         cJSON_AddNumberToObject(item, "outage_s", fault->impact.outage);
         cJSON_AddBoolToObject(item, "outage_open", fault->impact.is_open);
         cJSON_AddNumberToObject(item, "operations_failed", fault->impact.failed);
@@ -167,6 +170,8 @@ static void describe_failed(const DrillReport *report, uint32_t index, Text *mes
         place_what(drill, place, details);
         text_append(details, " ");
         place_help(drill, place, details);
+        if (place->harmful.title[0] != '\0') text_append(details, " Avoid: ");
+        place_avoid(drill, place, details);
         text_append(details, "\n");
     }
     text_append(details, "Reproduce: ");

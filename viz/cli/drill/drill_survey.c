@@ -119,7 +119,7 @@ static void note_causes(DrillCluster *cluster, const Diagnosis *diagnosis)
     for (uint32_t i = 0; i < diagnosis->causes.count; i++) {
         const Cause *cause = &diagnosis->causes.items[i];
         text_clear(&text);
-        cause_append_plain(cause, &text);
+        diagnosis_append_plain(&cause->text, &text);
         drill_note(&cluster->findings, cause_id(cause->kind), "%s", text_chars(&text));
     }
     text_deinit(&text);
