@@ -168,7 +168,7 @@ remaining() { node "$1" | down | if [ "$1" = 3 ]; then cat; else sed 's/ 2 disco
 for order in '1 3 4' '3 1 4' '4 1 3'; do
     { for n in $order; do remaining "$n"; done; echo 'Could not connect to Redis at 10.7.0.2:6379: Connection refused'; } >state.txt
     explains 1 state.txt
-    says '10.7.0.3:6379 has probably replaced it' '1\. Give the remaining slots of 10.7.0.2:6379 to 10.7.0.3:6379 This' \
+    says '10.7.0.3:6379 has probably replaced 10.7.0.2:6379' 'Cause: slots-left-behind' '1\. Give the remaining slots of 10.7.0.2:6379 to 10.7.0.3:6379 This' \
         "check_successor $(id 2) 10.7.0.3:6379 0 9 " '2\. Bring back 10.7.0.2:6379.* check_returning 10.7.0.2:6379 0 9 '
 done
 # --cluster check names no peers, so it shows the target only if one node imports the slot.

@@ -124,6 +124,20 @@ static bool stops_other_primaries(const Survey *survey, NodeId primary)
     return false;
 }
 
+static bool find_slots_left_behind(Findings *findings, NodeId primary)
+{
+    const Survey *survey = findings->survey;
+    uint64_t slots[SLOT_WORDS] = {0};
+    HostId host = successor_find_partial(survey->input, primary, slots);
+    if (host == HOST_NONE) return false;
+    NodeId successor = input_host(survey->input, host)->node;
+    findings_add(findings, CAUSE_SLOTS_LEFT_BEHIND, LASTS | DECISIVE, NODES(primary, successor),
+                 "%s has probably replaced %s without knowing all its slots, so %s still has %s.",
+                 NAME(survey, successor), NAME(survey, primary), NAME(survey, primary),
+                 words_slots(slots).chars);
+    return true;
+}
+
 static void find_no_replica(Findings *findings, NodeId primary, bool has_voters)
 {
     const Survey *survey = findings->survey;
@@ -139,15 +153,7 @@ static void find_no_replica(Findings *findings, NodeId primary, bool has_voters)
         array_push(NULL, &named, replica);
     }
     Nodes replicas = {.items = named.items + 1, .count = named.count - 1};
-    uint64_t slots[SLOT_WORDS] = {0};
-    HostId successor = successor_find_partial(survey->input, primary, slots);
-    if (successor != HOST_NONE) {
-        findings_add(findings, CAUSE_NO_REPLICA, LASTS | DECISIVE, &named,
-                     "%s has no replica, and still has %s. %s has probably replaced it without "
-                     "knowing all its slots.",
-                     NAME(survey, primary), words_slots(slots).chars,
-                     NAME(survey, input_host(survey->input, successor)->node));
-    } else if (replicas.count == 0 && has_voters && stops_other_primaries(survey, primary)) {
+    if (replicas.count == 0 && has_voters && stops_other_primaries(survey, primary)) {
         findings_add(findings, CAUSE_NO_REPLICA, LASTS | DECISIVE, &named,
                      "%s is marked FAIL and has no replica. The other primaries stop too "
                      "(`cluster-require-full-coverage yes`).",
@@ -319,7 +325,8 @@ void find_failover_causes(Findings *findings)
         if (!member->is_lost) continue;
         involve_shard(findings, primary);
         bool is_detected = has_voters && !find_undetected(findings, primary);
-        find_no_replica(findings, primary, has_voters);
+        if (!find_slots_left_behind(findings, primary))
+            find_no_replica(findings, primary, has_voters);
         for (EACH_REPLICA(replica, survey, primary))
             find_bars(findings, replica, primary, is_detected);
     }

@@ -89,6 +89,15 @@ static void add_reason(Diagnosis *out, const CauseQuery *query, CauseQuestion qu
     array_push(NULL, &out->reasons, reason);
 }
 
+static void list_successors(const Diagnosis *diagnosis, HostId successors[HOSTS_MAX])
+{
+    for (uint32_t host = 0; host < HOSTS_MAX; host++) successors[host] = HOST_NONE;
+    for (EACH_ITEM(Cause, cause, &diagnosis->causes)) {
+        if (cause->kind == CAUSE_SLOTS_LEFT_BEHIND && cause->hosts.count == 2)
+            successors[cause->hosts.items[0]] = cause->hosts.items[1];
+    }
+}
+
 void find_recorded(Findings *findings)
 {
     static const CauseQuestion questions[] = {WHY_BLOCKED,    WHY_REFUSING, WHY_NO_FAILOVER,
@@ -102,6 +111,9 @@ void find_recorded(Findings *findings)
     state.slots =
         (BitPool *)(uintptr_t)survey->input->slots; /* casts away const; it is only read */
     CauseQuery query = recorded_query(&state, NULL);
+    HostId successors[HOSTS_MAX];
+    list_successors(out, successors);
+    query.successors = successors;
     for (Cause *cause = out->causes.items; cause < out->causes.items + out->causes.count; cause++) {
         if (cause->hosts.count == 0 || counts[cause->kind] == COMPARED_MAX) continue;
         counts[cause->kind]++;

@@ -42,6 +42,8 @@ typedef struct CauseQuery {
     const TraceState *state; /* it must contain the tables of all nodes */
     /* The facts of the run up to `state` or beyond. If NULL, the questions about the past have no answer. */
     const struct RunFacts *facts;
+    /* Without facts: by HostId, the promoted replica that has replaced a primary, or HOST_NONE. May be NULL. */
+    const HostId *successors;
     HostBits subjects;
     HostBits majority; /* the nodes that reach a quorum */
     /* The node whose table says who owns slots: the best informed one, on the majority side if possible. HOST_NONE if

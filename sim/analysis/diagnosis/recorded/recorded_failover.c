@@ -325,6 +325,7 @@ static void offer_missing_replicas(const CauseQuery *query, const uint64_t *fail
         if (!bitset_has(failed, node) || bitset_has(replaceable, node)) continue;
         HostId host = host_of(query, node), next = HOST_NONE;
         if (query->facts) next = failovers_successor(&query->facts->failovers, host, state->seq);
+        else if (query->successors) next = query->successors[host];
         SlotsId listed = query_belief(query, (NodeId)node)->slots,
                 taken = next == HOST_NONE ? SLOTS_EMPTY : service_claim(state, next);
         Clause left = {hosts_one(host), hosts_one(next),

@@ -311,10 +311,13 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
         /* The cause names no host if the primary is only an entry in node tables, and is not simulated. */
         if (subject != HOST_NONE) promote_replicas_of(planner, subject);
         break;
+    case CAUSE_SLOTS_LEFT_BEHIND:
+        restart(planner, &cause->hosts);
+        remedies_complete_failover(planner, subject);
+        break;
     case CAUSE_NO_REPLICA:
         restart(planner, &cause->hosts);
-        if (subject != HOST_NONE && !remedies_complete_failover(planner, subject))
-            remedies_abandon(planner, subject);
+        if (subject != HOST_NONE) remedies_abandon(planner, subject);
         break;
     case CAUSE_NO_FAILOVER:
         call_on(planner, subject, "allow a failover to",
