@@ -1,7 +1,9 @@
 /* rdb_version.c -- see rdb_version.h. */
 #include "sim/rdb/rdb_version.h"
 
+#include "sim/base/array.h"
 #include "sim/base/assert.h"
+#include "sim/base/text/scan.h"
 #include "sim/config/rule.h"
 
 uint8_t rdb_version_of(const Rules *rules)
@@ -27,16 +29,31 @@ uint8_t rdb_version_for(const Rules *primary, uint8_t replica)
     return adapts && replica != own ? RDB_VERSION_COMMON : own;
 }
 
+static const struct {
+    uint8_t version;
+    const char *text;
+} complaints[] = {{11, "Can't handle RDB format version 11"},
+                  {12, "Can't handle RDB format version 12"},
+                  {13, "Can't handle RDB format version 13"},
+                  {14, "Can't handle RDB format version 14"},
+                  {RDB_VERSION_VALKEY, "Can't handle RDB format version 80"}};
+
 /* A file of Valkey 9 does not begin with the word REDIS. */
+static const char WRONG_SIGNATURE[] = "Wrong signature trying to load DB from file";
+
 const char *rdb_version_complaint(const Rules *rules, uint8_t version)
 {
-    static const char *const complaints[] = {
-        "Can't handle RDB format version 11", "Can't handle RDB format version 12",
-        "Can't handle RDB format version 13", "Can't handle RDB format version 14"};
-    if (version == RDB_VERSION_VALKEY)
-        return rule_on(rules, RULE_VALKEY_MAGIC_KNOWN)
-                   ? "Can't handle RDB format version 80"
-                   : "Wrong signature trying to load DB from file";
-    SIM_ASSERT(version >= RDB_VERSION_COMMON && version <= RDB_VERSION_NEWEST);
-    return complaints[version - RDB_VERSION_COMMON];
+    if (version == RDB_VERSION_VALKEY && !rule_on(rules, RULE_VALKEY_MAGIC_KNOWN))
+        return WRONG_SIGNATURE;
+    size_t i = 0;
+    while (i < ARRAY_LENGTH(complaints) && complaints[i].version != version) i++;
+    SIM_ASSERT(i < ARRAY_LENGTH(complaints));
+    return complaints[i].text;
+}
+
+uint8_t rdb_version_in_complaint(Slice line)
+{
+    for (size_t i = 0; i < ARRAY_LENGTH(complaints); i++)
+        if (scan_starts(line, complaints[i].text)) return complaints[i].version;
+    return scan_starts(line, WRONG_SIGNATURE) ? RDB_VERSION_VALKEY : 0;
 }

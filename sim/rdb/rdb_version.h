@@ -6,6 +6,7 @@
 #ifndef RDB_RDB_VERSION_H
 #define RDB_RDB_VERSION_H
 
+#include "sim/base/slice.h"
 #include "sim/config/rules.h"
 
 #define RDB_VERSION        10 /* written by Redis 7.0 */
@@ -22,5 +23,7 @@ bool rdb_version_reads(uint8_t own, uint32_t version);
 uint8_t rdb_version_for(const Rules *primary, uint8_t replica);
 /* Returns the message that a server logs about an RDB version that it cannot read. */
 const char *rdb_version_complaint(const Rules *rules, uint8_t version);
+/* Returns the RDB version that this line of a log complains about, or 0 for any other line. */
+uint8_t rdb_version_in_complaint(Slice line);
 
 #endif

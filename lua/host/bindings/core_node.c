@@ -515,11 +515,15 @@ static int l_rule_remove(lua_State *L)
 
 /* --- reading --- */
 
-/* core.ended_badly(host) */
+/* core.ended_badly(host) -> whether its process has exited with an error, and the RDB version of the data file that it
+ * could not read, or 0 */
 static int l_ended_badly(lua_State *L)
 {
-    lua_pushboolean(L, sim_host_ended_badly(host_of(L)->sim, host_check_host(L, 1)));
-    return 1;
+    const Sim *sim = host_of(L)->sim;
+    HostId host = host_check_host(L, 1);
+    lua_pushboolean(L, sim_host_ended_badly(sim, host));
+    lua_pushinteger(L, sim_host_unreadable_rdb(sim, host));
+    return 2;
 }
 
 static int l_status(lua_State *L)

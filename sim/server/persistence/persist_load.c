@@ -183,8 +183,7 @@ static void verify_slots(Server *server, NodeEnv *env)
     array_deinit(server->mem, &changed);
 }
 
-/* The version of the file that a start reads, if the server cannot read it; else 0. */
-static uint8_t unreadable_version(const Server *server, const NodeEnv *env)
+uint8_t server_unreadable_rdb(const Server *server, const NodeEnv *env)
 {
     const DataDisk *disk = server->parts.disk;
     uint8_t version = server->parts.node->cfg.appendonly ? disk->aof.version : disk->rdb.version;
@@ -193,7 +192,7 @@ static uint8_t unreadable_version(const Server *server, const NodeEnv *env)
 
 bool persist_can_load(const Server *server, const NodeEnv *env)
 {
-    return unreadable_version(server, env) == 0;
+    return server_unreadable_rdb(server, env) == 0;
 }
 
 Slice persist_startup_image(const Server *server, const NodeEnv *env)
@@ -207,7 +206,7 @@ Slice persist_startup_image(const Server *server, const NodeEnv *env)
 static void refuse_file(Server *server, const NodeEnv *env)
 {
     server_log(server, SERVER_WARNING "%s",
-               rdb_version_complaint(env->rules, unreadable_version(server, env)));
+               rdb_version_complaint(env->rules, server_unreadable_rdb(server, env)));
     if (!server->parts.node->cfg.appendonly)
         server_log(server, SERVER_WARNING "Fatal error loading the DB%s. Exiting.",
                    rdb_version_of(env->rules) == RDB_VERSION ? ": Invalid argument"

@@ -29,6 +29,11 @@ bool sim_host_is_booting(const Sim *sim, HostId host)
     return host < sim->hosts.count && sim->hosts.items[host].booting;
 }
 
+uint8_t sim_host_unreadable_rdb(const Sim *sim, HostId host)
+{
+    return sim_host_ended_badly(sim, host) ? sim->hosts.items[host].unreadable_rdb : 0;
+}
+
 void sim_host_details(const Sim *sim, HostDetails *details)
 {
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
@@ -41,6 +46,7 @@ void sim_host_details(const Sim *sim, HostDetails *details)
             .starts_in = host->booting && !host->powered ? host->machine.boot_time : 0,
             .has_no_power = !host->powered && !host->booting,
             .ended_badly = host->ended_badly,
+            .unreadable_rdb = sim_host_unreadable_rdb(sim, (HostId)i),
             .unique_keys = host->unique_keys,
         };
         if (host->node) read_process(sim, host, &details[i]);

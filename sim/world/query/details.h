@@ -16,6 +16,8 @@ typedef struct HostDetails {
     SimSpan starts_in;
     bool has_no_power;
     bool ended_badly; /* its process has exited with an error, or refused to start */
+    /* The RDB version of the data file that has caused that exit; or 0. */
+    uint8_t unreadable_rdb;
 
     /* The fields below are set only if the host has a process. */
     ServerCondition server;
@@ -43,7 +45,8 @@ void sim_truth_in_brief(const Sim *sim, TraceState *state);
 const BitPool *sim_slot_sets(const Sim *sim);
 /* Returns true if the process of this host is about to start. */
 bool sim_host_is_booting(const Sim *sim, HostId host);
-void sim_host_details(const Sim *sim, HostDetails *details); /* fills one element for each host */
+uint8_t sim_host_unreadable_rdb(const Sim *sim, HostId host); /* see HostDetails */
+void sim_host_details(const Sim *sim, HostDetails *details);  /* fills one element for each host */
 /* Appends the MIGRATING and IMPORTING states that a replica has copied from its primary (protocol.md §13.5), unsorted
  * and without their key counts. `marks` is allocated outside the simulator's Mem. */
 void sim_copied_marks(const Sim *sim, HostId replica, OpenSlotStates *marks);

@@ -40,6 +40,18 @@ json_holds out "c['impact'] == 'none' and c['needs_repair']"
 wants 1 explain repaired.lua --json -
 json_holds out "c['impact'] == 'none' and c['needs_repair']"
 
+# A node that has exited at an unreadable data file, in a scenario and in its trace.
+cat >rollback.lua <<'END'
+profile "redis-7.4"
+local c = cluster { primaries = 3, replicas = 1, keys = 30, formed = true }
+local done = c:rolling_restart { profile = "redis-7.2" }
+END
+wants 0 run rollback.lua --trace rollback.trace
+for input in rollback.lua rollback.trace; do
+    wants 1 explain $input
+    holds "explain $input lacks the RDB version" grep -q 'n5 is down: its server cannot read its data file of RDB version 12' out
+done
+
 # A primary that is down migrates nothing. The open slot is that of its Valkey replica.
 cat >inherited.lua <<'END'
 profile "valkey-9.1"

@@ -13,6 +13,7 @@ typedef enum Downtime {
     DOWN_CRASHED,
     DOWN_POWER,
     DOWN_ERROR,
+    DOWN_UNREADABLE_RDB,
     DOWN_FROZEN,
     DOWN_STARTING,
     DOWN_COUNT
@@ -26,7 +27,22 @@ static Downtime downtime_of(const Survey *survey, HostId host)
     if (details->is_starting) return DOWN_STARTING;
     if (status == PROCESS_RUNNING) return DOWN_NOT;
     if (details->has_no_power) return DOWN_POWER;
+    if (details->unreadable_rdb > 0) return DOWN_UNREADABLE_RDB;
     return details->ended_badly ? DOWN_ERROR : DOWN_CRASHED;
+}
+
+/* Appends the RDB versions that have made these hosts exit, as in " of RDB version 12 or 13". */
+static void append_rdb_versions(const DiagnosisInput *input, const Hosts *hosts, Text *out)
+{
+    bool is_named[UINT8_MAX + 1] = {true}; /* 0 is no version */
+    const char *separator = " of RDB version";
+    for (uint32_t i = 0; i < hosts->count; i++) {
+        uint8_t version = input->details[hosts->items[i]].unreadable_rdb;
+        if (is_named[version]) continue;
+        is_named[version] = true;
+        text_append(out, "%s %u", separator, version);
+        separator = " or";
+    }
 }
 
 static void add_downtime(Findings *findings, Downtime downtime, const Hosts *hosts,
@@ -42,14 +58,18 @@ static void add_downtime(Findings *findings, Downtime downtime, const Hosts *hos
                         "are down: their machines have lost power"},
         [DOWN_ERROR] = {CAUSE_CRASHED, "is down: its process has exited with an error",
                         "are down: their processes have exited with errors"},
+        [DOWN_UNREADABLE_RDB] = {CAUSE_CRASHED, "is down: its server cannot read its data file",
+                                 "are down: their servers cannot read their data files"},
         [DOWN_FROZEN] = {CAUSE_FROZEN, "is frozen: it accepts connections, but answers nothing",
                          "are frozen: they accept connections, but answer nothing"},
         [DOWN_STARTING] = {CAUSE_STARTING, "is starting", "are starting"},
     };
     unsigned weight = (downtime == DOWN_STARTING ? PASSES : LASTS) | (is_decisive ? DECISIVE : 0);
-    Cause *cause = findings_add(findings, rows[downtime].kind, weight, NULL, "%s %s.",
+    Cause *cause = findings_add(findings, rows[downtime].kind, weight, NULL, "%s %s",
                                 words_hosts(findings->survey, hosts).chars,
                                 VERB(hosts, rows[downtime].one, rows[downtime].many));
+    append_rdb_versions(findings->survey->input, hosts, &cause->text);
+    text_append(&cause->text, ".");
     for (uint32_t i = 0; i < hosts->count; i++) array_push(NULL, &cause->hosts, hosts->items[i]);
 }
 

@@ -4,6 +4,7 @@
 
 #include "sim/cluster/clusterstate.h"
 #include "sim/config/rule.h"
+#include "sim/rdb/rdb_version.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/netrule.h"
 #include "sim/trace/record.h"
@@ -63,6 +64,22 @@ static void add_process(const DiagnosisInput *input, HostId host)
         state->observed.condition & CONDITION_LOADING && state->repl != REPL_SYNC;
 }
 
+/* Returns the RDB version that the host's log complains about in the instant of its exit, or 0. */
+static uint8_t find_unreadable_rdb(const Trace *trace, const TraceState *state, HostId host)
+{
+    SimTime exited_at = state->hosts.items[host].since;
+    uint8_t version = 0;
+    for (uint64_t seq = trace_last_at(trace, exited_at); seq > 0 && version == 0; seq--) {
+        TraceRecord record;
+        trace_get(trace, seq, &record);
+        if (record.time < exited_at) break;
+        if (record.type != TRACE_LOGGED || record.host != host) continue;
+        TraceText line = record.u.LOGGED.text;
+        version = rdb_version_in_complaint((Slice){line.chars, line.size});
+    }
+    return version;
+}
+
 void input_of_histories(DiagnosisInput *input, const Trace *trace, Histories *histories,
                         const TraceState *state, SimTime time)
 {
@@ -90,6 +107,8 @@ void input_of_histories(DiagnosisInput *input, const Trace *trace, Histories *hi
         if (past->ended_badly && past->started_at == state->hosts.items[host].since)
             details->is_starting = false;
         details->ended_badly = past->ended_badly && !details->is_starting;
+        if (details->ended_badly)
+            details->unreadable_rdb = find_unreadable_rdb(trace, state, (HostId)host);
         if (input_has_process(input, (HostId)host)) add_process(input, (HostId)host);
     }
 }
