@@ -234,7 +234,7 @@ static void refusal_of_redis_cli_is_told(void)
     choose(&bench, 10, 20);
     drag(&bench, slot_point(&bench, 15), place(&bench, 1));
     for (int i = 0; i < 100 && bench.app.run.screen.event.size == 0; i++) bench_play(&bench, 100);
-    CU_ASSERT(bench_says(&bench, "Please fix your cluster problems before resharding."));
+    CU_ASSERT(bench_says(&bench, "n1 has slots in migrating state 5; fix your cluster problems"));
 
     go(&bench, 3 * SIM_SEC);
     choose(&bench, 10, 20);

@@ -32,19 +32,19 @@ end
 ---@param state table
 ---@param member table
 ---@param err string
-function admin.print_error(state, member, err)
-  operation.section(state, "error")
-  put(state, "Node %s replied with error:\n%s\n", member.address, err)
-  operation.section(state, "plain")
-end
+function admin.print_error(state, member, err) operation.put_error(state, "Node %s replied with error:\n%s", member.address, err) end
+
+---Ends the operation because a command has failed, without printing.
+---@param member table
+---@param err string?
+---@param command string
+function admin.stop(member, err, command) operation.stop(resp.describe_error(member.node.name or member.address, err, command)) end
 
 ---@param state table
 ---@param member table
----@return string line
 function admin.print_refusal(state, member)
-  local line = format("Could not connect to Redis at %s: Connection refused", member.address)
-  if state.console then state.console.print_refusal(member) else put(state, "%s\n", line) end
-  return line
+  if state.console then state.console.print_refusal(member)
+  else put(state, "Could not connect to Redis at %s: Connection refused\n", member.address) end
 end
 
 ---Sends AUTH. Returns nil, or the status of the call if the node did not reply.
@@ -58,8 +58,7 @@ local function log_in(state, member, limit)
   member.login = nil
   if status == "done" or not state.login then return nil end -- an error reply to AUTH is ignored, unless the operation was given a user or password
   admin.print_error(state, member, reply)
-  operation.stop(format("%s replied \"%s\" to AUTH as user %s; check the options user and password, or omit them", member.node.name, reply,
-    state.login.user or "default"))
+  admin.stop(member, reply, format("AUTH as user %s; check the options user and password, or omit them", state.login.user or "default"))
 end
 
 ---@param state table
@@ -83,7 +82,7 @@ function admin.ask(state, member, line, timeout)
   if status == "done" then return reply end
   if status == "error" and reply:find "^NOPERM" and not state.console then -- outside the terminal, an ACL error ends the whole operation
     admin.print_error(state, member, reply)
-    operation.stop(format("%s replied \"%s\"", member.node.name, reply))
+    admin.stop(member, reply, line:match "^CLUSTER %S+" or line:match "^%S+") -- the arguments of MIGRATE can have a password
   end
   if status == "error" then return nil, reply end
   member.has_timed_out = status == "late"
@@ -99,7 +98,7 @@ function admin.try(state, member, line)
   local reply, err = admin.ask(state, member, line)
   if reply ~= nil then return reply end
   admin.print_error(state, member, err or "nothing")
-  error({ failure = resp.describe_error(member.node.name, err, errors.shortened(line, 60)) }, 0)
+  admin.stop(member, err, errors.shortened(line, 60))
 end
 
 ---Parses a line of CLUSTER NODES into `member`, the table that describes one node.
@@ -153,18 +152,19 @@ end
 local function load_peer(state, line)
   local ip, port, flags = line:match "^%S+ ([^@%s]*):(%d+)@%S* (%S+)"
   local node = node_at(ip, port)
-  local ok = false
+  local ok, failure = false, nil
   if node then
     local member = admin.connect(state, node)
     if core.parse_ip(ip) == "name" then member.address = ip .. ":" .. port end
     local _, err, unreachable = admin.load_member(state, member)
+    failure = err and resp.describe_error(node.name, err, "CLUSTER NODES")
     if unreachable then admin.print_refusal(state, member)
     elseif err then put(state, "[ERR] Unable to load info for node %s\n", member.address) end
     ok = not err and not (flags:find "noaddr" or (flags .. ","):find "fail,")
     if ok then state.members[#state.members + 1] = member end
   end
   if ok then return end
-  state.skipped[#state.skipped + 1] = { node = node, address = ip .. ":" .. port }
+  state.skipped[#state.skipped + 1] = { node = node, address = ip .. ":" .. port, failure = failure }
   admin.parse_member(state.skipped[#state.skipped], line)
   if not flags:find "slave" then state.unreachable = state.unreachable + 1 end
 end
@@ -182,9 +182,15 @@ end
 function admin.load_from(state, member)
   state.members, state.skipped, state.unreachable, state.problems = { member }, {}, 0, {}
   local _, err, unreachable = admin.ask(state, member, "INFO")
-  if unreachable then operation.stop(admin.print_refusal(state, member)) end
-  local text = not err and admin.load_member(state, member)
-  if not text then operation.abort(state, "[ERR] Node %s %s", member.address, err or "did not reply to CLUSTER NODES") end
+  if unreachable then admin.print_refusal(state, member)
+  elseif err then operation.put_error(state, "[ERR] Node %s %s", member.address, err) end
+  if err then admin.stop(member, err, "INFO") end
+  local text, why = admin.load_member(state, member)
+  if not text then
+    operation.put_error(state, "[ERR] Node %s did not reply to CLUSTER NODES", member.address)
+    admin.stop(member, why, "CLUSTER NODES")
+  end
+  ---@cast text string
   for line in text:gmatch "[^\n]+" do
     if not line:find("myself", 1, true) then load_peer(state, line) end
   end
@@ -346,6 +352,19 @@ function admin.check(state, quiet, repair)
   return #state.problems == 0, #open
 end
 
+-- Ends an operation because --cluster check has found problems. The cause is a primary with slots that has not replied, or else the first problem.
+---@param state table
+---@param what string? such as "resharding"
+local function stop_unhealthy(state, what)
+  local absent = tables.find(state.skipped, function(each) return each.failure and each.slots > 0 end)
+  local cause = absent and absent.failure or state.problems[1]:gsub("^%[%u+%] ", ""):gsub("[.!]$", ""):gsub("^No", "no")
+  for _, member in ipairs(state.members) do
+    local prefix = format("node %s ", member.address)
+    if cause:sub(1, #prefix) == prefix then cause = format("%s %s", member.node, cause:sub(#prefix + 1)) end
+  end
+  operation.stop(what and format("%s; fix your cluster problems before %s", cause, what) or cause)
+end
+
 ---Discovers the cluster and runs --cluster check. Retries for 10 s while the nodes disagree, and keeps the output of the last attempt.
 ---@param state table
 ---@param nodes Node[]
@@ -361,7 +380,7 @@ function admin.load_healthy(state, nodes, what, quiet, except)
     local waits = #state.problems == 1 and state.problems[1]:find "agree" and core.now() - start < 10 * duration.SECOND
     if not waits then
       if what then put(state, "*** Please fix your cluster problems before %s\n", what) end
-      operation.stop(what and "*** Please fix your cluster problems before " .. what or state.problems[1])
+      stop_unhealthy(state, what)
     end
     for i = #state.printed, printed + 1, -1 do state.printed[i] = nil end
     operation.disconnect(state)

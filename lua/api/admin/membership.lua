@@ -29,12 +29,16 @@ function membership.load_empty(state, node, is_added)
   local member = admin.connect(state, node)
   local _, err, unreachable = ask(state, member, "INFO")
   if unreachable then
-    local refusal = admin.print_refusal(state, member)
-    if is_added and state.console then operation.abort(state, "[ERR] Sorry, can't connect to node %s", member.address) end
-    operation.stop(refusal)
+    admin.print_refusal(state, member)
+    if is_added and state.console then operation.put_error(state, "[ERR] Sorry, can't connect to node %s", member.address) end
+    admin.stop(member, err, "INFO")
   end
+  local command = err and "INFO" or "CLUSTER NODES"
   if not err then _, err = admin.load_member(state, member) end
-  if err then operation.abort(state, "[ERR] Node %s %s", member.address, err) end
+  if err then
+    operation.put_error(state, "[ERR] Node %s %s", member.address, err)
+    admin.stop(member, err, command)
+  end
   must_be_empty(state, member)
   return member
 end
@@ -284,8 +288,14 @@ end
 ---@param id string
 ---@return Node?
 function membership.delete(state, id)
-  local skipped = state.is_valkey and tables.find(state.skipped, function(each) return each.id == id end)
-  local member = admin.member_with(state, id) or skipped or operation.abort(state, "[ERR] No such node ID %s", id)
+  local absent = tables.find(state.skipped, function(each) return each.id == id end)
+  local skipped = state.is_valkey and absent
+  local member = admin.member_with(state, id) or skipped
+  if not member and absent and absent.failure and not state.console then
+    operation.put_error(state, "[ERR] No such node ID %s", id)
+    operation.stop(format("%s; redis-cli then says \"No such node ID %s\"", absent.failure, id))
+  end
+  member = member or operation.abort(state, "[ERR] No such node ID %s", id)
   if member.slots > 0 then operation.abort(state, "[ERR] Node %s is not empty! Reshard data away and try again.", member.address) end
   operation.begin(state)
   put(state, ">>> Sending CLUSTER FORGET messages to the cluster...\n")

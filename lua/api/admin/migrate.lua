@@ -1,6 +1,6 @@
 -- Moves one slot with its keys, as redis-cli does (docs/protocol.md §9.9).
 local core = require "core"
-local resp, tables = require "base.resp", require "base.tables"
+local errors, resp, tables = require "base.errors", require "base.resp", require "base.tables"
 local credentials, databases = require "hosts.credentials", require "hosts.databases"
 local registry = require "hosts.registry"
 local admin, operation = require "admin.cli", require "admin.operation"
@@ -23,7 +23,9 @@ local function paced(state, member, line)
   if state.pace then core.sleep(state.pace) end
   if not state.move_error then return try(state, member, line) end
   local reply, err = ask(state, member, line)
-  return reply or operation.abort(state, state.move_error, err)
+  if reply then return reply end
+  operation.put_error(state, state.move_error, err)
+  admin.stop(member, err, errors.shortened(line, 60))
 end
 
 local function migrate(state, from, to, names, database, replace)
@@ -93,6 +95,14 @@ local function scaled_batches(state, from, to, slot, pipeline)
   return math.max(pipeline * stored // real, 1), (migrates * per_batch + leaving + arriving) // stored
 end
 
+-- Ends the operation after a failed MIGRATE. If the source only relays an error of the target, the target's reply is the cause.
+local function stop_migration(state, from, to, err)
+  local advice = state.login and "" or credentials.migrate_advice(to.node)
+  local relayed = err:match "^ERR Target instance replied with error: (.*)"
+  if relayed then admin.stop(to, relayed, "MIGRATE" .. advice) end
+  admin.stop(from, err, "MIGRATE" .. advice)
+end
+
 -- Moves the keys of the selected database in batches and prints a dot for each. Returns their number.
 local function move_keys(state, from, to, slot, database, how)
   local batch, per_key = how.pipeline or 10, nil
@@ -108,8 +118,8 @@ local function move_keys(state, from, to, slot, database, how)
       put(state, "\n")
       admin.print_error(state, from, err)
       if state.console and not how.quiet then put(state, "\n") end
-      if state.move_error then operation.abort(state, state.move_error, err) end
-      operation.stop(resp.describe_error(from.node.name, err, "MIGRATE") .. (state.login and "" or credentials.migrate_advice(to.node)))
+      if state.move_error then operation.put_error(state, state.move_error, err) end
+      stop_migration(state, from, to, err)
     end
     keys = keys + #names
     if not how.quiet then put(state, ("."):rep(#names)) end
@@ -124,7 +134,7 @@ local function assign_at_source(state, from, line)
   local reply, err = ask(state, from, line)
   if reply or err:find("Please use SETSLOT only with masters", 1, true) or err:find("^UNBLOCKED") or err:find("^NOREPLICAS") then return end
   admin.print_error(state, from, err)
-  operation.stop(resp.describe_error(from.node.name, err, "CLUSTER SETSLOT"))
+  admin.stop(from, err, "CLUSTER SETSLOT")
 end
 
 ---Migrates one slot. The fields of `how` are quiet (no output), cold (move only the keys), pipeline, replace and fix.

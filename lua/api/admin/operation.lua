@@ -142,8 +142,15 @@ end
 ---@param ... any
 function operation.problem(state, text, ...)
   state.problems[#state.problems + 1] = format(text, ...)
+  operation.put_error(state, "%s", state.problems[#state.problems])
+end
+
+---@param state table
+---@param text string
+---@param ... any
+function operation.put_error(state, text, ...)
   operation.section(state, "error")
-  operation.put(state, "%s\n", state.problems[#state.problems])
+  operation.put(state, text .. "\n", ...)
   operation.section(state, "plain")
 end
 
@@ -153,9 +160,7 @@ end
 ---@param ... any
 ---@return any never
 function operation.abort(state, text, ...)
-  operation.section(state, "error")
-  operation.put(state, text .. "\n", ...)
-  operation.section(state, "plain")
+  operation.put_error(state, text, ...)
   error({ failure = select("#", ...) > 0 and format(text, ...) or text }, 0)
 end
 
@@ -246,7 +251,7 @@ local function run(state, work)
     local is_reported = state.raises or state.console
     if result == nil and err and not is_reported then
       core.warn(state.line, state.method .. " failed", err, state.name ~= nil, state.show)
-      if err:find "Target instance replied with error: CLUSTERDOWN" then require("mistakes").target_is_down(state.line) end
+      if err:find "\"CLUSTERDOWN[^\"]*\" to MIGRATE" then require("mistakes").target_is_down(state.line) end
     end
   end
   if state.number then core.operation(3, state.number, state.err or "", 0, 0, 0, 0, state.result ~= nil) end

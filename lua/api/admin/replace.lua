@@ -6,7 +6,7 @@ local clusters, machines, servers = require "hosts.clusters", require "hosts.mac
 local processes, registry = require "hosts.processes", require "hosts.registry"
 local admin, executor, migration = require "admin.cli", require "admin.executor", require "admin.migrate"
 local operation, restart, session = require "admin.operation", require "admin.restart", require "admin.session"
-local topology = require "admin.topology"
+local causes, topology = require "admin.causes", require "admin.topology"
 local format, put, cluster_methods = string.format, operation.put, registry.Cluster.methods
 
 local replace = {}
@@ -75,7 +75,9 @@ end
 function executor.starts.add(state, step, view)
   local node = step[2]
   if core.status(registry.node_hosts[node]) == "dead" then processes.control("start", registry.node_hosts[node]) end
-  step.id = session.await(state, format("%s has started", node), START_TIMEOUT, format("%s failed to start.", node), function()
+  step.id = session.await(state, format("%s has started", node), START_TIMEOUT, function()
+    return causes.describe(state, { node }, "%s failed to start.", node)
+  end, function()
     return session.request(state, node, "CLUSTER MYID")
   end)
   local row = view.of[node]
@@ -87,7 +89,7 @@ function executor.starts.add(state, step, view)
   end
   copy_functions(state, view.speaker.node, node)
   local _, err = session.command(state, node, format("CLUSTER MEET %s %d", view.speaker.node.ip, view.speaker.node.port))
-  if err then operation.abort(state, "%s replied \"%s\" to CLUSTER MEET", node, err) end
+  if err then operation.abort(state, "%s", resp.describe_error(node.name, err, "CLUSTER MEET")) end
 end
 
 ---@param state table
@@ -95,8 +97,9 @@ end
 ---@param view table
 function executor.actions.add(state, step, view)
   local node, id = step[2], step.id
-  session.await(state, format("all nodes know %s", node), JOIN_TIMEOUT,
-    format("Not all nodes know %s after %s. Check that they can reach it.", node, duration.from_ns(JOIN_TIMEOUT)), function() return all_know(state, node, id) end)
+  session.await(state, format("all nodes know %s", node), JOIN_TIMEOUT, function()
+    return causes.describe(state, { node }, "Not all nodes know %s after %s. Check that they can reach it.", node, duration.from_ns(JOIN_TIMEOUT))
+  end, function() return all_know(state, node, id) end)
   -- If the added node was a replica and has been reset, the cluster remembers it with its old primary's config epoch, so its own must rise above that.
   if view.of[node] then session.command(state, node, "CLUSTER BUMPEPOCH") end
   join_list(state, node)
@@ -109,7 +112,7 @@ function executor.starts.follow(state, step)
   local node, primary = step[2], step.other
   local id, answer = session.request(state, primary, "CLUSTER MYID"), "nothing"
   session.await(state, format("%s knows %s", node, primary), JOIN_TIMEOUT, function()
-    return format("%s replied \"%s\" to CLUSTER REPLICATE", node, answer)
+    return not id and causes.of_nodes(state, { primary }) or resp.describe_error(node.name, answer, "CLUSTER REPLICATE")
   end, function()
     local reply, err = session.command(state, node, "CLUSTER REPLICATE " .. (id or ""))
     answer = err or answer
@@ -127,7 +130,7 @@ local function adopt(state, step)
   put(state, "  %s is unreachable and has no replica: its keys are lost.\n", step[2])
   for _, word in ipairs { "DELSLOTSRANGE", "ADDSLOTSRANGE" } do session.command(state, step.other, format("CLUSTER %s %s", word, table.concat(words, " "))) end
   local _, err = session.command(state, step.other, "CLUSTER BUMPEPOCH")
-  if err then operation.abort(state, "%s replied \"%s\" to CLUSTER BUMPEPOCH", step.other, err) end
+  if err then operation.abort(state, "%s", resp.describe_error(step.other.name, err, "CLUSTER BUMPEPOCH")) end
 end
 
 local function record_moves(state)
@@ -155,7 +158,7 @@ function executor.actions.move(state, step, view)
   local ends = {}
   for _, member in ipairs(state.members) do ends[member.node] = member end
   for _, node in ipairs { step[2], step.other } do
-    if not ends[node] then operation.abort(state, "%s is unreachable or marked FAIL.", node) end
+    if not ends[node] then operation.abort(state, "%s", causes.of_nodes(state, { node }) or format("%s is marked FAIL.", node)) end
   end
   for _, slot in ipairs(step.slots) do
     state.moved.slots = state.moved.slots + 1
@@ -182,13 +185,15 @@ function executor.actions.remove(state, step, view)
   local row = view.of[node]
   if step.graceful then await_clients(state) end
   executor.notes(state.cluster).leaving = node
-  session.await(state, format("all nodes have forgotten %s", node), FORGET_TIMEOUT, format("CLUSTER FORGET of %s did not succeed on all nodes.", node), function()
+  local refusal
+  session.await(state, format("all nodes have forgotten %s", node), FORGET_TIMEOUT, function() return refusal end, function()
     local forgotten = row.id ~= ""
     for _, each in ipairs(state.nodes) do
       local text = each ~= node and forgotten and session.request(state, each, "CLUSTER NODES")
       if text and topology.line_with(text, row.id) then
         local _, err = session.command(state, each, "CLUSTER FORGET " .. row.id)
-        if err and not err:find "Unknown node" then return false end
+        refusal = err and not err:find "Unknown node" and resp.describe_error(each.name, err, "CLUSTER FORGET")
+        if refusal then return false end
       end
     end
     return true
@@ -312,7 +317,9 @@ function cluster_methods.drain(self, node, options)
   return executor.run(self, "drain", options, function(state)
     local successor
     for _, step in ipairs(executor.execute(state, function(view)
-      if not view.of[node].answers then operation.abort(state, "%s is unreachable. Replace it with c:replace(%s).", node, node) end
+      if not view.of[node].answers then
+        operation.abort(state, "%s", causes.describe(state, { node }, "Replace %s with c:replace(%s).", node, node))
+      end
       return plan_drain(view, node)
     end)) do
       if step[1] == "promote" then successor = step[2] end

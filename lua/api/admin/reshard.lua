@@ -108,11 +108,15 @@ function resharding.primary_with(state, id)
   return assert(tables.index_of(state.members, member))
 end
 
-local function position_of(state, node, method)
+local function position_of(state, node)
   for i, member in ipairs(state.members) do
     if member.node == node and not member.is_replica then return i end
   end
-  operation.abort(state, UNKNOWN_PRIMARY, node and node:id() or method)
+  operation.put_error(state, UNKNOWN_PRIMARY, node:id() or node.name)
+  local function is_node(member) return member.node == node end
+  local absent = tables.find(state.skipped, is_node)
+  operation.stop(absent and absent.failure or format("%s is %s", node, absent and "marked as failing"
+    or tables.find(state.members, is_node) and "a replica, not a master" or "not a member of the cluster"))
 end
 local function owner_places(state, first, last)
   local list = {}
@@ -141,7 +145,7 @@ function cluster_methods.move_slot(self, slot, to, options)
   local how = read_move_options(options, {}, "move_slot")
   return operation.run("move_slot", options, function(state)
     admin.load_healthy(state, nodes, "resharding")
-    local from, target = owner_places(state, slot, slot)[slot + 1], position_of(state, to, "move_slot")
+    local from, target = owner_places(state, slot, slot)[slot + 1], position_of(state, to)
     if from == target then operation.abort(state, "slot %d is already on %s", slot, to.name) end
     return resharding.execute(state, { slot, from, target }, how)
   end, options.plan)
@@ -243,7 +247,7 @@ function cluster_methods.reshard(self, options)
   for i, each in ipairs(from or {}) do registry.host_of(each, "reshard: from, entry " .. i) end
   return operation.run("reshard", options, function(state)
     admin.load_healthy(state, nodes, "resharding")
-    local sources, target = {}, position_of(state, options.to, "reshard")
+    local sources, target = {}, position_of(state, options.to)
     if first then
       local moves, owners = plan_range(owner_places(state, first, last), first, last, target)
       if #moves == 0 then operation.abort(state, "slots %s are already on %s", options.slots, options.to.name) end
@@ -251,7 +255,7 @@ function cluster_methods.reshard(self, options)
       return resharding.execute(state, moves, how)
     end
     for _, each in ipairs(from or {}) do
-      local place = position_of(state, each, "reshard")
+      local place = position_of(state, each)
       if place == target then operation.abort(state, resharding.TARGET_AS_SOURCE) end
       sources[#sources + 1] = place
     end

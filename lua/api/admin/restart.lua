@@ -2,10 +2,10 @@
 -- synchronized.
 local core = require "core"
 local duration, errors = require "base.duration", require "base.errors"
-local object, tables = require "base.object", require "base.tables"
+local object, resp, tables = require "base.object", require "base.resp", require "base.tables"
 local addresses, machines, servers = require "hosts.addresses", require "hosts.machines", require "hosts.nodes"
 local processes, registry = require "hosts.processes", require "hosts.registry"
-local executor, operation = require "admin.executor", require "admin.operation"
+local causes, executor, operation = require "admin.causes", require "admin.executor", require "admin.operation"
 local session, topology = require "admin.session", require "admin.topology"
 local fail, shown, format, put = errors.fail, errors.shown, string.format, operation.put
 local cluster_methods = registry.Cluster.methods
@@ -40,16 +40,18 @@ end
 ---@param state table
 ---@param step table
 function executor.actions.promote(state, step)
-  local node, old = step[2], step.other
+  local node, old, refusal = step[2], step.other, nil
   for _ = 1, TRIES do
     if role_of(state, node) == "master" then break end
     topology.await_sync(state, node, old)
     await_voters(state, node, old)
-    session.command(state, node, "CLUSTER FAILOVER")
+    refusal = select(2, session.command(state, node, "CLUSTER FAILOVER"))
     if session.poll(state, format("%s is a primary", node), FAILOVER_TIMEOUT, function() return role_of(state, node) == "master" end) then break end
   end
   if role_of(state, node) ~= "master" then
-    operation.abort(state, "%s is still a replica after %d attempts of CLUSTER FAILOVER. Check that it can reach %s and a majority of the primaries.", node, TRIES, old)
+    if refusal then operation.abort(state, "%s", resp.describe_error(node.name, refusal, "CLUSTER FAILOVER")) end
+    operation.abort(state, "%s", causes.describe(state, { node, old },
+      "%s is still a replica after %d attempts of CLUSTER FAILOVER: check that it can reach %s and a majority of the primaries.", node, TRIES, old))
   end
   session.await(state, format("%s replicates %s", old, node), START_TIMEOUT, format("%s did not become a replica of %s after the failover.", old, node), function()
     local role, host = role_of(state, old)
@@ -117,7 +119,7 @@ local function stop(state, row, alone)
   local node, host = row.node, registry.node_hosts[row.node]
   if row.answers then
     local _, err, silent = session.command(state, node, alone and "SHUTDOWN SAVE" or "SHUTDOWN", true)
-    if not silent then operation.abort(state, "%s refused to shut down: %s", node, err or "no reason given") end
+    if not silent then operation.abort(state, "%s", causes.of_shutdown(node, err)) end
   end
   local status = core.status(host)
   if status == "running" or status == "frozen" then processes.control("kill", host) end
@@ -150,7 +152,11 @@ end
 ---@param state table
 ---@param node Node
 function restart.await_serving(state, node)
-  local on_timeout = format("%s still reports cluster_state:fail after %s.", node, duration.from_ns(START_TIMEOUT))
+  local function on_timeout()
+    local view = topology.inspect(state)
+    local lost = tables.find(view.rows, function(row) return row.slots > 0 and not row.answers end)
+    return causes.describe(state, { node, lost and lost.node }, "%s does not report cluster_state:ok after %s.", node, duration.from_ns(START_TIMEOUT))
+  end
   session.await(state, format("%s reports cluster_state:ok", node), START_TIMEOUT, on_timeout, function()
     return (session.request(state, node, "CLUSTER INFO") or ""):find("cluster_state:ok", 1, true)
   end)
@@ -165,11 +171,12 @@ function executor.actions.restart(state, step, view)
   restart.await_others(state, view, row)
   if row.answers and row.primary and row.primary.slots > 0 then await_owner_known(state, view, row.primary) end
   if notes.started ~= node then stop_and_start(state, row, row.slots > 0 and #topology.replicas(view, row) == 0) end
-  local on_timeout = format("%s is still unreachable %s after its start.", node, duration.from_ns(START_TIMEOUT))
+  local function on_timeout() return causes.describe(state, { node }, "%s is still unreachable %s after its start.", node, duration.from_ns(START_TIMEOUT)) end
   session.await(state, format("%s is reachable again", node), START_TIMEOUT, on_timeout, function()
-    if core.ended_badly(registry.node_hosts[node]) then
+    local exit = causes.of_exit(node)
+    if exit then
       notes.started = nil -- forgets that the node was started, so that running the operation again starts it again
-      operation.abort(state, "%s exited with an error during startup. See its log.", node)
+      operation.abort(state, "%s", exit)
     end
     return session.info(state, node, "server")
   end)

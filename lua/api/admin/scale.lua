@@ -4,7 +4,7 @@ local check, duration, errors = require "base.check", require "base.duration", r
 local object, tables = require "base.object", require "base.tables"
 local registry = require "hosts.registry"
 local executor, operation = require "admin.executor", require "admin.operation"
-local replace, topology = require "admin.replace", require "admin.topology"
+local causes, replace, topology = require "admin.causes", require "admin.replace", require "admin.topology"
 local fail, cluster_methods = errors.fail, registry.Cluster.methods
 
 local scale = {}
@@ -110,7 +110,7 @@ end
 local function must_answer(state, view)
   for _, row in ipairs(view.rows) do
     if not row.answers then
-      operation.abort(state, "%s is unreachable. Start it with %s:restart(), or replace it with c:replace(%s).", row.node, row.node, row.node)
+      operation.abort(state, "%s", causes.describe(state, { row.node }, "Start %s with %s:restart(), or replace it with c:replace(%s).", row.node, row.node, row.node))
     end
   end
 end

@@ -41,14 +41,15 @@ function session.command(state, node, line, once)
   return session.request(state, node, line, once)
 end
 
----Returns the fields of one section of a node's INFO, or nil if the request fails.
+---Returns the fields of one section of a node's INFO, or nil and the error.
 ---@param state table
 ---@param node Node
 ---@param section string
 ---@return table<string, string>?
+---@return string? error
 function session.info(state, node, section)
-  local text = session.request(state, node, "INFO " .. section)
-  if not text then return nil end
+  local text, err = session.request(state, node, "INFO " .. section)
+  if not text then return nil, err end
   local info = {}
   for key, value in text:gmatch "([%w_]+):([^\r\n]*)" do info[key] = value end
   return info

@@ -2,8 +2,9 @@
 -- `speaker`, the node that flags the fewest others as failing.
 local core = require "core"
 local duration, resp, tables = require "base.duration", require "base.resp", require "base.tables"
-local addresses, credentials = require "hosts.addresses", require "hosts.credentials"
-local admin, operation, session = require "admin.cli", require "admin.operation", require "admin.session"
+local addresses = require "hosts.addresses"
+local admin, causes = require "admin.cli", require "admin.causes"
+local operation, session = require "admin.operation", require "admin.session"
 local format = string.format
 
 local topology = {}
@@ -101,7 +102,7 @@ function topology.inspect(state)
     end
     rows[i], of[node] = row, row
   end
-  if not speaker then operation.abort(state, "No node is reachable.") end
+  if not speaker then operation.abort(state, "%s", causes.describe(state, { state.nodes[1] }, "No node is reachable.")) end
   local by_id = {}
   for _, row in ipairs(rows) do
     if not row.answers then
@@ -183,7 +184,9 @@ function topology.await_stable(state)
   local vacant = is_vacant(view)
   session.await(state, vacant and not topology.no_majority(view) and format("a replica has taken over from %s", vacant.node) or
     "a majority of the primaries is reachable", ELECTION_TIMEOUT, function()
-    return topology.no_majority(view) or format("No replica has taken over from %s after %s.", is_vacant(view).node, duration.from_ns(ELECTION_TIMEOUT))
+    local lost = is_vacant(view) or tables.find(view.rows, function(row) return row.slots > 0 and not row.answers end)
+    return causes.describe(state, { lost and lost.node }, "%s", topology.no_majority(view)
+      or format("No replica has taken over from %s after %s.", lost and lost.node, duration.from_ns(ELECTION_TIMEOUT)))
   end, function()
     view = topology.inspect(state)
     return is_stable()
@@ -197,7 +200,9 @@ end
 ---@param owner Node
 function topology.await_epoch(state, node, owner)
   local epoch = "^%x+ %S+ %S+ %S+ %S+ %S+ (%d+)"
-  session.await(state, format("%s knows the epoch of %s", node, owner), ELECTION_TIMEOUT, format("%s has not received the current epoch of %s.", node, owner), function()
+  session.await(state, format("%s knows the epoch of %s", node, owner), ELECTION_TIMEOUT, function()
+    return causes.describe(state, { node, owner }, "%s has not received the current epoch of %s.", node, owner)
+  end, function()
     local member, other = session.request(state, owner, "CLUSTER NODES"), session.request(state, node, "CLUSTER NODES")
     local line = topology.line_with(member or "", "myself")
     local seen = line and topology.line_with(other or "", line:match "^%x+")
@@ -231,10 +236,11 @@ function topology.await_sync(state, replica, primary)
   local mark = {}
   session.await(state, format("%s has caught up with %s", replica, primary), SYNC_TIMEOUT, function()
     local info = session.info(state, replica, "replication")
-    return format("%s is not synchronized with %s after %s: %s%s.", replica, primary, duration.from_ns(SYNC_TIMEOUT), not info and "it is unreachable" or
-      info.role ~= "slave" and "it is not a replica" or
-      not addresses.leads_to(info.master_host, primary) and "it now replicates another node, as after a failover" or
-      "its replication link is " .. info.master_link_status, credentials.replication_advice(replica, primary))
+    local detail = not info and "" or info.role ~= "slave" and ": it has become a primary, as after a failover" or
+      not addresses.leads_to(info.master_host, primary) and ": it now replicates another node, as after a failover" or
+      info.master_link_status == "up" and ": it lags behind" or info.master_sync_in_progress == "1" and ": its full synchronization has not ended" or
+      ": its replication link is down"
+    return causes.describe(state, { replica, primary }, "%s is not synchronized with %s after %s%s.", replica, primary, duration.from_ns(SYNC_TIMEOUT), detail)
   end, function() return topology.is_synced(state, replica, primary, mark) end)
 end
 

@@ -27,8 +27,8 @@ local operation = c:reshard { slots = 100, from = c.n2, to = c.n3, atomic = true
 wait "1s"
 c.n3:call "CLUSTER MIGRATION CANCEL ALL"
 done, wrong = operation:wait()
-expect(not done and wrong:find "has been cancelled: Cancelled due to user request", "%s", wrong)
+expect(not done and wrong:find '^n3 reports "Cancelled due to user request"; .* has been cancelled$', "%s", wrong)
 c.n2:call 'DEBUG ASM-FAILPOINT "" ""'
 c.n3:call "DEBUG ASM-FAILPOINT import-main-channel connecting"
 done, wrong = c:reshard { slots = 100, from = c.n2, to = c.n3, atomic = true }
-expect(not done and wrong:find "has failed: Main channel %- Failed to sync with source node", "%s", wrong)
+expect(not done and wrong:find '^n3 reports "Main channel %- Failed to sync with source node.* has failed$', "%s", wrong)
