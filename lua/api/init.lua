@@ -75,8 +75,9 @@ local cluster_methods = require("hosts.registry").Cluster.methods
 for _, entry in ipairs(DEFERRED_METHODS) do
   for _, name in ipairs(entry) do
     cluster_methods[name] = function(...)
-      for _, module in ipairs(entry.modules) do require(module) end -- loading them replaces this placeholder function with the real method
-      return cluster_methods[name](...)
+      for _, module in ipairs(entry.modules) do require(module) end -- they replace this function, unless the method is an operation
+      local method = require("admin.operation").methods[name] or cluster_methods[name]
+      return select(1, method(...)) -- not a tail call, so that an operation can see how the script has called this function
     end
   end
 end

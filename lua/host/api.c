@@ -63,7 +63,8 @@ static void push_core(lua_State *L)
         core_try_functions,      core_explain_functions,   core_text_functions,
         core_poll_functions,     reply_functions,          core_control_functions,
         core_terminal_functions, core_audit_functions,     core_lab_functions,
-        core_replay_functions,   core_chaos_functions,     core_ask_functions};
+        core_replay_functions,   core_chaos_functions,     core_ask_functions,
+        core_operation_functions};
     lua_newtable(L);
     for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) luaL_setfuncs(L, parts[i], 0);
     sandbox_meter_core(L);

@@ -355,7 +355,8 @@ extern const luaL_Reg core_functions[], core_node_functions[], core_event_functi
     core_control_functions[], core_chaos_functions[], core_terminal_functions[], reply_functions[];
 /* These C functions of `core` skip sandbox_meter_core: they read no string and take a fixed number of arguments. */
 extern const luaL_Reg core_scalar_functions[], core_state_functions[];
-extern const luaL_Reg core_lab_functions[], core_replay_functions[], core_ask_functions[];
+extern const luaL_Reg core_lab_functions[], core_replay_functions[], core_ask_functions[],
+    core_operation_functions[];
 /* Loads the scenario language (lua/api/init.lua). Pops the table that its modules use as their globals. */
 bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* pushes the private require() of the lua/api modules */

@@ -5,7 +5,7 @@ local registry = require "hosts.registry"
 local admin, migration, operation = require "admin.cli", require "admin.migrate", require "admin.operation"
 local session, topology = require "admin.session", require "admin.topology"
 local format, put, ask, try = string.format, operation.put, admin.ask, admin.try
-local cluster_methods = registry.Cluster.methods
+local cluster_methods = operation.methods
 
 local fix = {}
 local SETTLE_TIMEOUT = 10 * duration.SECOND

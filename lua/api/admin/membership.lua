@@ -6,7 +6,7 @@ local clusters, credentials = require "hosts.clusters", require "hosts.credentia
 local servers, registry = require "hosts.nodes", require "hosts.registry"
 local admin, operation = require "admin.cli", require "admin.operation"
 local fail, format, put, ask, try = errors.fail, string.format, operation.put, admin.ask, admin.try
-local cluster_methods = registry.Cluster.methods
+local cluster_methods = operation.methods
 
 local membership = {}
 membership.ADDING, membership.REMOVING = ">>> Adding node %s to cluster %s\n", ">>> Removing node %s from cluster %s\n"

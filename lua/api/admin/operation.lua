@@ -9,6 +9,7 @@ local narration = require "narration"
 local fail, shown, format, cluster_methods = errors.fail, errors.shown, string.format, registry.Cluster.methods
 
 local operation = {}
+operation.methods = {} -- the methods of a cluster that start an operation; lua/api/init.lua calls them
 local PAUSED = "somebody lets it go on" -- what a paused operation reports in its field waits_for; existing scenarios compare with this text
 local Operation = object.class("operation")
 local operation_methods, states = Operation.methods, {}
@@ -75,7 +76,7 @@ end
 function operation_methods.again(self)
   local state = state_of(self, "again")
   if not state.over then fail("the operation is still running") end
-  return state.again()
+  return (state.again()) -- not a tail call; see is_result_discarded
 end
 
 ---Writes to the trace which step a multi-step operation, such as c:scale, has reached, and what it is waiting for.
@@ -237,6 +238,25 @@ function operation.record_move(state, slot, from, to, keys)
   if state.number then core.operation(2, state.number, "", slot, registry.node_hosts[from.node], registry.node_hosts[to.node], keys) end
 end
 
+-- Whether the script has started the present operation with a call whose result it discards.
+local function is_result_discarded()
+  local called = core.discarded_call()
+  for name in pairs(called and operation.methods or {}) do
+    if called == cluster_methods[name] then return true end
+  end
+  return called == operation_methods.again
+end
+
+-- Records a failed expectation for an operation that has failed, unless its result is read or a fault was injected.
+local function fail_run_if_unread(state)
+  if not state.is_discarded or state.on_end or core.has_injected_fault() then return end -- a drill reads the result in on_end
+  local text = format("%s in line %d has failed, and its result is not read: %s", state.method, state.line, state.err)
+  local function record()
+    if state.is_discarded then core.note("expect", 0, narration.format("expect", "%s", text)) end
+  end
+  if core.source():find ":%s*operation%s*%(" then scheduler.at_end(record) else record() end -- c:operation() can still read the result
+end
+
 local function run(state, work)
   if not state.console then operation.begin(state) end
   local ok, result, err = pcall(work, state) ---@type boolean, any, any
@@ -246,7 +266,8 @@ local function run(state, work)
     if type(result) ~= "table" or not result.failure then error(result, 0) end
     result, err = nil, result.failure
   end
-  if not state.over then -- state.over is already set if the operation was killed
+  local is_killed = state.over
+  if not is_killed then
     state.over, state.result, state.err = true, result, err
     local is_reported = state.raises or state.console
     if result == nil and err and not is_reported then
@@ -255,6 +276,7 @@ local function run(state, work)
     end
   end
   if state.number then core.operation(3, state.number, state.err or "", 0, 0, 0, 0, state.result ~= nil) end
+  if not is_killed and result == nil and err and not state.raises then fail_run_if_unread(state) end
   if state.on_end then state.on_end() end
 end
 
@@ -268,7 +290,7 @@ local function handle_of(state)
 end
 
 ---Runs `work` as an administrative operation; with options.background, only starts it and returns an object that controls it. A failure also
----causes a warning. With `only_reads`, the trace does not record the operation.
+---causes a warning, and fails the run if the script discards the result. With `only_reads`, the trace does not record the operation.
 ---@param method string
 ---@param options table
 ---@param work fun(state: table): any, any
@@ -282,7 +304,7 @@ function operation.run(method, options, work, only_reads)
     dies_after = options.dies_after, pace = options.pace and duration.to_ns(options.pace, "pace") }
   state.method, state.line, state.login = method, core.caller(), credentials.given(options, method)
   if options.console then state.console, state.login = options.console, state.login or false end
-  if name then latest = state end
+  if name then latest, state.is_discarded = state, is_result_discarded() end
   function state.again()
     if state.console then fail("this operation was started in the terminal; enter its command again") end
     return operation.run(method, { background = true, show = options.show, pace = options.pace, user = options.user, password = options.password },
@@ -304,6 +326,7 @@ function operation.is_running() return latest ~= nil and not latest.over end
 function cluster_methods.operation(self)
   registry.nodes_of(self, "operation")
   if not latest then fail("no operation has started yet; start one first, such as c:rolling_restart() or c:reshard {}") end
+  latest.is_discarded = false
   return handle_of(latest)
 end
 

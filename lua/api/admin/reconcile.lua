@@ -5,7 +5,7 @@ local registry = require "hosts.registry"
 local executor, operation, scale = require "admin.executor", require "admin.operation", require "admin.scale"
 local session, topology, placement = require "admin.session", require "admin.topology", require "admin.zones"
 local fail, shown, format, put = errors.fail, errors.shown, string.format, operation.put
-local cluster_methods = registry.Cluster.methods
+local cluster_methods = operation.methods
 
 local function count_fails(view, row)
   local count = 0

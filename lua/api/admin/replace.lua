@@ -7,7 +7,7 @@ local processes, registry = require "hosts.processes", require "hosts.registry"
 local admin, executor, migration = require "admin.cli", require "admin.executor", require "admin.migrate"
 local operation, restart, session = require "admin.operation", require "admin.restart", require "admin.session"
 local causes, topology = require "admin.causes", require "admin.topology"
-local format, put, cluster_methods = string.format, operation.put, registry.Cluster.methods
+local format, put, cluster_methods = string.format, operation.put, operation.methods
 
 local replace = {}
 local START_TIMEOUT, JOIN_TIMEOUT = 600 * duration.SECOND, 120 * duration.SECOND

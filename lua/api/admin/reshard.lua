@@ -6,7 +6,7 @@ local registry = require "hosts.registry"
 local atomic, balance, admin = require "admin.atomic", require "admin.balance", require "admin.cli"
 local migration, operation = require "admin.migrate", require "admin.operation"
 local fail, shown, format, put, try = errors.fail, errors.shown, string.format, operation.put, admin.try
-local cluster_methods = registry.Cluster.methods
+local cluster_methods = operation.methods
 
 local resharding = {}
 local UNKNOWN_PRIMARY = "*** The specified node (%s) is not known or not a master, please retry."

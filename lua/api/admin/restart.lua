@@ -8,7 +8,7 @@ local processes, registry = require "hosts.processes", require "hosts.registry"
 local causes, executor, operation = require "admin.causes", require "admin.executor", require "admin.operation"
 local session, topology = require "admin.session", require "admin.topology"
 local fail, shown, format, put = errors.fail, errors.shown, string.format, operation.put
-local cluster_methods = registry.Cluster.methods
+local cluster_methods = operation.methods
 
 local restart = {}
 local START_TIMEOUT, VOTERS_TIMEOUT = 600 * duration.SECOND, 60 * duration.SECOND

@@ -5,7 +5,7 @@ local object, tables = require "base.object", require "base.tables"
 local registry = require "hosts.registry"
 local executor, operation = require "admin.executor", require "admin.operation"
 local causes, replace, topology = require "admin.causes", require "admin.replace", require "admin.topology"
-local fail, cluster_methods = errors.fail, registry.Cluster.methods
+local fail, cluster_methods = errors.fail, operation.methods
 
 local scale = {}
 

@@ -3,7 +3,7 @@ local core = require "core"
 local duration, object, tables = require "base.duration", require "base.object", require "base.tables"
 local registry = require "hosts.registry"
 local executor, operation, topology = require "admin.executor", require "admin.operation", require "admin.topology"
-local format, cluster_methods = string.format, registry.Cluster.methods
+local format, cluster_methods = string.format, operation.methods
 
 local placement = {}
 
