@@ -1338,7 +1338,7 @@ function command_counts() end
 An operation is an administrative task, such as a reshard. It waits until it is complete, and returns its result, an error message or
 `nil`, and its output. If it fails, the result is `nil`, the run prints a warning, and the scenario continues.
 
-The failure also counts as a failed expectation if the call is a statement by itself, and no fault has been injected so far. To accept
+The failure also counts as a failed expectation if the call is a statement without `dies_after`, and no fault has been injected so far. To accept
 a failure, assign the result, as in `local done, why = c:reshard { ... }`, or get the handle with `c:operation()`.
 ]=]
 

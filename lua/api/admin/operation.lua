@@ -304,7 +304,8 @@ function operation.run(method, options, work, only_reads)
     dies_after = options.dies_after, pace = options.pace and duration.to_ns(options.pace, "pace") }
   state.method, state.line, state.login = method, core.caller(), credentials.given(options, method)
   if options.console then state.console, state.login = options.console, state.login or false end
-  if name then latest, state.is_discarded = state, is_result_discarded() end
+  if name then latest = state end
+  state.is_discarded = name and not options.dies_after and is_result_discarded() -- with dies_after, the script does not expect a result
   function state.again()
     if state.console then fail("this operation was started in the terminal; enter its command again") end
     return operation.run(method, { background = true, show = options.show, pace = options.pace, user = options.user, password = options.password },

@@ -18,15 +18,16 @@ PROFILES = ["redis-7.0", "redis-8.6", "valkey-9.1"]
 SETTINGS = ["keys = 300", "appendonly = true", "zones = 3", 'requirepass = "secret", masterauth = "secret"']
 FAULTS = ["A:kill()", "A:restart()", "A:restart { wipe = true }", "A:freeze()", "A:terminate()", "A:fill_disk()", "cut(A, B)", "heal()"]
 COMMANDS = ["A:failover()", "A:forget(B)", "A:replicate(B)", 'A:call "CLUSTER RESET HARD"', 'c:set("a", 1, "EX", 1)']
+# These can fail without a fault, so their results are assigned.
 OPERATIONS = [
-    'c:reshard { slots = 20, to = c.n2, background = true, pace = "50ms" }',
-    "c:move_slot(7, c.n3, { dies_after = 9 })",
-    "c:add_node(node {})",
-    "c:del_node(A)",
-    "c:replace(A)",
-    "c:rolling_restart { background = true }",
-    "c:check()",
-    "c:fix()",
+    'local _ = c:reshard { slots = 20, to = c.n2, background = true, pace = "50ms" }',
+    "local _ = c:move_slot(7, c.n3, { dies_after = 9 })",
+    "local _ = c:add_node(node {})",
+    "local _ = c:del_node(A)",
+    "local _ = c:replace(A)",
+    "local _ = c:rolling_restart { background = true }",
+    "local _ = c:check()",
+    "local _ = c:fix()",
 ]
 STATE = '\nfor _, n in ipairs { c.n1, c.n2, c.n3 } do report(n.name, "=" .. n:slots() .. "/" .. n:admin "DBSIZE" .. "/" .. now():ms()) end'
 

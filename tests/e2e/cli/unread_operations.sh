@@ -43,6 +43,7 @@ scenario 0 'local function f() return c:reshard(full) end f()'
 scenario 0 'local handle = c:reshard(behind)'
 scenario 0 'c:reshard(behind):wait()'
 scenario 0 'c:reshard(behind) wait "5s" c:operation():wait()'
+scenario 0 'c:reshard { slots = 50, to = c.n2, dies_after = 1000 }' # as `run --lua` writes an operation that has failed
 scenario 0 'c:reshard { slots = 50, to = c.n3, dies_after = 30 }'
 scenario 0 'c:reshard { slots = 50, to = c.n3, pace = "1s", background = true } wait "2s" c:operation():kill()'
 scenario 0 'c.n4:kill() c:reshard(full)'
