@@ -47,6 +47,28 @@ SENTENCE_HOLDS(BECAUSE)        { return has_obstacle(claim); }
 SENTENCE_HOLDS(LOSS_CAUSED)    { return has_faults(claim) && cluster_select(&claim->now, has_lost_data); }
 /* clang-format on */
 
+static bool has_data_at_risk(const HostSample *host)
+{
+    return host->at_risk > 0 || host->keys_at_risk > 0;
+}
+
+SENTENCE_HOLDS(RISK_CAUSED)
+{
+    return has_faults(claim) && cluster_select(&claim->now, has_data_at_risk);
+}
+
+/* The password has kept a replica from connecting. */
+SENTENCE_HOLDS(THE_MASTERAUTH)
+{
+    HostMask replicas = 0;
+    for (uint32_t i = 0; i < claim->log->samples.count; i++) {
+        const HostSample *host = claim->log->samples.items[i];
+        if (host->has_wrong_password && host->link != REPL_CONNECTED)
+            replicas |= mask_of(host->host);
+    }
+    return who_is_among(claim, replicas);
+}
+
 /* There has been something to explain. */
 SENTENCE_HOLDS(CAUSE_UNKNOWN)
 {

@@ -215,21 +215,138 @@ bool blame_has_caused(const Episodes *self, const Harm *harm, const Fault *fault
     return harm->obstacle.form != RECORDED_MIGRATE;
 }
 
+/* --- lost data --- */
+
+void blame_add_to_loss(const Episodes *self, const Fault *fault, LossBlame *blame)
+{
+    add(self, fault, &blame->faults);
+}
+
 /* A node that copies its primary loses what that lacks: because it has restarted, or else because it was promoted
  * without that data. */
-const Fault *blame_loss(const Episodes *self, const RunEvent *loss)
+static DataLoss find_failure(const Episodes *self, const RunEvent *loss)
 {
     HostBits holder = hosts_one(loss->host), primary = hosts_one(loss->other);
     const Promotion *won = loss->other == HOST_NONE
                                ? NULL
                                : failovers_last(&self->facts->failovers, loss->at.seq, loss->other);
-    const Fault *fault = last_fault(self, &primary, loss->at.seq, is_exit);
+    DataLoss found = {last_fault(self, &primary, loss->at.seq, is_exit), loss->other, HOST_NONE, 0};
     bool is_split = loss->rule == SENTENCE_LOST_BY_CUT || loss->rule == SENTENCE_LOST_BY_FREEZE;
-    if (won && (is_split || !fault || fault->seq < won->seq)) {
+    if (won && (is_split || !found.failure || found.failure->seq < won->seq)) {
         HostBits replaced = hosts_one(won->replaced);
-        fault = last_failure(self, &replaced, won->seq);
+        found = (DataLoss){last_failure(self, &replaced, won->seq), won->replaced, won->host, 0};
     }
-    if (!fault) fault = last_fault(self, &holder, loss->at.seq, is_exit);
-    if (!fault) fault = last_failure(self, &holder, loss->at.seq);
-    return fault && loss->rule != SENTENCE_DROPPED ? origin_of(self, fault) : NULL;
+    if (!found.failure)
+        found =
+            (DataLoss){last_fault(self, &holder, loss->at.seq, is_exit), loss->host, HOST_NONE, 0};
+    if (!found.failure) found.failure = last_failure(self, &holder, loss->at.seq);
+    if (loss->rule == SENTENCE_DROPPED) found.failure = NULL;
+    return found;
+}
+
+/* Has one of the hosts given slots to `target` before record `seq`? */
+static bool has_given_slots(const Episodes *self, const HostBits *hosts, HostId target,
+                            uint64_t seq)
+{
+    const Migrations *migrations = &self->facts->migrations;
+    for (uint32_t i = 0; i < migrations->list.count; i++) {
+        const SlotMigration *migration = &migrations->list.items[i];
+        for (uint32_t k = array_until(&migration->moves, seq); k-- > 0;)
+            if (migration->moves.items[k].to == target &&
+                hosts_has(hosts, migration->moves.items[k].from))
+                return true;
+    }
+    return false;
+}
+
+/* Returns the last failure, up to record `seq`, of a primary whose data `holder` can have: the holder itself, its own
+ * primary, or the target of a migration from one of these. */
+static DataLoss find_related_failure(const Episodes *self, HostId holder, uint64_t seq)
+{
+    const FaultList *faults = &self->facts->faults;
+    uint32_t end = array_until(&faults->all, seq);
+    for (uint32_t i = end; i-- > 0 && i + RECENT_FAULTS >= end;) {
+        const Fault *fault = &faults->all.items[i];
+        if (!is_exit(fault) || replication_primary_at(self, fault->host, fault->seq) != HOST_NONE)
+            continue;
+        HostBits shard = hosts_one(replication_primary_at(self, holder, fault->seq));
+        bitset_add(shard.words, holder);
+        if (hosts_has(&shard, fault->host) || has_given_slots(self, &shard, fault->host, seq))
+            return (DataLoss){fault, fault->host, HOST_NONE, 0};
+    }
+    return (DataLoss){NULL, HOST_NONE, HOST_NONE, 0};
+}
+
+/* Adds the faults that have kept the data from the replicas, and returns whether there are any. They make no difference
+ * if the primary is back before a failover could begin, because its replicas then copy whatever it has. */
+static bool blame_replication(const Episodes *self, DataLoss loss, LossBlame *blame)
+{
+    const Failovers *failovers = &self->facts->failovers;
+    const Fault *failure = loss.failure;
+    if (!failure) return false;
+    for (uint32_t i = array_until(&failovers->promotions, failure->seq);
+         i < failovers->promotions.count && loss.successor == HOST_NONE; i++) {
+        const Promotion *won = &failovers->promotions.items[i];
+        if (won->replaced == loss.primary && won->seq < failure->end_seq)
+            loss.successor = won->host;
+    }
+    SimSpan timeout = self->facts->outline.hosts.items[loss.primary].node_timeout_ms * SIM_MS;
+    if ((loss.successor == HOST_NONE && failure->to - failure->from < timeout) ||
+        !replication_blame(self, &loss, blame))
+        return false;
+    add(self, failure, &blame->faults);
+    if (!blame->failure) blame->failure = origin_of(self, failure);
+    return true;
+}
+
+static bool blame_lost_data(const Episodes *self, const RunEvent *loss, LossBlame *blame)
+{
+    DataLoss direct = find_failure(self, loss);
+    DataLoss related = find_related_failure(self, loss->host, loss->at.seq);
+    const Fault *failure = direct.failure;
+    direct.count = related.count = loss->number;
+    *blame = (LossBlame){.failure = failure ? origin_of(self, failure) : NULL};
+    add(self, failure, &blame->faults);
+    if (loss->rule == SENTENCE_EMPTIED) return false;
+    if (blame_replication(self, direct, blame)) return true;
+    if (direct.successor != HOST_NONE || !related.failure || related.failure == failure)
+        return false;
+    /* A replica has exited with the last copy, as its primary was down already. */
+    if (failure && is_exit(failure) && fault_is_active(related.failure, failure->seq) &&
+        replication_primary_at(self, failure->host, failure->seq) == related.primary) {
+        add(self, related.failure, &blame->faults);
+        return true;
+    }
+    /* The holder had only an old copy of keys that it had given away. */
+    LossBlame of_target = {.failure = NULL};
+    if ((failure && is_exit(failure) && failure->seq > related.failure->seq) ||
+        !blame_replication(self, related, &of_target))
+        return false;
+    *blame = of_target;
+    return true;
+}
+
+/* Data at risk gets causes only if a replica was behind. Otherwise the cause of the outage explains it. */
+LossBlame blame_loss(const Episodes *self, const RunEvent *loss)
+{
+    const TraceState *outline = &self->facts->outline;
+    LossBlame lost = {.failure = NULL}, at_risk = {.is_risk = true};
+    if (loss && blame_lost_data(self, loss, &lost)) return lost;
+    HostId holder = HOST_NONE;
+    uint64_t most = loss ? loss->number : 0;
+    for (uint32_t i = 0; i < outline->hosts.count; i++) {
+        const Observed *observed = &outline->hosts.items[i].observed;
+        uint64_t count = observed->keys_at_risk - observed->keys_in_transit;
+        if (observed->at_risk > count) count = observed->at_risk;
+        if (count <= most) continue;
+        most = count;
+        holder = (HostId)i;
+    }
+    if (holder == HOST_NONE) return lost;
+    DataLoss risk = find_related_failure(self, holder, self->now.seq);
+    HostId successor = failovers_successor(&self->facts->failovers, holder, self->now.seq);
+    if (successor != HOST_NONE)
+        risk = find_failure(self, &(RunEvent){self->now, .host = holder, .other = successor});
+    risk.count = most;
+    return blame_replication(self, risk, &at_risk) ? at_risk : lost;
 }

@@ -33,6 +33,8 @@ void episodes_destroy(Episodes *self)
     if (self->owns_metrics) metrics_destroy(self->metrics);
     array_deinit(NULL, &self->hosts);
     array_deinit(NULL, &self->roles);
+    array_deinit(NULL, &self->links);
+    array_deinit(NULL, &self->writes);
     array_deinit(NULL, &self->rule_changes);
     array_deinit(NULL, &self->events);
     array_deinit(NULL, &self->groups);
@@ -101,6 +103,7 @@ void episodes_read_next(Episodes *self, TraceRecord *record)
     if (!is_traffic) client_events_take(self, record);
     if (!is_traffic) harm_take(self, record);
     roles_take(self, record);
+    if (!is_traffic) replication_take(self, record);
 }
 
 /* Skips the records that list a starting process's peers, as they make no event. Returns whether there were any. */
@@ -372,6 +375,16 @@ VerdictCauses episodes_causes(Episodes *self)
 uint64_t episodes_obstacles(const Episodes *self)
 {
     return self->forms;
+}
+
+SimSpan episodes_obstacle_span(const Episodes *self, CauseForm form)
+{
+    SimSpan span = 0;
+    for (uint32_t i = 0; i < self->harms.count; i++) {
+        Stretch period = harm_period(self, &self->harms.items[i]);
+        if (self->harms.items[i].obstacle.form == form) span += clock_since(period.to, period.from);
+    }
+    return span;
 }
 
 RunResult episodes_result(Episodes *self)

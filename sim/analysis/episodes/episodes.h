@@ -123,6 +123,8 @@ void episodes_verdict(Episodes *self, Caption *out);
 VerdictCauses episodes_causes(Episodes *self);
 /* Returns a bit for each CauseForm that has kept requests from being served, or has put writes at risk. */
 uint64_t episodes_obstacles(const Episodes *self);
+/* Returns for how long one of them has kept requests from being served. */
+SimSpan episodes_obstacle_span(const Episodes *self, CauseForm form);
 void caption_deinit(Caption *caption);
 
 RunResult episodes_result(Episodes *self);

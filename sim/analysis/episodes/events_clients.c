@@ -74,6 +74,8 @@ static void take_operation(Episodes *self, HostId client, const ClientOperation 
     HostTrack *track = &self->hosts.items[client];
     if (!operation->is_workload) return;
     if (!track->rests) roles_set(self, client, HOST_CLIENT);
+    if (operation->end == CLIENT_OK && !operation->is_read && operation->to < self->hosts.count)
+        replication_count_write(self, client, operation->to);
     if (operation_is_affected(operation)) note_affected(self, client, operation->took);
     else look_for_recovery(self, client);
 }

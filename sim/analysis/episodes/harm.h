@@ -64,9 +64,30 @@ const char *obstacle_reason(CauseForm form); /* its clause for a verdict, or "" 
 const HostBits *obstacle_culprits(const RecordedCause *obstacle);
 
 Blame blame_outage(const Assessment *self, const RecordedCause *obstacle);
-/* Returns the fault behind an event that reports a loss, or NULL. */
-const Fault *blame_loss(const Episodes *self, const RunEvent *loss);
 /* Returns whether a fault that a harm is blamed on is behind its obstacle, and not only behind further slots. */
 bool blame_has_caused(const Episodes *self, const Harm *harm, const Fault *fault);
+
+/* Data that a primary had when it failed, and that its replicas lacked. */
+typedef struct DataLoss {
+    const Fault *failure;
+    HostId primary, successor; /* the successor is HOST_NONE without a failover */
+    uint64_t count;            /* of writes or keys */
+} DataLoss;
+
+/* The causes of lost data, or of data at risk. */
+typedef struct LossBlame {
+    const Fault *failure;      /* the fault that has taken the data away; NULL if it is unknown */
+    Blame faults;              /* that fault, and those that had kept the data from the replicas */
+    HostBits wrong_masterauth; /* the replicas that could not log in */
+    bool is_risk;              /* the data is not lost for good */
+} LossBlame;
+
+/* Returns the causes of the run's main loss, whose event is `loss` or NULL, or else those of its data at risk. */
+LossBlame blame_loss(const Episodes *self, const RunEvent *loss);
+void blame_add_to_loss(const Episodes *self, const Fault *fault, LossBlame *blame);
+/* Adds what has kept the data from the replicas, and returns whether there is anything. */
+bool replication_blame(const Episodes *self, const DataLoss *loss, LossBlame *blame);
+/* Returns the host that `replica` has replicated after record `seq`, or HOST_NONE. */
+HostId replication_primary_at(const Episodes *self, HostId replica, uint64_t seq);
 
 #endif

@@ -66,6 +66,13 @@ typedef struct Sample {
 } Sample;
 typedef ARRAY_OF(Sample) Samples;
 
+/* A replica's link to its primary, from one moment on. */
+typedef struct ReplicaLink {
+    Moment at;
+    HostId replica, primary; /* the primary is HOST_NONE if the host is no longer a replica */
+    bool is_up;
+} ReplicaLink;
+
 #define BLAMED_MAX 4U
 
 typedef struct Blame {
@@ -124,8 +131,12 @@ typedef struct HostTrack {
     bool has_risk;
     /* The writes that its last full synchronization has erased; `number` is 0 if there were none. */
     RunEvent discard;
+    uint32_t link;           /* 1 + the index of its last entry in Episodes.links, or 0 */
+    uint64_t writes;         /* the writes of workloads that it has acknowledged */
+    uint32_t counted_faults; /* the number of faults at its last entry in Episodes.writes */
     /* The remaining fields are only for a client. */
     ClientMap map;
+    uint32_t weight; /* the requests that each simulated one stands for; 0 means 1 */
     /* is_affected: a request failed or was overdue, and no recovery has followed. rests: the workload is idle. */
     bool is_affected, rests;
     SimTime affected_at;
@@ -166,6 +177,8 @@ struct Episodes {
 
     ARRAY_OF(HostTrack) hosts;
     Samples roles;
+    ARRAY_OF(ReplicaLink) links;
+    Samples writes; /* HostTrack.writes, before a host's first write after each new fault */
     ARRAY_OF(RuleChange) rule_changes;
     ARRAY_OF(RunEvent) events;
     ARRAY_OF(EventGroup) groups;
@@ -233,6 +246,9 @@ PlannedOperation *admin_events_operation(const Episodes *self, uint64_t seq);
 const char *admin_events_command(TraceText line);
 #define ERROR_REPLY "-ERR "
 void client_events_take(Episodes *self, const TraceRecord *record);
+
+void replication_take(Episodes *self, const TraceRecord *record); /* after roles_take */
+void replication_count_write(Episodes *self, HostId client, HostId primary);
 
 void harm_take(Episodes *self, const TraceRecord *record);
 void harm_note_change(Episodes *self, bool is_fault); /* schedules harm_assess */

@@ -15,7 +15,8 @@
 typedef struct Verdict {
     const Fault *faults[2]; /* NULL if there are fewer */
     const Harm *longest; /* one with the obstacle that has lasted longest; NULL without an outage */
-    const Fault *loss;
+    const Fault *loss;   /* the failure in loss_blame, unless that is about a mere risk */
+    LossBlame loss_blame;
     Sentence loss_rule;
     bool has_lost_keys; /* they outnumber the lost writes */
 } Verdict;
@@ -88,7 +89,7 @@ static void select_faults(const Episodes *self, const ClientImpact *impact, Verd
         verdict->faults[rank] = &faults->all.items[best];
         least = spans[best] / 100 * SECOND_PERCENT;
         spans[best] = 0;
-        /* A verdict names at most two faults, so the one behind a loss leaves no room for a third. */
+        /* The fault behind a loss leaves no room for another second one. */
         const Fault *loss = verdict->loss;
         if (!loss || is_named_with(self, loss, verdict->faults[0])) continue;
         for (uint32_t i = 0; i < faults->all.count; i++)
@@ -112,7 +113,8 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
     Verdict verdict = {.longest = NULL};
     SimSpan spans[RECORDED_COUNT] = {0}, most = 0, assessed = 0;
     const RunEvent *loss = event_text_loss(self, (IndexRange){0, self->events.count});
-    verdict.loss = loss ? blame_loss(self, loss) : NULL;
+    verdict.loss_blame = blame_loss(self, loss);
+    verdict.loss = verdict.loss_blame.is_risk ? NULL : verdict.loss_blame.failure;
     select_faults(self, impact, &verdict);
     for (const Harm *harm = self->harms.items; harm < self->harms.items + self->harms.count;
          harm++) {
@@ -174,6 +176,30 @@ static void append_fault(const Captioning *captioning, const Fault *fault, Text 
     text_deinit(&name);
 }
 
+/* Lists the causes of a loss in the order of their starts, and returns their number. */
+static uint32_t append_loss_causes(const Captioning *self, const LossBlame *blame, Text *out)
+{
+    const Fault *all = self->episodes->facts->faults.all.items, *named[BLAMED_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < blame->faults.count; i++) {
+        const Fault *fault = &all[blame->faults.faults[i]];
+        uint32_t at = 0;
+        while (at < count && !is_named_with(self->episodes, named[at], fault)) at++;
+        if (at < count) continue;
+        for (count++; at > 0 && named[at - 1] > fault; at--) named[at] = named[at - 1];
+        named[at] = fault;
+    }
+    uint32_t total = count + (hosts_count(&blame->wrong_masterauth) > 0);
+    for (uint32_t i = 0; i < total; i++) {
+        if (i > 0) text_append(out, i + 1 < total ? ", " : " and ");
+        if (i < count) append_fault(self, named[i], out);
+        else
+            clause_fill(&(Clause){.who = blame->wrong_masterauth, .noun = "nodes"},
+                        template_text(SENTENCE_THE_MASTERAUTH), self->state, self->roles, out);
+    }
+    return total;
+}
+
 static void say_causes(const Captioning *self, const Verdict *verdict, bool has_outage)
 {
     const Fault *first = verdict->faults[0], *second = verdict->faults[1];
@@ -192,11 +218,11 @@ static void say_causes(const Captioning *self, const Verdict *verdict, bool has_
     else if (is_one_fault && verdict->has_lost_keys && form == RECORDED_STARTING)
         has_outage = false;
     if (has_outage) captioning_say(self, sentence, clause, &self->out->effect);
-    if (verdict->loss && (!has_outage || !is_one_fault)) {
-        text_clear(&faults);
-        append_fault(self, verdict->loss, &faults);
-        captioning_say(self, SENTENCE_LOSS_CAUSED, (Clause){.text = faults.chars},
-                       &self->out->effect);
+    text_clear(&faults);
+    uint32_t causes = append_loss_causes(self, &verdict->loss_blame, &faults);
+    if (causes > 1 || (verdict->loss && (!has_outage || !is_one_fault))) {
+        captioning_say(self, verdict->loss ? SENTENCE_LOSS_CAUSED : SENTENCE_RISK_CAUSED,
+                       (Clause){.text = faults.chars}, &self->out->effect);
     } else if (verdict->loss_rule == SENTENCE_LOST_BY_CUT ||
                verdict->loss_rule == SENTENCE_LOST_BY_FREEZE) {
         captioning_say(self, SENTENCE_LOSS_BY_FAILOVER, clause, &self->out->effect);

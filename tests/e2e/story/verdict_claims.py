@@ -25,6 +25,7 @@ FAULT_KINDS = {
     "firewall on": ("firewall",),
     "degraded link of": ("link",),
 }
+LISTED = tuple(f"the {kind}" for kind in FAULT_KINDS)
 SHUTDOWN_TIMEOUT = 10.2  # a primary waits this long for its replicas before it exits
 # The reason in a verdict must hold for over this share of the time for which any other one holds without it.
 MAIN_SHARE = 0.5
@@ -179,7 +180,15 @@ def has_led_to_loss(c: Clause) -> bool:
     return any(c.run.find(kind, fault.start.time) for fault in faults_named(c) for kind in ("WRITES_DISCARDED", "KEYS_LOST"))
 
 
+def has_led_to_risk(c: Clause) -> bool:
+    return any(c.run.find(kind, fault.start.time) for fault in faults_named(c) for kind in ("WRITES_AT_RISK", "KEYS_AT_RISK"))
+
+
 def has_led_to_outage(c: Clause) -> bool:
+    """A fault without words of its own continues the list of the sentence before it."""
+    start = next((other.match[0].lower() for other in reversed((*c.before, c)) if not other.match[0].lower().startswith(LISTED)), "")
+    if "goes back to" in start:
+        return has_led_to_loss(c) if start.startswith("the loss") else has_led_to_risk(c)
     return any(fault.start.time < end for fault in faults_named(c) for _, end in c.run.outages)
 
 
@@ -228,4 +237,6 @@ def add_forms() -> None:
     event("(the main causes? {was} )?" + fault, has_led_to_outage, "fault")
     event("(the main causes? {was} )?the stop of {who} at {t}", has_removed)
     event("the loss goes back to " + fault, has_led_to_loss, "fault")
+    event("the risk to the data goes back to " + fault, has_led_to_risk, "fault")
+    event("the (loss|risk to the data) goes back to the stop of {who} at {t}", has_removed)
     event("(the main cause was that )?(?P<reason>" + "|".join(REASONS) + ")", is_main_reason, "reason")

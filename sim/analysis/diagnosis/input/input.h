@@ -82,6 +82,8 @@ RequestResult input_result(const DiagnosisInput *input, HostId host, Access acce
 
 /* Returns the configuration that one host of `state` had at an earlier time. */
 NodeConfig input_config_at(const Trace *trace, const TraceState *state, HostId host, SimTime time);
+/* Returns whether the replica's `masterauth` differed from the primary's password at that time. ACL users hide this. */
+bool input_has_wrong_masterauth(const Trace *trace, HostId replica, HostId primary, SimTime time);
 
 /* --- for the other files of this folder --- */
 

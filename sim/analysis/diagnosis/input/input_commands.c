@@ -267,3 +267,15 @@ NodeConfig input_config_at(const Trace *trace, const TraceState *state, HostId h
     histories_deinit(&histories);
     return config;
 }
+
+bool input_has_wrong_masterauth(const Trace *trace, HostId replica, HostId primary, SimTime time)
+{
+    Histories histories = {0};
+    const CommandReader *reader = read_until(&histories, trace, time, true);
+    const HostSettings *hosts = reader->hosts.items;
+    bool is_wrong = replica < reader->hosts.count && primary < reader->hosts.count &&
+                    !hosts[replica].live.has_users && !hosts[primary].live.has_users &&
+                    hosts[replica].live.masterauth != hosts[primary].live.password;
+    histories_deinit(&histories);
+    return is_wrong;
+}
