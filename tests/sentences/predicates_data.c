@@ -176,6 +176,17 @@ SENTENCE_HOLDS(KEYS_UNSEEN)
            claim_count_keys(claim, is_unseen_key) >= claim->text.n.value;
 }
 
+static bool is_only_saved(const Claim *claim, const CountedKey *key)
+{
+    return is_unseen_key(claim, key) && !(key->holders & subjects_of(claim));
+}
+
+SENTENCE_HOLDS(KEYS_IN_FILE)
+{
+    return sentence_holds_KEYS_UNSEEN(claim) &&
+           claim_count_keys(claim, is_only_saved) >= claim->text.n.value;
+}
+
 FORM_HOLDS(UNSEEN_KEYS)
 {
     return sentence_holds_KEYS_UNSEEN(claim);

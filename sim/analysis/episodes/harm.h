@@ -87,6 +87,8 @@ LossBlame blame_loss(const Episodes *self, const RunEvent *loss);
 void blame_add_to_loss(const Episodes *self, const Fault *fault, LossBlame *blame);
 /* Adds what has kept the data from the replicas, and returns whether there is anything. */
 bool replication_blame(const Episodes *self, const DataLoss *loss, LossBlame *blame);
+/* Returns whether the replica's link is up now, and no fault holds it up. */
+bool replication_is_current(const Episodes *self, HostId replica);
 /* Returns the host that `replica` has replicated after record `seq`, or HOST_NONE. */
 HostId replication_primary_at(const Episodes *self, HostId replica, uint64_t seq);
 

@@ -96,6 +96,16 @@ static Hindrance hindrance_of(const Fault *fault, const ReplicaLink *link)
                : HINDRANCE_NONE;
 }
 
+bool replication_is_current(const Episodes *self, HostId replica)
+{
+    const FaultList *faults = &self->facts->faults;
+    const ReplicaLink *link = &self->links.items[self->hosts.items[replica].link - 1];
+    for (uint32_t i = 0; i < faults->active.count && link->is_up; i++)
+        if (hindrance_of(&faults->all.items[faults->active.items[i]], link) != HINDRANCE_NONE)
+            return false;
+    return link->is_up;
+}
+
 /* The faults that have held up one replica when its primary failed. */
 typedef struct Hindrances {
     const Fault *stop, *slowdown;

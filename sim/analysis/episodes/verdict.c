@@ -230,6 +230,25 @@ static void say_causes(const Captioning *self, const Verdict *verdict, bool has_
     text_deinit(&faults);
 }
 
+/* Returns whether the memory of each host has only keys that clients see, so that any others must be in its files. */
+static bool have_only_files(const Episodes *self, const HostBits *hosts)
+{
+    const TraceState *state = &self->facts->outline;
+    for (uint32_t i = 0; i < state->hosts.count; i++) {
+        if (!hosts_has(hosts, i)) continue;
+        const HostTrack *track = &self->hosts.items[i];
+        if (!state_runs_node(&state->hosts.items[i]) || track->role == HOST_REPLACED ||
+            state->hosts.items[i].observed.stranded_keys > 0 ||
+            (track->role == HOST_REPLICA && !replication_is_current(self, (HostId)i)))
+            return false;
+        for (uint32_t k = 0; k < state->hosts.count; k++)
+            if (k != i && self->hosts.items[k].role == HOST_OWNER &&
+                service_share_slots(state, track->claim, self->hosts.items[k].claim))
+                return false;
+    }
+    return true;
+}
+
 static void say_data(const Captioning *self, const ClientImpact *impact)
 {
     Text *out = &self->out->event;
@@ -245,7 +264,10 @@ static void say_data(const Captioning *self, const ClientImpact *impact)
         captioning_join(self, SENTENCE_COST_NO_LOSS, unseen, out);
     if (has_evicted) captioning_join(self, SENTENCE_EVICTED, evicted, out);
     if (unseen.n > 0 && unseen.n >= impact->at_risk)
-        captioning_join(self, SENTENCE_KEYS_UNSEEN, unseen, out);
+        captioning_join(self,
+                        have_only_files(self->episodes, &unseen.who) ? SENTENCE_KEYS_IN_FILE
+                                                                     : SENTENCE_KEYS_UNSEEN,
+                        unseen, out);
     else if (impact->at_risk > 0)
         captioning_join(self, SENTENCE_AT_RISK, (Clause){.n = impact->at_risk}, out);
 }

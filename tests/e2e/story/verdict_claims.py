@@ -106,6 +106,10 @@ def total_at_risk(c: Clause, kind: str) -> int:
     return sum(at_risk(c, kind, node, c.end) for node in c.names("who") or c.run.nodes)
 
 
+def has_unseen_keys(c: Clause) -> bool:
+    return c.number() == total_at_risk(c, "KEYS_AT_RISK")
+
+
 def has_lost_writes(c: Clause) -> bool:
     """Writes at risk can be in a packet only, where KEYS does not find them."""
     return 0 <= count_gone(c.run)[0] - (c.number() if c["n"] else 0) <= total_at_risk(c, "WRITES_AT_RISK")
@@ -224,7 +228,8 @@ def add_forms() -> None:
     event("(no|{n}) acknowledged writes? {was} lost", has_lost_writes, "data")
     event("{n} keys? {was} lost", has_lost_keys, "data")
     event("{n} acknowledged writes? {is} at risk", lambda c: c.number() == total_at_risk(c, "WRITES_AT_RISK"))
-    event("clients do not see {n} keys? that {who} still {has}", lambda c: c.number() == total_at_risk(c, "KEYS_AT_RISK"))
+    event("clients do not see {n} keys? that {who} still {has} in memory or on disk", has_unseen_keys)
+    event("{n} keys? {is} missing, except in (an old file|old files) on {who}", has_unseen_keys)
     event(
         "writes were lost because a new primary lacked them",
         lambda c: c.run.last("WRITES_DISCARDED", c.end) and c.run.last("ROLE_CHANGED", c.end, reason_id="promoted"),
