@@ -69,7 +69,18 @@ SENTENCE_HOLDS(UNSERVED)     { return has_share(claim, ACCESS_WRITE) && has_shar
 SENTENCE_HOLDS(UNWRITABLE)   { return has_share(claim, ACCESS_WRITE); }
 SENTENCE_HOLDS(UNSERVED_LEAST) { return has_share(claim, ACCESS_READ); }
 SENTENCE_HOLDS(UNSERVED_FEW) { return has_share(claim, ACCESS_WRITE); }
+SENTENCE_HOLDS(REFUSED_FEW)  { return sentence_holds_UNSERVED(claim); }
 /* clang-format on */
+
+/* Further slots are open, and fail only for keys that their source lacks. */
+SENTENCE_HOLDS(REFUSED_LEAST)
+{
+    for (EACH_HOST(place, find_places(claim)))
+        if (cluster_unserved(&claim->now, place, ACCESS_READ).count >= claim->text.n.value &&
+            cluster_unserved(&claim->now, place, ACCESS_WRITE).count > claim->text.n.value)
+            return true;
+    return false;
+}
 
 SENTENCE_HOLDS(NONE_SERVED)
 {

@@ -82,6 +82,7 @@ static bool is_assessed(const Row *row)
            row->holds == sentence_holds_NONE_SERVED || row->holds == sentence_holds_UNWRITABLE ||
            row->holds == sentence_holds_UNSERVED_FEW || row->holds == sentence_holds_NO_WRITES ||
            row->holds == sentence_holds_UNSERVED_LEAST ||
+           row->holds == sentence_holds_REFUSED_FEW || row->holds == sentence_holds_REFUSED_LEAST ||
            row->holds == sentence_holds_MISROUTED_FEW ||
            row->holds == sentence_holds_IMPORTER_STOPS;
 }

@@ -29,6 +29,7 @@ static void say_share(const Captioning *self, const Harm *harm, Text *out)
     Text whose = {0};
     Clause clause = {.who = harm->hosts, .n = harm->slots, .k = percent_of(harm->slots)};
     if (harm->share == SENTENCE_UNSERVED_LEAST) clause.k = percent_of(harm->unreadable);
+    if (harm->share == SENTENCE_REFUSED_LEAST) clause.n = harm->unreadable;
     if (harm->slots > 0 && hosts_count(&harm->hosts) > 0)
         clause_fill(&clause, template_text(SENTENCE_FOR_CLIENTS), self->state, self->roles, &whose);
     clause.text = text_chars(&whose);

@@ -58,15 +58,18 @@ static uint32_t count_unserved(Assessment *self, HostId from)
 }
 
 /* A few slots can fail only because a client has not used them since they moved. The cluster serves those. */
-static Sentence share_of_few(const Assessment *self)
+static Sentence share_of_few(const Assessment *self, const Harm *harm)
 {
     const Episodes *episodes = self->episodes;
+    Sentence unserved = harm->unreadable == 0             ? SENTENCE_UNSERVED_FEW
+                        : harm->unreadable == harm->slots ? SENTENCE_REFUSED_FEW
+                                                          : SENTENCE_REFUSED_LEAST;
     if (self->from == HOST_NONE || episodes->hosts.items[self->from].role != HOST_CLIENT)
-        return SENTENCE_UNSERVED_FEW;
+        return unserved;
     for (uint32_t i = 0; i < episodes->hosts.count; i++)
         if (episodes->hosts.items[i].role == HOST_CLIENT &&
             count_unserved_by_owners(self->query.state, (HostId)i) > 0)
-            return SENTENCE_UNSERVED_FEW;
+            return unserved;
     return SENTENCE_MISROUTED_FEW;
 }
 
@@ -128,7 +131,7 @@ static void assess_share(Assessment *self, Harm *harm)
     if (hosts_count(&harm->hosts) == clients) harm->hosts = (HostBits){{0}};
     harm->unreadable = count_unreadable(self, harm->slots);
     if (harm->slots == 0) assess_other_clusters(self, harm);
-    else if (harm->slots <= FEW_SLOTS) harm->share = share_of_few(self);
+    else if (harm->slots <= FEW_SLOTS) harm->share = share_of_few(self, harm);
     else harm->share = share_of_many(self, harm);
 }
 

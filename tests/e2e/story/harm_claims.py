@@ -151,8 +151,9 @@ def add_service() -> None:
     event(share + "accept no writes( for {who})?", lambda c: for_clients(c, lambda client: is_unwritable(c, client)), "share")
     event("no slot is served( for {who})?", lambda c: has_share(c, 100), "share")
     few = "{n} slots? accepts? no new keys( for {who})?"  # only a migration affects so few
-    for template in (few, "requests for {n} slots? need a newer slot map( for {who})?"):
+    for template in (few, "{n} slots? {is} not served( for {who})?", "requests for {n} slots? need a newer slot map( for {who})?"):
         event(template, lambda c: c.run.last("SLOT_OPENED", c.end) and has_share(c, 100 * c.number() / SLOTS), "share")
+    event("at least {n} slots? {is} not served( for {who})?", lambda c: c.run.last("SLOT_OPENED", c.end), "share")
     event("{who} {is} served again", lambda c: c.each(lambda client: is_served_again(c, client)))
     event("requests of {who} begin to fail or to take over 1 s", lambda c: c.each(lambda client: is_affected(c, [client])))
     event("requests have failed or taken over 1 s", lambda c: any(begin < c.end for begin, _ in c.run.outages))
