@@ -730,8 +730,10 @@ static bool needs_votes(const Claim *claim, const HostSample *host)
 
 static bool counts_quorum(const Claim *claim, const ClusterSample *cluster, Flagging flagging)
 {
-    (void)cluster;
-    return needs_votes(claim, flagging.observer);
+    if (sample_is_voter(flagging.observer)) return needs_votes(claim, flagging.observer);
+    for (EACH_HOST(host, cluster_select(cluster, sample_is_voter)))
+        if (needs_votes(claim, cluster->hosts[host])) return true;
+    return false;
 }
 
 SENTENCE_HOLDS(RULE_SUSPECT)

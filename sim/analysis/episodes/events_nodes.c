@@ -173,8 +173,10 @@ static void take_suspicion(Episodes *self, const TraceRecord *record)
     if (down < self->detected_until && !(groups_last(self)->verbs & VERB_BIT(VERB_SUSPECT))) return;
     if (self->hosts.items[host].role != HOST_OWNER) return; /* no failover can follow */
     if (down >= self->detected_until) self->detected_until = down + SIM_SEC;
+    /* A node that has just joined may not know all primaries yet, and its count does not matter. */
+    bool is_voter = self->hosts.items[record->host].role == HOST_OWNER;
     groups_add(self, VERB_SUSPECT, host, named, 0)->voters =
-        outline->hosts.items[record->host].size;
+        outline->hosts.items[is_voter ? record->host : host].size;
 }
 
 /* Reading a setting takes all commands of the run, so it is done once for the many marks of a large failure. */

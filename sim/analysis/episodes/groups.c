@@ -31,6 +31,15 @@ static bool continues_roll(const Episodes *self, const RunEvent *opener, const R
            self->hosts.items[opener->host].shard == self->hosts.items[event->host].shard;
 }
 
+/* Returns whether a failover replaces a node that was promoted in the last group. One sentence could not say both. */
+static bool reverses_failover(const Episodes *self, const RunEvent *event)
+{
+    for (uint32_t i = groups_last(self)->first; i < self->events.count; i++)
+        if (self->events.items[i].verb == event->verb && self->events.items[i].host == event->other)
+            return true;
+    return false;
+}
+
 static bool joins_last_group(const Episodes *self, const RunEvent *event)
 {
     const RunEvent *opener = groups_opener(self, self->groups.count - 1);
@@ -73,7 +82,8 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
         return repeats &&
                (gap <= FLAP_TIME || !(verbs & (VERB_BIT(VERB_RESUME) | VERB_BIT(VERB_ACCEPT))));
     case EPISODE_FAILOVER:
-        return (repeats || last == EPISODE_FAILOVER) && gap <= node_timeout(self);
+        return (repeats || last == EPISODE_FAILOVER) && gap <= node_timeout(self) &&
+               !reverses_failover(self, event);
     case EPISODE_HANDOVER: return repeats && is_soon;
     case EPISODE_RECOVERY:
         if (repeats) return gap <= FLAP_TIME;

@@ -253,7 +253,7 @@ static void say_data(const Captioning *self, const ClientImpact *impact)
 {
     Text *out = &self->out->event;
     Clause unseen = recorded_unseen_keys(self->state);
-    Clause evicted = {.who = self->episodes->evictors};
+    Clause evicted = {.who = self->episodes->evictors, .noun = "nodes"}; /* roles change */
     bool has_evicted = hosts_count(&evicted.who) > 0;
     if (!impact->knows_writes) captioning_join(self, SENTENCE_COST_UNKNOWN, unseen, out);
     else if (impact->lost_keys > impact->discarded)
