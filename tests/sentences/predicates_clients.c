@@ -297,6 +297,19 @@ SENTENCE_HOLDS(STILL_AFFECTED)
     return false;
 }
 
+FORM_HOLDS(RETRYING)
+{
+    HostMask clients = 0;
+    for (EACH_REQUEST(request, claim))
+        if (request->begun + WAITING_MIN <= claim->now.sampled &&
+            request->ended.last.time >= claim->now.sampled)
+            clients |= mask_of(request->client);
+    for (EACH_HOST(client, clients))
+        if (cluster_unserved(&claim->now, client, ACCESS_WRITE).count > 0)
+            clients &= ~mask_of(client);
+    return who_is_among(claim, clients);
+}
+
 /* One of its requests is affected in the period, and the last that ended before that one was not. */
 VERB_HOLDS(AFFECTED)
 {

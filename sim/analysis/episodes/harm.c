@@ -159,6 +159,13 @@ bool harm_is_aftermath(const Episodes *self)
     return false;
 }
 
+bool harm_follows_outage(const Episodes *self, const Harm *harm)
+{
+    if (harm->slots > 0) return false;
+    while (harm > self->harms.items && harm->slots == 0 && harm->is_felt) harm--;
+    return harm->slots > 0;
+}
+
 bool harm_has_same_share(const Harm *a, const Harm *b)
 {
     return (a->share == SENTENCE_NONE) == (b->share == SENTENCE_NONE) &&

@@ -153,6 +153,15 @@ static HostBits find_merely_silent(const Assessment *self, HostBits hosts,
     return hosts;
 }
 
+/* Returns whether the client has had waiting requests since an outage. Some libraries back off for many seconds. */
+static bool is_retrying(const Assessment *self)
+{
+    const Episodes *episodes = self->episodes;
+    return self->from != HOST_NONE && episodes->hosts.items[self->from].is_affected &&
+           self->query.state->hosts.items[self->from].observed.waiting > 0 &&
+           harm_follows_outage(episodes, harm_at(episodes, episodes->now));
+}
+
 static RecordedCause find_recorded_obstacle(Assessment *self)
 {
     static const CauseForm conditions[RESULT_COUNT] = {[RESULT_PAUSED] = RECORDED_PAUSED,
@@ -198,8 +207,9 @@ static RecordedCause find_recorded_obstacle(Assessment *self)
     if (found.form == RECORDED_NONE && hosts_count(&failures.hosts[RESULT_UNREACHABLE]) > 0)
         found = (RecordedCause){RECORDED_UNREACHED,
                                 {.who = sender, .other = failures.hosts[RESULT_UNREACHABLE]}};
-    if (failures.slots == 0 && !harm_is_aftermath(self->episodes))
-        offer(RECORDED_DEGRADED, &failures.degraded, &found);
+    if (failures.slots > 0 || harm_is_aftermath(self->episodes)) return found;
+    offer(RECORDED_DEGRADED, &failures.degraded, &found);
+    if (is_retrying(self)) offer(RECORDED_RETRYING, &sender, &found);
     return found;
 }
 

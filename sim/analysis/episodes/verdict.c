@@ -33,7 +33,13 @@ static SimSpan weight_of(const Episodes *self, const Harm *harm, const ClientImp
     if (period.to <= period.from || (harm->share == SENTENCE_NONE && !harm->is_felt)) return 0;
     if (!impact->has_requests || (impact->is_open && period.to == self->now.time))
         return period.to - period.from;
-    return stretches_within(over, period.from, period.to);
+    SimSpan ended = stretches_within(over, period.from, period.to);
+    if (!impact->is_open) return ended;
+    /* The rest of an open outage is that of the requests that still wait. */
+    SimTime waiting_since = clock_since(
+        self->now.time, clock_since(impact->outage, stretches_within(over, 0, self->now.time)));
+    return waiting_since <= period.from ? period.to - period.from
+                                        : ended + clock_since(period.to, waiting_since);
 }
 
 static bool is_blamed_for_obstacle(const Episodes *self, const Harm *harm, const Fault *fault)
@@ -120,6 +126,8 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
          harm++) {
         SimSpan *span = &spans[harm->obstacle.form];
         assessed += weight_of(self, harm, impact);
+        /* The first seconds after an outage have no obstacle of their own. */
+        if (harm->obstacle.form == RECORDED_NONE && harm_follows_outage(self, harm)) continue;
         if (is_reason_of(self, harm, &verdict)) *span += weight_of(self, harm, impact);
         if (*span <= most) continue;
         most = *span;
