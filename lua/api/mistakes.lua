@@ -44,6 +44,18 @@ function mistakes.check_key_pattern(keys)
   if not keys:find "{%d+%.%.%d+}" then warn(format("%s is a single key", shown(keys)), format("write a range as {%s..%s}", first, last)) end
 end
 
+---Warns about a workload whose multi-key commands must fail in a cluster, because their keys are in different slots.
+---@param keys string
+---@param numbers table<string, integer> the arguments of core.workload_add()
+function mistakes.check_hash_tag(keys, numbers)
+  local tag = keys:gsub("{%d+%.%.%d+}", "1", 1):match "{(.-)}"
+  local splits_others, splits_del = core.policy_splits(numbers.policy)
+  local command = not splits_del and numbers.dels > 0 and "DEL" or not splits_others and (numbers.mgets > 0 and "MGET" or numbers.msets > 0 and "MSET")
+  if not command or tag and tag ~= "" then return end
+  warn(format("each %s has %d keys in different slots, and fails with CROSSSLOT", command, numbers.several),
+    "use a hash tag, as in keys = \"{key:{1..1000}}\", or set several = 1")
+end
+
 ---@param line integer
 function mistakes.target_is_down(line)
   core.warn(line, "the target of the migration refuses requests",

@@ -297,6 +297,19 @@ SENTENCE_HOLDS(STILL_AFFECTED)
     return false;
 }
 
+/* A request has failed although its client could use every slot. */
+SENTENCE_HOLDS(CROSS_SLOT)
+{
+    HostMask clients = 0;
+    for (EACH_REQUEST(request, claim)) {
+        if (!request->has_failed || clients & mask_of(request->client)) continue;
+        ClusterSample then = cluster_at(claim->log, request->ended.last, true);
+        if (cluster_unserved(&then, request->client, ACCESS_WRITE).count == 0)
+            clients |= mask_of(request->client);
+    }
+    return who_is_among(claim, clients);
+}
+
 FORM_HOLDS(RETRYING)
 {
     HostMask clients = 0;

@@ -180,7 +180,9 @@ function cluster_methods.client(self, options)
   local numbers = workload_numbers(options)
   if numbers.reads_replicas and options.policy == "redis-cli" then require("mistakes").ignored_reads() end
   if options.keys then require("mistakes").check_key_pattern(options.keys) end
-  return add_workload(self, add_client(options), options.keys or "key:{1..1000}", numbers)
+  local keys = options.keys or "key:{1..1000}"
+  if numbers.several > 1 then require("mistakes").check_hash_tag(keys, numbers) end
+  return add_workload(self, add_client(options), keys, numbers)
 end
 
 ---Checks that a method was called on a client with a workload.

@@ -62,6 +62,16 @@ static int l_workload_add(lua_State *L)
     return 1;
 }
 
+/* core.policy_splits(number) -> whether the library splits an MGET or MSET by slot, and whether it splits a DEL */
+static int l_policy_splits(lua_State *L)
+{
+    lua_Integer id = luaL_checkinteger(L, 1);
+    luaL_argcheck(L, 0 <= id && id < POLICY_COUNT, 1, "no such policy");
+    lua_pushboolean(L, policy_of((PolicyId)id)->several == APART_SPLIT);
+    lua_pushboolean(L, policy_of((PolicyId)id)->dels == APART_SPLIT);
+    return 2;
+}
+
 /* core.policies() -> {name = number}: the libraries whose habits are known */
 static int l_policies(lua_State *L)
 {
@@ -123,10 +133,8 @@ static int l_workload_owner(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_client_functions[] = {{"workload_add", l_workload_add},
-                                          {"workload_go", l_workload_go},
-                                          {"workload_counts", l_workload_counts},
-                                          {"workload_percentile", l_workload_percentile},
-                                          {"workload_owner", l_workload_owner},
-                                          {"policies", l_policies},
-                                          {NULL, NULL}};
+const luaL_Reg core_client_functions[] = {
+    {"workload_add", l_workload_add},       {"workload_go", l_workload_go},
+    {"workload_counts", l_workload_counts}, {"workload_percentile", l_workload_percentile},
+    {"workload_owner", l_workload_owner},   {"policies", l_policies},
+    {"policy_splits", l_policy_splits},     {NULL, NULL}};

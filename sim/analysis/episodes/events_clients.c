@@ -69,14 +69,36 @@ static void note_affected(Episodes *self, HostId client, SimSpan took)
     track->affected_at = self->now.time;
 }
 
-static void take_operation(Episodes *self, HostId client, const ClientOperation *operation)
+/* Returns whether the operation that the record ends has been refused for its keys. The further keys of a workload's
+ * operation extend the first, so they share its slot only through a hash tag. */
+static bool is_cross_slot(const Episodes *self, const TraceRecord *record,
+                          const ClientOperation *operation)
 {
+    TraceRecord first = *record;
+    if (operation->end != CLIENT_ERROR || operation->took >= OVERDUE ||
+        self->hosts.items[record->host].is_affected || harm_at(self, self->now)->slots > 0)
+        return false;
+    if (record->type == TRACE_WRITES_ENDED && record->u.WRITES_ENDED.keys > 1 &&
+        record->seq < trace_count(self->trace))
+        trace_get(self->trace, record->seq + 1, &first);
+    else if (record->type != TRACE_READ_ENDED || record->u.READ_ENDED.more == 0) return false;
+    if (first.type != TRACE_READ_ENDED && first.type != TRACE_WRITE_ENDED) return false;
+    TraceText key =
+        first.type == TRACE_READ_ENDED ? first.u.READ_ENDED.key : first.u.WRITE_ENDED.key;
+    return key.size > 0 && !memchr(key.chars, '}', key.size);
+}
+
+static void take_operation(Episodes *self, const TraceRecord *record,
+                           const ClientOperation *operation)
+{
+    HostId client = record->host;
     HostTrack *track = &self->hosts.items[client];
     if (!operation->is_workload) return;
     if (!track->rests) roles_set(self, client, HOST_CLIENT);
     if (operation->end == CLIENT_OK && !operation->is_read && operation->to < self->hosts.count)
         replication_count_write(self, client, operation->to);
-    if (operation_is_affected(operation)) note_affected(self, client, operation->took);
+    if (is_cross_slot(self, record, operation)) bitset_add(self->cross_slot.words, client);
+    else if (operation_is_affected(operation)) note_affected(self, client, operation->took);
     else look_for_recovery(self, client);
 }
 
@@ -88,7 +110,7 @@ void client_events_take(Episodes *self, const TraceRecord *record)
     if (record->host >= self->hosts.count) return;
     HostTrack *track = &self->hosts.items[record->host];
     if (client_operation_ended(&self->client_parts, record, &operation))
-        take_operation(self, record->host, &operation);
+        take_operation(self, record, &operation);
     switch ((unsigned)record->type) {
     case TRACE_CLIENT_MAP: take_map(self, record); break;
     case TRACE_REQUESTS_WAITING:

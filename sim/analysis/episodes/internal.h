@@ -202,6 +202,7 @@ struct Episodes {
     uint32_t coverage_groups;
     uint32_t failed_checks, open_operations;
     HostBits evictors;       /* the hosts that have ever evicted keys */
+    HostBits cross_slot;     /* the clients with a request whose keys were in different slots */
     uint64_t last_operation; /* its first record, or 0 */
     TraceState
         state; /* the whole state at the last assessment; it only advances for the next one */

@@ -225,7 +225,11 @@ static void say_causes(const Captioning *self, const Verdict *verdict, bool has_
     if (is_one_fault && verdict->loss_rule == SENTENCE_EMPTIED) sentence = SENTENCE_CAUSED_EMPTY;
     else if (is_one_fault && verdict->has_lost_keys && form == RECORDED_STARTING)
         has_outage = false;
-    if (has_outage) captioning_say(self, sentence, clause, &self->out->effect);
+    Clause refused = {.who = self->episodes->cross_slot};
+    bool has_cross_slot = hosts_count(&refused.who) > 0;
+    if (has_outage && !(has_cross_slot && sentence == SENTENCE_CAUSE_UNKNOWN))
+        captioning_say(self, sentence, clause, &self->out->effect);
+    if (has_cross_slot) captioning_say(self, SENTENCE_CROSS_SLOT, refused, &self->out->effect);
     text_clear(&faults);
     uint32_t causes = append_loss_causes(self, &verdict->loss_blame, &faults);
     if (causes > 1 || (verdict->loss && (!has_outage || !is_one_fault))) {

@@ -59,8 +59,12 @@ WARNINGS = {
     START + "c:add_node() c:rebalance { use_empty = true }": ":wait_ready()",
     START + 'c.n1:kill() wait "9s" expect(c:owner(0) == c.n4)': "n4 started as the replica of n3, not of n1",
     START + 'c:client { rate = 0, policy = "redis-cli", reads = "replicas" }': "never reads from a replica",
+    START + "c:client { rate = 0, mix = { set = 2, del = 1 } }": "each DEL has 3 keys in different slots, and fails with CROSSSLOT",
+    START + 'c:client { rate = 0, policy = "redis-py", keys = "a:{1..9}", mix = { del = 1, mget = 1 } }': "each MGET has 3 keys",
 }
 CORRECT = [
+    START + 'c:client { rate = 0, keys = "{a:{1..9}}", mix = { del = 1 } } c:client { rate = 0, several = 1, mix = { del = 1 } }',
+    START + 'c:client { rate = 0, policy = "lettuce", mix = { del = 1, mset = 1 } }',
     'cluster { formed = false } wait "1s"',
     "cluster {}:create()",
     'local c = cluster {} c.n1:call "cluster meet 10.0.0.2 6379"',
