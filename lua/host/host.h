@@ -286,6 +286,8 @@ bool host_skips_restart(Script *script, HostId host); /* the same for all of nod
 bool host_submit_instead(Script *script, const Command *skipped, uint32_t *number, Error *err);
 /* Appends the directives of this branch to the redis.conf in Lua argument `arg`, and returns that argument. */
 Slice host_varied_conf(lua_State *L, int arg);
+/* Returns a workload's `refresh_every` as the variation changes it. */
+SimSpan host_varied_refresh(Script *script, SimSpan every);
 
 /* Calls `function` on behalf of the user rather than the scenario, with `argument` as a light userdata. Returns false
  * and sets *err if it raises an error. */

@@ -34,9 +34,16 @@ typedef struct ScriptVariation {
     ScriptSkippedFault faults[8];
     uint32_t fault_count;
     char conf[512]; /* lines that are appended to every redis.conf */
+    bool
+        refreshes_maps; /* every workload reloads its slot map at least every SCRIPT_REFRESH_PERIOD */
 } ScriptVariation;
 
-/* Adds the fault if it is on, and the directive if it is not "". Returns false if there is no room. */
+/* The one setting of clients that a variation can change, as a scenario writes it. */
+#define SCRIPT_REFRESH_OPTION "refresh_every = \"2s\""
+#define SCRIPT_REFRESH_PERIOD (2 * SIM_SEC)
+
+/* Adds the fault if it is on, and the directive or SCRIPT_REFRESH_OPTION unless that is "". Returns false if there is no
+ * room. */
 bool script_variation_add(ScriptVariation *variation, ScriptSkippedFault fault,
                           const char *directive);
 bool script_variation_is_empty(const ScriptVariation *variation);

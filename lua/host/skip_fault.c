@@ -1,4 +1,4 @@
-/* skip_fault.c -- This file applies a ScriptVariation: it omits faults, and adds directives (docs/howto/sweeps.md).
+/* skip_fault.c -- This file applies a ScriptVariation: it omits faults, and changes settings (docs/howto/sweeps.md).
  *
  * The script goes on as if it had caused the fault, so the commands that undo it are omitted too. A network rule needs
  * no such care, because the removal of an unknown rule has no effect. */
@@ -16,13 +16,14 @@ bool script_variation_add(ScriptVariation *variation, ScriptSkippedFault fault,
     if (variation->fault_count == ARRAY_LENGTH(variation->faults) || strlen(directive) + 2 > room)
         return false;
     if (fault.is_on) variation->faults[variation->fault_count++] = fault;
-    if (directive[0]) snprintf(variation->conf + used, room, "%s\n", directive);
+    if (strcmp(directive, SCRIPT_REFRESH_OPTION) == 0) variation->refreshes_maps = true;
+    else if (directive[0]) snprintf(variation->conf + used, room, "%s\n", directive);
     return true;
 }
 
 bool script_variation_is_empty(const ScriptVariation *variation)
 {
-    return variation->fault_count == 0 && !variation->conf[0];
+    return variation->fault_count == 0 && !variation->conf[0] && !variation->refreshes_maps;
 }
 
 void script_exempt_action(Script *script, uint32_t count)
@@ -44,6 +45,14 @@ Slice host_varied_conf(lua_State *L, int arg)
     lua_replace(L, arg);
     note_variation(script);
     return host_text(L, arg);
+}
+
+SimSpan host_varied_refresh(Script *script, SimSpan every)
+{
+    if (!script->options.variation.refreshes_maps || (every > 0 && every <= SCRIPT_REFRESH_PERIOD))
+        return every;
+    note_variation(script);
+    return SCRIPT_REFRESH_PERIOD;
 }
 
 /* --- faults --- */

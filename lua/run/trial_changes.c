@@ -9,6 +9,7 @@
 #include "sim/world/query/details.h"
 
 #include <ctype.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -16,6 +17,7 @@
 #define NODE_TIMEOUT_MIN_MS 500U
 #define RESTART_SPAN        (50 * SIM_MS) /* a crash that ends this soon is called a restart */
 #define AFTERMATH           (7 * SIM_SEC) /* nodes may need this long to rejoin and synchronize */
+#define STALE_MAP_MIN       (3 * SIM_SEC) /* every client has an old slot map for a moment */
 #define FAULT_PLACES        4U /* directives leave at least this many of the trials to faults */
 
 /* Sets the title and the clause. `pattern` has "@" in the place of `names`, if it names hosts. */
@@ -33,6 +35,7 @@ static void set_title(Alternative *change, const char *pattern, const char *name
 /* What the configuration files of the nodes have. A flag is set if it holds for any node. */
 typedef struct Configured {
     uint32_t node_timeout_ms; /* the longest */
+    uint64_t maxmemory;       /* the highest */
     bool needs_coverage, checks_validity, forbids_failover, writes_alone, allows_lag, lacks_aof;
 } Configured;
 
@@ -44,6 +47,7 @@ static Configured read_configured(const Sim *sim)
         const NodeConfig *config = sim_host_config(sim, (HostId)host);
         if (config->node_timeout_ms > all.node_timeout_ms)
             all.node_timeout_ms = config->node_timeout_ms;
+        if (config->maxmemory > all.maxmemory) all.maxmemory = config->maxmemory;
         all.needs_coverage |= config->require_full_coverage;
         all.checks_validity |= config->replica_validity_factor > 0;
         all.forbids_failover |= config->replica_no_failover;
@@ -66,6 +70,29 @@ static bool has_empty_replica(const Sim *sim)
             host->primary_addr != ADDR_NONE && host->keys == 0 && !host->replication.repl_link_up;
     mem_free(NULL, details, count * sizeof(*details));
     return found;
+}
+
+/* Returns whether a node has restarted after a crash without having been replaced, so that its files have counted. */
+static bool has_quick_restart(const RunFacts *facts)
+{
+    for (uint32_t i = 0; i < facts->faults.all.count; i++) {
+        const Fault *fault = &facts->faults.all.items[i];
+        if (fault->kind == FAULT_EXIT && fault->to != SIM_TIME_NEVER && !fault->is_final &&
+            fault->planned == PLANNED_NONE &&
+            failovers_successor(&facts->failovers, fault->host, fault->end_seq) == HOST_NONE)
+            return true;
+    }
+    return false;
+}
+
+/* Writes the directive for twice as much memory, in the largest unit that gives a whole number. */
+static void double_memory(uint64_t bytes, char *out, size_t size)
+{
+    static const char *const units[] = {"", "kb", "mb", "gb"};
+    uint64_t amount = 2 * bytes;
+    size_t unit = 0;
+    for (; amount % 1024 == 0 && unit + 1 < ARRAY_LENGTH(units); unit++) amount /= 1024;
+    snprintf(out, size, "maxmemory %" PRIu64 "%s", amount, units[unit]);
 }
 
 static void add_directive(Alternatives *results, const char *title, const char *conf)
@@ -94,7 +121,12 @@ static void add_directives(Trials *self, uint32_t most)
     /* The promotion of an empty replica abandons the shard's data, although no figure need get worse. */
     bool may_promote = impact->keys_at_risk + impact->lost_keys == 0 ||
                        !has_empty_replica(script_sim(self->subject.script));
-    char timeout[48];
+    const RunFacts *facts = metrics_facts(self->subject.metrics);
+    bool needs_files = facts->empty_restarts.count > 0 ||
+                       (impact->discarded + impact->lost_keys > 0 && has_quick_restart(facts));
+    bool lacks_memory = (self->conditions & CONDITION_OOM) || impact->evicted > 0;
+    char timeout[48], memory[48];
+    double_memory(has.maxmemory, memory, sizeof(memory));
     snprintf(timeout, sizeof(timeout), "cluster-node-timeout %u", has.node_timeout_ms / 2);
     const struct {
         bool applies;
@@ -109,9 +141,12 @@ static void add_directives(Trials *self, uint32_t most)
          "min-replicas-to-write 0"},
         {has.lacks_aof && (self->conditions & CONDITION_MISCONF), "writes ignore a failed save",
          "stop-writes-on-bgsave-error no"},
+        {lacks_memory && has.maxmemory > 0 && has.maxmemory <= INT64_MAX / 2,
+         "nodes have more memory", memory},
         {self->conditions & CONDITION_OOM, "full nodes evict keys", "maxmemory-policy allkeys-lru"},
-        {has.lacks_aof && metrics_facts(self->subject.metrics)->empty_restarts.count > 0,
-         "writes are logged to disk", "appendonly yes"},
+        {has.lacks_aof && needs_files, "writes are logged to disk", "appendonly yes"},
+        {episodes_obstacle_span(self->subject.episodes, RECORDED_STALE_MAP) >= STALE_MAP_MIN,
+         "clients reload their maps", SCRIPT_REFRESH_OPTION},
         {has.needs_coverage &&
              (obstacles & (OBSTACLE(FAILED_OWNER) | OBSTACLE(UNCOVERED) | OBSTACLE(STILL_MARKED))),
          "healthy shards keep serving", "cluster-require-full-coverage no"},

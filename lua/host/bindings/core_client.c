@@ -41,6 +41,7 @@ static void read_config(lua_State *L, int table, WorkloadConfig *config)
     READ(hot_ppm, uint32_t);
     READ(weight, uint32_t);
 #undef READ
+    config->refresh_every = host_varied_refresh(host_of(L), config->refresh_every);
 }
 
 /* core.workload_add(client, keys, {seeds}, {numbers}) -> its number; nil and a sentence */

@@ -41,7 +41,7 @@ typedef struct Alternative {
     char clause[64]; /* the title as a part of a sentence */
     /* "no shutdown of n5 at 3.0 s", or the lines of `conf` with commas between them. */
     char change[160];
-    char conf[64]; /* the lines of redis.conf, or "" */
+    char conf[64]; /* the lines of redis.conf, an option of clients, or "" */
     bool is_directive;
     SimTime time; /* the moment whose faults are omitted; 0 for a directive */
     uint64_t stopped[BITSET_WORDS_HOSTS]; /* the hosts that exit because of those faults */

@@ -189,6 +189,30 @@ class Changes(unittest.TestCase):
             with self.subTest(directive):
                 self.assertLess(self.changes(script)[directive][harm], self.explain(script)[1][harm] / 2)
 
+    def test_more_memory_is_tried(self) -> None:
+        client = "c:client { rate = 50, value_size = 50000, keys = 'k:{1..9999}', in_order = true }"
+        for policy in ("noeviction", "allkeys-lru"):
+            with self.subTest(policy):
+                script = cluster(f"maxmemory = '%dmb', maxmemory_policy = '{policy}'", client) + "wait '5s'"
+                change = self.changes(script % 5)["maxmemory 10mb"]
+                self.assertTrue(change["shown"])
+                self.assertIn("no outage", self.compare(change, script % 10))
+
+    def test_an_append_only_file_is_tried_after_a_restart_from_an_old_file(self) -> None:
+        client = "c:client { rate = 50, keys = 'k:{1..9999}', in_order = true }"
+        script = cluster("appendonly = %s", client) + "c.n1:call 'SAVE' wait '5s' c.n1:restart() wait '9s'"
+        change = self.changes(script % "false")["appendonly yes"]
+        self.assertTrue(change["shown"])
+        self.compare(change, script % "true")
+
+    def test_a_client_with_an_old_slot_map_gets_a_refresh(self) -> None:
+        option = 'refresh_every = "2s"'
+        script = cluster(client="c:client { rate = 20, policy = 'lettuce', timeout = '1s', %s }") + "c.n1:power_off() wait '20s'"
+        change = self.changes(script % "")[option]
+        self.assertTrue(change["shown"])
+        self.compare(change, script % option)
+        self.assertNotIn(option, self.changes(cluster() + "c.n1:power_off() wait '20s'"))
+
     def test_an_empty_replica_is_not_promoted(self) -> None:
         script = cluster() + "local r = c:replicas_of(c.n1)[1] r:call 'SAVE' r:kill() c.n1:kill() r:restart { %s } wait '9s'"
         self.assertIn("cluster-replica-validity-factor 0", self.changes(script % ""))
