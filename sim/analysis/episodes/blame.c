@@ -307,7 +307,8 @@ static bool blame_lost_data(const Episodes *self, const RunEvent *loss, LossBlam
     direct.count = related.count = loss->number;
     *blame = (LossBlame){.failure = failure ? origin_of(self, failure) : NULL};
     add(self, failure, &blame->faults);
-    if (loss->rule == SENTENCE_EMPTIED) return false;
+    /* A replica that is merely slow would not have been promoted any sooner without its fault. */
+    if (loss->rule == SENTENCE_EMPTIED) direct.count = related.count = 0;
     if (blame_replication(self, direct, blame)) return true;
     if (direct.successor != HOST_NONE || !related.failure || related.failure == failure)
         return false;

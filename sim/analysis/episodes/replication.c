@@ -20,10 +20,9 @@ void replication_take(Episodes *self, const TraceRecord *record)
         link.is_up = state_runs_node(host) && host->repl == REPL_CONNECTED &&
                      !(host->observed.condition & CONDITION_LINK_STALLED);
     }
-    const ReplicaLink *last = track->link > 0 ? &self->links.items[track->link - 1] : nullptr;
-    if (last ? last->primary == link.primary && last->is_up == link.is_up
-             : link.primary == HOST_NONE)
-        return;
+    ReplicaLink last = {.primary = HOST_NONE};
+    if (track->link > 0) last = self->links.items[track->link - 1];
+    if (last.primary == link.primary && last.is_up == link.is_up) return;
     array_push(nullptr, &self->links, link);
     track->link = self->links.count;
 }

@@ -37,14 +37,19 @@ CASES = {
     "slowed replica": ("", "[slowdown: r:slow(1000)] " + SLOW_LINK + "wait '4s' [power loss: p:power_off()] r:slow(1) wait '6s'"),
     "crashed replica": ("", "[crash of n5: r:kill()] wait '3s'" + CRASH),
     "restarted replica": ("", "wait '2s' [crash of n5: r:restart { delete_data = true }] wait '500ms'" + CRASH),
+    "empty restart without a failover": ("", "[crash of n5: r:call 'SAVE' r:kill()] wait '1s' [crash of n1: p:kill()] wait '1s' "
+                                         "[crash of n5: r:restart()] wait '6s' [crash of n1: p:restart()] wait '12s'"),
     "replica that crashes second": ("", "wait '2s' [crash of n1: p:kill()] wait '1s' [crash of n5: r:kill()] wait '6s'"),
-    "full disk": ("appendonly = true", "[full disk: r:fill_disk()] wait '3s' [crash of n1: p:kill()] wait '6s' [crash of n1: p:restart { wipe = true }] r:free_disk() r:restart() wait '9s'"),
+    "full disk": ("appendonly = true", "[full disk: r:fill_disk()] wait '3s' [crash of n1: p:kill()] wait '6s' "
+                  "[crash of n1: p:restart { wipe = true }] r:free_disk() r:restart() wait '9s'"),
     "wrong masterauth": (PASSWORDS, ROTATION + "[separation: local f = cut(p, r)] wait '5s' [separation: f:heal()] wait '19s'" + CRASH),
-    "healed cut": ("", "[separation: local f = cut(p, r)] wait '500ms' [separation: f:heal()] wait '4s' " + SLOW_LINK + "wait '4s'" + CRASH),
+    "healed cut": ("", "[separation: local f = cut(p, r)] wait '500ms' [separation: f:heal()] wait '4s' "
+                   + SLOW_LINK + "wait '4s'" + CRASH),
     "earlier restart": ("", "[crash of n5: r:restart()] wait '8s' " + SLOW_LINK + "wait '4s'" + CRASH),
     "slow link of a crashed replica": ("", "wait '9s' " + SLOW_LINK + "wait '500ms' [crash of n5: r:kill()] wait '1s'" + CRASH),
     "restart before a failover": ("", SLOW_LINK + "wait '4s' [crash of n1: p:restart()] heal() wait '9s'"),
-    "writes in a minority": ("", "[degraded link: link(p, r, { latency = '5ms' })] wait '2s' [isolation: isolate { p, shop }] wait '6s' heal() wait '9s'"),
+    "writes in a minority": ("", "[degraded link: link(p, r, { latency = '5ms' })] wait '2s' "
+                             "[isolation: isolate { p, shop }] wait '6s' heal() wait '9s'"),
     "slow link before an isolation": ("", SLOW_LINK + "wait '4s' [isolation: isolate(p)] wait '6s' heal() wait '9s'"),
     "writes at risk": ("appendonly = true", SLOW_LINK + "wait '4s'" + CRASH),
     "two replicas": ("replicas = 2", "[link: link(p, r, { bandwidth = '20KB' })] wait '4s' [crash of n1: p:restart()] heal() wait '9s'"),
