@@ -159,11 +159,23 @@ bool harm_is_aftermath(const Episodes *self)
     return false;
 }
 
+/* Returns the end of the outage from which clients have not recovered although all slots are served, or 0. */
+static SimTime find_outage_end(const Episodes *self, const Harm *harm)
+{
+    if (harm->slots > 0) return 0;
+    while (harm > self->harms.items && harm->slots == 0 && harm->is_felt) harm--;
+    return harm->slots > 0 ? harm_period(self, harm).to : 0;
+}
+
 bool harm_follows_outage(const Episodes *self, const Harm *harm)
 {
-    if (harm->slots > 0) return false;
-    while (harm > self->harms.items && harm->slots == 0 && harm->is_felt) harm--;
-    return harm->slots > 0;
+    return find_outage_end(self, harm) > 0;
+}
+
+bool harm_is_recovery(const Episodes *self, const Harm *harm)
+{
+    SimTime end = find_outage_end(self, harm);
+    return harm->obstacle.form == RECORDED_NONE && end > 0 && harm->since < end + AFTERMATH;
 }
 
 bool harm_has_same_share(const Harm *a, const Harm *b)
@@ -313,6 +325,17 @@ void harm_assess(Episodes *self)
     array_push(NULL, &self->harms, harm);
 }
 
+/* Returns whether the last waiting request of a client has just ended, so that its recovery is about to be seen. */
+static bool has_settling_client(const Episodes *self)
+{
+    for (uint32_t i = 0; i < self->hosts.count; i++)
+        if (self->hosts.items[i].is_affected &&
+            self->facts->outline.hosts.items[i].observed.waiting == 0 &&
+            self->now.time < self->hosts.items[i].settled_at + EPISODES_DELAY)
+            return true;
+    return false;
+}
+
 void harm_confirm(Episodes *self)
 {
     const EventGroup *group = groups_last(self);
@@ -320,6 +343,10 @@ void harm_confirm(Episodes *self)
     Moment event = self->events.items[self->events.count - 1].at;
     if ((last->share == SENTENCE_NONE && !last->is_felt) || moment_is_after(event, last->at))
         return;
+    if (harm_follows_outage(self, last) && has_settling_client(self)) {
+        self->timers[TIMER_CONFIRM] = self->now.time + CONFIRM_TIME;
+        return;
+    }
     Harm known = self->harms.items[harm_reported(self)];
     /* The explanation of a loss leaves no room for an obstacle. */
     if (group->verbs & (VERB_BIT(VERB_ERASE) | VERB_BIT(VERB_DISCARD)))

@@ -35,6 +35,8 @@ Stretch harm_period(const Episodes *self, const Harm *harm);
 bool harm_is_aftermath(const Episodes *self); /* requests may still suffer from a past outage */
 /* Returns whether all slots are served, but clients have not recovered since some were not. */
 bool harm_follows_outage(const Episodes *self, const Harm *harm);
+/* Returns whether that is so in the first seconds, which need no obstacle of their own. */
+bool harm_is_recovery(const Episodes *self, const Harm *harm);
 bool harm_has_same_share(const Harm *a, const Harm *b); /* within five points */
 bool harm_is_routine(CauseForm form);                   /* every failover has this obstacle */
 

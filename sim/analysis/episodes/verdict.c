@@ -126,8 +126,7 @@ static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
          harm++) {
         SimSpan *span = &spans[harm->obstacle.form];
         assessed += weight_of(self, harm, impact);
-        /* The first seconds after an outage have no obstacle of their own. */
-        if (harm->obstacle.form == RECORDED_NONE && harm_follows_outage(self, harm)) continue;
+        if (harm_is_recovery(self, harm)) continue;
         if (is_reason_of(self, harm, &verdict)) *span += weight_of(self, harm, impact);
         if (*span <= most) continue;
         most = *span;
