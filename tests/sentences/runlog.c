@@ -166,6 +166,8 @@ static void log_end(Replay *self, const Workload *workload, const Request *reque
                     LoggedRequest *logged)
 {
     const Op *op = &workload->ops.items[request->op];
+    /* Of the operations with several keys, the log covers only those that fail as a whole. */
+    SIM_ASSERT(op->kind == OP_SET || op->kind == OP_GET || op->failed);
     logged->ended = self->stamp;
     logged->has_failed = op->failed;
     if (op->failed || request->is_read || self->moments->count == 0) return;
@@ -190,7 +192,7 @@ static void log_requests(Replay *self, const WorkloadHost *client)
         uint32_t *index = &cursor->requests.items[i];
         const Op *op = &workload->ops.items[request->op];
         if (request->serial > cursor->serial && op->kind != OP_CALL) {
-            SIM_ASSERT(*index == UINT32_MAX && (op->kind == OP_SET || op->kind == OP_GET));
+            SIM_ASSERT(*index == UINT32_MAX);
             *index = self->log->requests.count;
             cursor->progress++;
             array_push(NULL, &self->log->requests,

@@ -203,9 +203,10 @@ static void a_row_counts_its_failed_requests_and_evicted_keys(void)
                "c:client { rate = 50, value_size = 50000 } wait '6s'");
     show_end();
     const Alternatives *all = app->run.screen.alternatives;
+    const Alternative *eviction = &all->items[1]; /* the first change is more memory */
     char keys[48];
-    snprintf(keys, sizeof(keys), "%s keys", count_text(all->items[0].impact.evicted).chars);
-    CU_ASSERT(all->items[0].impact.evicted > 1 && bench_says(&bench, keys));
+    snprintf(keys, sizeof(keys), "%s keys", count_text(eviction->impact.evicted).chars);
+    CU_ASSERT(eviction->impact.evicted > 1 && bench_says(&bench, keys));
     CU_ASSERT(bench_says(&bench, "Lost data") && bench_says(&bench, "evicted"));
     CU_ASSERT(bench_says(&bench, count_text(all->original.failed).chars));
     CU_ASSERT_EQUAL(draw_occurs(&app->list, "%"), 0);

@@ -123,6 +123,17 @@ tr -s '\n ' ' ' <"$work/out" >"$work/joined"
 grep -qE "[0-9]+ writes that .* acknowledged are lost.* till is served again" "$work/joined" || fail "the loss comes after the outage"
 grep -qE "1 acknowledged write is lost, and till is served again" "$work/joined" || fail "the late write has no sentence"
 
+group "CROSSSLOT is named only for a library that does not split a request"
+for policy in jedis lettuce; do
+    echo "local c = cluster { replicas = 1, node_timeout = '1s', formed = true }
+          c:client { policy = '$policy', mix = { get = 1, mget = 1 } } wait '1s' c.n1:kill() wait '9s'" >"$work/mget.lua"
+    wants 0 run "$work/mget.lua" --story
+    tr -s '\n ' ' ' <"$work/out" >"$work/$policy"
+done
+prints "fail with CROSSSLOT, because their keys have no hash tag" "$work/jedis"
+prints "The main cause was the crash of n1" "$work/jedis"
+! grep -q CROSSSLOT "$work/lettuce" || fail "Lettuce splits an MGET by slot"
+
 group "explain and the story agree about a partial failover"
 cat >"$work/partial.lua" <<'LUA'
 local c = cluster { replicas = 1, node_timeout = "2s", keys = 20000 }

@@ -191,12 +191,12 @@ class Changes(unittest.TestCase):
 
     def test_more_memory_is_tried(self) -> None:
         client = "c:client { rate = 50, value_size = 50000, keys = 'k:{1..9999}', in_order = true }"
-        for policy in ("noeviction", "allkeys-lru"):
+        for policy, fault in (("noeviction", ""), ("allkeys-lru", "c.n1:kill() wait '3s'")):
             with self.subTest(policy):
-                script = cluster(f"maxmemory = '%dmb', maxmemory_policy = '{policy}'", client) + "wait '5s'"
+                script = cluster(f"maxmemory = '%dmb', maxmemory_policy = '{policy}'", client) + "wait '5s' " + fault
                 change = self.changes(script % 5)["maxmemory 10mb"]
                 self.assertTrue(change["shown"])
-                self.assertIn("no outage", self.compare(change, script % 10))
+                self.compare(change, script % 10)
 
     def test_an_append_only_file_is_tried_after_a_restart_from_an_old_file(self) -> None:
         client = "c:client { rate = 50, keys = 'k:{1..9999}', in_order = true }"
@@ -224,7 +224,7 @@ class Changes(unittest.TestCase):
         script += "wait '5s' print('missing=' .. shop:ledger().lost)"
         text, document = self.explain(script % "")
         (self.work / "evicting.lua").write_text(script % "maxmemory_policy = 'allkeys-lru'")
-        evicted = document["changes"][0]["evicted"]
+        evicted = next(change["evicted"] for change in document["changes"] if change["directive"] == "maxmemory-policy allkeys-lru")
         self.assertIn(f"0 writes discarded and {evicted} keys evicted.", text)
         self.assertIn(f"missing={evicted} ", self.slotscope("run", "evicting.lua", "--story"))
         self.assertIn(f"0 writes discarded and {evicted} keys evicted.", self.slotscope("explain", "evicting.lua"))

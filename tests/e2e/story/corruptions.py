@@ -14,6 +14,7 @@ from timeline import Timeline
 
 # An example of each sentence that gives an obstacle. {p} is a primary, {r} is its replica, and {q} is another primary.
 OBSTACLES = {
+    "retrying": "All slots are served, but requests of app still wait for a retry or a reply",
     "defeat": "{r} gets too few votes to replace {p}",
     "coverage": "{p} is marked FAIL, so other primaries stop serving too",
     "failed owner": "{p} is marked FAIL with 5,461 slots, so {q} refuses all requests",

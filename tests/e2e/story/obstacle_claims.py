@@ -235,7 +235,8 @@ def add_forms() -> None:
         obstacle(template, condition, lambda c, node, time: nodes.open_slots(c.run, node, time).get(c.number()) == c["other"])
     event(
         "all slots are served, but requests of {who} still wait for a retry or a reply",
-        lambda c: any(each.client == c["who"] and each.begin < c.begin < each.end for each in c.run.requests),
+        lambda c: not causes.troubled(c.run, c.begin)
+        and any(each.client == c["who"] and each.begin < c.begin < each.end for each in c.run.requests),
         "obstacle",
     )
     event("the (cause|obstacle) is unknown", lambda c: c.run.outages, "unknown")
