@@ -84,7 +84,6 @@ static void prepare(Trials *self)
             self->conditions |= record.u.SERVER_CONDITION.flags;
     }
     if (self->scanned < trace_count(trace)) return;
-    results->original.evicted = sim_tombstones(sim)->evictions;
     bool has_harm = impact_is_harmful(&results->original);
     if (has_harm) trials_choose_changes(self);
     if (results->count == 0) {

@@ -445,3 +445,45 @@ SENTENCE_HOLDS(COST_UNMEASURED)
     claim->begin = (Moment){0, 0};
     return sentence_holds_COST_IDLE(claim) && claim_at_some_time(claim, has_trouble);
 }
+
+SENTENCE_HOLDS(COST_UNNOTICED)
+{
+    bool is_longer = claim->text.t.least > costs_of(claim).outage;
+    claim->begin = (Moment){0, 0};
+    return is_longer && claim_at_some_time(claim, has_trouble);
+}
+
+/* Counts the slots for which no owner serves some client machine, or else the node `place`. */
+static uint32_t count_refused(const Claim *claim, HostId place, Access access)
+{
+    HostMask senders = claim->now.clients ? claim->now.clients : mask_of(place);
+    uint32_t count = 0;
+    for (uint32_t slot = 0; slot < SLOT_COUNT; slot++) {
+        bool fails = false;
+        for (EACH_HOST(sender, senders))
+            fails |=
+                cluster_best_request(&claim->now, sender, (uint16_t)slot, access) != RESULT_SERVED;
+        count += fails;
+    }
+    return count;
+}
+
+static bool has_refused_slots(const Claim *claim, bool fails_reads)
+{
+    for (EACH_HOST(place, find_places(claim)))
+        if (count_is(claim->text.n, count_refused(claim, place, ACCESS_WRITE)) &&
+            (count_refused(claim, place, ACCESS_READ) > 0) == fails_reads)
+            return true;
+    return false;
+}
+
+/* clang-format off */
+SENTENCE_HOLDS(STILL_UNSERVED)   { return has_refused_slots(claim, true); }
+SENTENCE_HOLDS(STILL_UNWRITABLE) { return has_refused_slots(claim, false); }
+/* clang-format on */
+
+SENTENCE_HOLDS(STILL_DOWN)
+{
+    HostId at = claim->text.who.order[0];
+    return cluster_request(&claim->now, at, 0, ACCESS_WRITE, &at) == RESULT_CLUSTERDOWN;
+}

@@ -67,6 +67,7 @@ void run_read_to(App *app, Moment moment)
         return;
     if (run->has_ended) run_forget(app);
     if (!screen->episodes) screen->episodes = episodes_create(app->source.trace);
+    if (app->source.script) episodes_set_sim(screen->episodes, script_sim(app->source.script));
     if (app->index.limit > 0 && app->index.limit < moment.seq) app->index.limit = moment.seq;
     run_index_update(&app->index, app->source.trace);
     open_terminal_of_script(app);

@@ -124,10 +124,10 @@ Error script_errors_summary(const App *app)
     if (!app_shows(app, &run_screen_kind) || app->source.status != SCRIPT_FINISHED ||
         app->source.by_hand.count > 0 || app->run.read.seq < trace_count(app->source.trace))
         return summary;
-    ClientImpact impact = episodes_result(screen->episodes).impact;
+    ClientImpact impact = episodes_result(screen->episodes).verdict->impact;
     if (impact.has_requests)
         text_append(&text, "outage %s s%s", impact_seconds(impact.outage).chars,
-                    impact.is_open ? ", not ended" : "");
+                    impact.is_open || impact.is_unserved ? ", not ended" : "");
     Records all = records_between(&app->index.records, TRACE_REPORT, 0, UINT64_MAX);
     while (records_take_first(&all, &record)) {
         if (count++ >= RESULTS_NAMED) continue;

@@ -129,6 +129,7 @@ static const char *outage_title(const char *cause)
         {"import-blocked", "The target refuses all requests"},
         {"open-slot", "An open slot leads to a node that is down"},
         {"no-replica", "A primary has no replica to take over"},
+        {"slots-left-behind", "A promoted replica lacks the slots that moved last"},
         {"never-synced", "A replica is not ready to take over"},
         {"memory-full", "A full node refuses writes"},
         {"min-replicas", "A primary has too few replicas to accept writes"},

@@ -164,7 +164,8 @@ static bool is_hopeless(DrillRun *self)
         if (!cause->is_decisive) continue;
         if (!cause->lasts) return false;
         has_plain_cause |=
-            cause->kind == CAUSE_NO_REPLICA || cause->kind == CAUSE_IMPORT_BLOCKED ||
+            cause->kind == CAUSE_NO_REPLICA || cause->kind == CAUSE_SLOTS_LEFT_BEHIND ||
+            cause->kind == CAUSE_IMPORT_BLOCKED ||
             (cause->kind == CAUSE_OPEN_SLOT && verdict->unwritable_slots <= verdict->open_slots);
     }
     return has_plain_cause && verdict->diagnosis.outlook == OUTLOOK_STAYS;

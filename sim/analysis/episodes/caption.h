@@ -45,7 +45,7 @@ void effect_text_change(const Captioning *self, const Harm *harm);
 bool rule_text(const Captioning *self);
 bool rule_text_of(const Captioning *self, const RunEvent *event);
 
-void verdict_text(const Captioning *self, const ClientImpact *impact);
-VerdictCauses verdict_causes(const Episodes *self, const ClientImpact *impact);
+void closing_text(const Captioning *self, const Verdict *verdict);
+VerdictCauses closing_causes(const Episodes *self, const ClientImpact *impact);
 
 #endif

@@ -29,6 +29,7 @@ void episodes_destroy(Episodes *self)
 {
     if (!self) return;
     for (uint32_t i = 0; i < self->hosts.count; i++) array_deinit(NULL, &self->hosts.items[i].map);
+    verdict_deinit(&self->verdict);
     state_deinit(&self->state);
     if (self->owns_metrics) metrics_destroy(self->metrics);
     array_deinit(NULL, &self->hosts);
@@ -348,28 +349,46 @@ void caption_deinit(Caption *caption)
 
 /* --- the result --- */
 
-/* Returns the outage, failed requests and lost writes up to self->now. Before the end of the trace, it must read the
- * trace again, because self->metrics knows the waiting requests only at the end. */
-static ClientImpact impact_so_far(Episodes *self)
+void episodes_set_sim(Episodes *self, Sim *sim)
 {
-    if (self->now.seq < trace_count(self->trace))
-        return impact_of_trace(self->trace, self->now.time);
-    metrics_read(self->metrics, self->trace);
-    return impact_of(self->metrics, SIM_TIME_NEVER);
+    self->sim = sim;
+}
+
+static bool is_same_moment(Moment a, Moment b)
+{
+    return a.seq == b.seq && a.time == b.time;
+}
+
+/* Returns the verdict up to self->now. Before the end of the trace, that must be read again, because self->metrics
+ * knows the waiting requests only at the end. */
+static const Verdict *verdict_so_far(Episodes *self)
+{
+    Moment end = {trace_count(self->trace), trace_end(self->trace)};
+    if (self->now.seq > 0 && is_same_moment(self->judged, self->now) &&
+        is_same_moment(self->judged_end, end))
+        return &self->verdict;
+    VerdictSubject subject = {self->trace, .state = &self->facts->outline, .time = self->now.time};
+    if (self->now.seq == end.seq) {
+        metrics_read(self->metrics, self->trace);
+        subject = (VerdictSubject){self->trace, self->sim, .metrics = self->metrics};
+    }
+    verdict_judge(&self->verdict, &subject, VERDICT_BASIC);
+    self->judged = self->now;
+    self->judged_end = end;
+    return &self->verdict;
 }
 
 void episodes_verdict(Episodes *self, Caption *out)
 {
-    ClientImpact impact = impact_so_far(self);
+    const Verdict *verdict = verdict_so_far(self);
     Captioning captioning = {.out = out};
     captioning_init(&captioning, self, (IndexRange){0, self->groups.count}, self->now);
-    verdict_text(&captioning, &impact);
+    closing_text(&captioning, verdict);
 }
 
 VerdictCauses episodes_causes(Episodes *self)
 {
-    ClientImpact impact = impact_so_far(self);
-    return verdict_causes(self, &impact);
+    return closing_causes(self, &verdict_so_far(self)->impact);
 }
 
 uint64_t episodes_obstacles(const Episodes *self)
@@ -389,7 +408,7 @@ SimSpan episodes_obstacle_span(const Episodes *self, CauseForm form)
 
 RunResult episodes_result(Episodes *self)
 {
-    RunResult result = {.impact = impact_so_far(self),
+    RunResult result = {.verdict = verdict_so_far(self),
                         .knows_owners = trace_header(self->trace)->level > 0};
     for (uint32_t i = 0; i < self->facts->migrations.list.count; i++)
         result.migrated_slots += self->facts->migrations.list.items[i].moves.count;

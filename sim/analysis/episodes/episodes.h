@@ -8,7 +8,7 @@
 #define ANALYSIS_EPISODES_EPISODES_H
 
 #include "sim/analysis/diagnosis/recorded/recorded.h"
-#include "sim/analysis/metrics/impact.h"
+#include "sim/analysis/verdict/verdict.h"
 #include "sim/trace/moment.h"
 #include "sim/trace/state/state.h"
 
@@ -61,7 +61,7 @@ typedef struct Caption {
 
 /* A summary of the run so far. */
 typedef struct RunResult {
-    ClientImpact impact;
+    const Verdict *verdict; /* valid until the Episodes read on */
     uint32_t migrated_slots;
     bool knows_owners; /* false for a trace of level 0, which records no owners */
 } RunResult;
@@ -83,6 +83,8 @@ Episodes *episodes_create(const Trace *trace);
 /* Creates an Episodes that passes each record to the caller's `metrics`, which must not have read any record yet. */
 Episodes *episodes_create_with(const Trace *trace, Metrics *metrics);
 void episodes_destroy(Episodes *self);
+/* Names the simulator that writes the trace, so that the verdict on the whole run can count its evictions. */
+void episodes_set_sim(Episodes *self, Sim *sim);
 
 /* Reads the next record and also stores it in *record, for a caller that needs it too. The list of episodes changes
  * only with the next episodes_update. */

@@ -17,12 +17,8 @@
 /* Returns a node that stands for a client on the majority side: if possible, one that reaches all nodes there. */
 static HostId majority_place(const CauseQuery *query)
 {
-    uint32_t count = hosts_count(&query->majority);
-    for (uint32_t i = 0; i < query->state->hosts.count; i++)
-        if (hosts_has(&query->majority, i) &&
-            sides_count_reached(query->state, (HostId)i, query->majority.words) == count)
-            return (HostId)i;
-    return query->witness;
+    HostId center = sides_find_center(query->state, query->majority.words);
+    return center != HOST_NONE ? center : query->witness;
 }
 
 /* Counts the slots that a sender cannot write to even if it knows every owner. */

@@ -213,6 +213,10 @@ struct Episodes {
     ARRAY_OF(PlannedOperation) operations;
 
     ClientParts client_parts;
+
+    Sim *sim; /* may be NULL */
+    Verdict verdict;
+    Moment judged, judged_end; /* `now`, and the end of the trace, for which `verdict` holds */
 };
 
 static inline EventGroup *groups_last(const Episodes *self)

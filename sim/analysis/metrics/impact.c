@@ -98,7 +98,7 @@ bool impact_is_harmful(const ClientImpact *impact)
 {
     return impact_downtime(impact) > 0 || impact->is_open || impact->is_unserved ||
            impact->failed > 0 || impact->discarded > 0 || impact->at_risk > 0 ||
-           impact->lost_keys > 0 || impact->keys_at_risk > 0;
+           impact->lost_keys > 0 || impact->keys_at_risk > 0 || impact->evicted > 0;
 }
 
 OutageText impact_seconds(SimSpan outage)

@@ -34,7 +34,7 @@ SimSpan impact_downtime(const ClientImpact *impact);
 
 /* Returns whether there is anything to report: requests, unserved slots, or writes or keys that are lost or may be. */
 bool impact_exists(const ClientImpact *impact);
-/* Returns whether there was an outage, a failed request, an unserved slot, or data that is lost or may be. */
+/* Returns whether there was an outage, a failed request, an unserved slot, or data that is lost, evicted or at risk. */
 bool impact_is_harmful(const ClientImpact *impact);
 
 /* Appends a line such as "outage 7.1 s; 270 of 10000 requests failed; 12 writes discarded". */

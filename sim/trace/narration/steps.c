@@ -9,7 +9,8 @@
 #include <string.h>
 
 #define OLD_OPERATION_PAUSED "somebody lets it go on" /* OPERATION_PAUSED in older traces */
-#define TARGET_ERROR         "Target instance replied with error: " /* how MIGRATE passes an error on */
+/* Older traces have the error of a target within that of MIGRATE. */
+#define TARGET_ERROR "Target instance replied with error: "
 
 StepWait steps_read_wait(TraceText waits)
 {
@@ -53,7 +54,7 @@ StepFailure steps_read_failure(TraceText why)
             scan_find(text, 0, is_answered ? OPERATION_REPLY_BEGIN : OPERATION_NO_REPLY)};
         while (scan_has(sender, " ")) sender = after(sender, " ");
         failure.node = sender;
-        failure.command = (Slice){command.chars, scan_find(command, 0, " (")};
+        failure.command = scan_trim((Slice){command.chars, scan_until(command, 0, "(;")}, " ");
         Slice error = scan_has(reply, TARGET_ERROR) ? after(reply, TARGET_ERROR) : reply;
         failure.error = (Slice){error.chars, scan_over(error, 0, SCAN_UPPER)};
     }

@@ -24,7 +24,7 @@
 /* Ends the text of what an operation waits for, if the operation was asked to stop after its present step. */
 #define OPERATION_STOPS "; then it stops"
 /* OPERATION_ENDED.why reports a failed command as NODE OPERATION_NO_REPLY COMMAND (CAUSE), or as
- * NODE OPERATION_REPLY_BEGIN ERROR OPERATION_REPLY_END COMMAND. */
+ * NODE OPERATION_REPLY_BEGIN ERROR OPERATION_REPLY_END COMMAND. Advice can follow after a semicolon. */
 #define OPERATION_NO_REPLY    " did not reply to "
 #define OPERATION_REPLY_BEGIN " replied \""
 #define OPERATION_REPLY_END   "\" to "

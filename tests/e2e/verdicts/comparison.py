@@ -30,7 +30,7 @@ PATTERNS = {
     "story: no failure": r"[Nn]o request failed",
     "story: no loss": r"[Nn]o acknowledged write was lost",
     "story: outage": r"outage lasted|an outage|unserved|not served|not ended",
-    "story: down": r"not ended|still (?:unserved|refuse|reject|not served|down|fail)",
+    "story: down": r"not ended|still (?:refuse|not served)",
     "story: loss": r"\d (?:acknowledged writes?|keys?) (?:was|were|is|are) (?:lost|at risk|hidden)|do not see|cannot see",
     "story: eviction": r"evicted",
     "story: open slot": r"(?:is|are) still open",
@@ -199,11 +199,11 @@ def compare_explanation(headline: str, status: int, diagnosis: Json, found: Find
 # --- drills
 
 
-def loss_in_drill(found: Findings, fault: str, is_during: bool, has_slow_link: bool) -> Range:
+def loss_in_drill(found: Findings, fault: str, failed_at: float, is_during: bool, has_slow_link: bool) -> Range:
     victim = fault.split()[0]
 
     def may_be_last(write: Json | None, margin: float) -> bool:
-        return write is not None and write["node"] == victim and write["end"] >= found.since - LAST_WRITES - margin
+        return write is not None and write["node"] == victim and write["end"] >= failed_at - LAST_WRITES - margin
 
     # A reply takes time, so a write at the limit of the last second can count either way.
     certain = {each.key for each in found.missing if each.is_certain and not may_be_last(each.write, INTERVAL)}
@@ -216,7 +216,7 @@ def loss_in_drill(found: Findings, fault: str, is_during: bool, has_slow_link: b
     return Range(max(found.without_probe(len(certain)) - found.evicted.most, 0), len(possible) + concealed)
 
 
-def reasons_to_fail(found: Findings, fault: str, is_during: bool, has_slow_link: bool) -> dict[str, Range]:
+def reasons_to_fail(found: Findings, fault: str, failed_at: float, is_during: bool, has_slow_link: bool) -> dict[str, Range]:
     """A run must fail for a reason whose range is above 0, and must not fail for one whose range is 0."""
     outage = found.certain_outage(counts_loading=fault not in ("restart", "power"))
     # Left alone, a run evicts only to make room for its writes. Its keys differ in size by less than a factor of two.
@@ -225,7 +225,7 @@ def reasons_to_fail(found: Findings, fault: str, is_during: bool, has_slow_link:
     return {
         "down": found.down,
         "outage": Range(outage > OUTAGE_MAX, found.longest_outage.most > OUTAGE_MAX),
-        "loss": loss_in_drill(found, fault, is_during, has_slow_link),
+        "loss": loss_in_drill(found, fault, failed_at, is_during, has_slow_link),
         "eviction": Range(is_undisturbed and found.evicted.least > 1.1 * evicted_alone + 10, found.evicted.most > 10),
         "operation": Range(failed.least if is_undisturbed else 0, failed.most if is_undisturbed or fault == "rolling" else 0),
     }

@@ -42,6 +42,7 @@ class Trial:
 
     def __init__(self, options: argparse.Namespace, number: int) -> None:
         self.program, self.prober = options.program.resolve(), options.build.resolve() / "prober"
+        self.has_outcomes = self.program.parent == self.prober.parent  # those of release 1.4 are compared by their other fields
         self.case = random_cases.generate(number)
         self.folder = Path(tempfile.mkdtemp(prefix=f"slotscope-judge-{number}-"))
         self.scenario = self.folder / "case.lua"
@@ -85,6 +86,8 @@ class Trial:
         explain = self.run("explain", "--json", "diagnosis.json")
         sweep = self.run("sweep", "-o", "sweep")
         measures, diagnosis, (line,) = self.read("measures.json"), self.read("diagnosis.json"), read_lines(self.folder / "sweep")
+        if self.has_outcomes and not all("outcome" in each for each in (measures, diagnosis, line)):
+            raise RuntimeError("an output has no outcome")
         found = self.judge(diagnosis.get("outcome", diagnosis["clusters"][0]).get("outlook"))
         if found.replies["events"] != line["measures"]["events"]:
             raise RuntimeError(f"the prober has played another run: {found.replies['events']} events, not {line['measures']['events']}")
@@ -104,12 +107,14 @@ class Trial:
         is_during, lines = "--during" in self.case.drill, read_lines(self.folder / "drill")
         all_reasons: list[dict[str, Range]] = []
         for line in lines:
+            if line["end"] == "skipped":
+                continue
             if line["end"] not in ("held", "failed"):
                 raise RuntimeError(f"a run of {shlex.join(drill.args)} has no result: {line}")
-            outcome = line.get("outcome", {})
-            fault = outcome.get("fault") or line.get("reports", {}).get("fault") or line["set"]["fault"]
-            found = self.judge(outcome.get("outlook"), line["at"], fault)
-            all_reasons.append(comparison.reasons_to_fail(found, fault, is_during, self.case.has_slow_link))
+            outcome = line["outcome"] if self.has_outcomes else line.get("outcome", {})
+            fault = outcome.get("injected") or line.get("reports", {}).get("fault") or line["set"]["fault"]
+            found = self.judge(outcome.get("outlook"), outcome.get("from_s", line["at"]), fault)
+            all_reasons.append(comparison.reasons_to_fail(found, fault, line["at"], is_during, self.case.has_slow_link))
             self.note("a run of drill", drill, f"fault={fault}", comparison.compare_drill_line(line, found, all_reasons[-1]))
 
         verdicts = {
@@ -120,7 +125,7 @@ class Trial:
         }
         for output, survives in verdicts.items():
             self.note(f"drill's {output}", drill, "", comparison.compare_survival(survives, all_reasons))
-        if len({*verdicts.values(), all(line["end"] == "held" for line in lines)}) > 1:
+        if len({*verdicts.values(), all(line["end"] != "failed" for line in lines)}) > 1:
             self.note("drill", drill, "", [("contradicts itself", f"{verdicts}, and its runs end as {[line['end'] for line in lines]}")])
 
     def play(self) -> "Trial":

@@ -84,15 +84,15 @@ static void describe_delays(ResultCell *cell, const MotionSource *source)
     }
 }
 
-/* A run without requests has no outage of clients. With `knows_slots`, its unserved slots take that place. */
-static ResultCell outage_cell(const ClientImpact *impact, bool knows_slots)
+/* With `shows_slots`, the time with unserved slots takes the place of the outage that clients have noticed. */
+static ResultCell outage_cell(const ClientImpact *impact, bool shows_slots)
 {
-    ResultCell cell = {knows_slots ? "Unserved" : "Outage", "none", "",
-                       impact->outage + impact->unserved + impact->is_open};
-    if (cell.harm > 0)
-        PRINT(cell.value, "%s s", impact_seconds(impact->outage + impact->unserved).chars);
-    else if (!impact->has_requests && !knows_slots) PRINT(cell.value, "unknown");
-    if (impact->is_open) PRINT(cell.detail, "not ended");
+    SimSpan time = shows_slots ? impact_downtime(impact) : impact->outage;
+    bool goes_on = impact->is_open || impact->is_unserved;
+    ResultCell cell = {shows_slots ? "Unserved" : "Outage", "none", "", time + goes_on};
+    if (cell.harm > 0) PRINT(cell.value, "%s s", impact_seconds(time).chars);
+    else if (!impact->has_requests && !shows_slots) PRINT(cell.value, "unknown");
+    if (goes_on) PRINT(cell.detail, "not ended");
     return cell;
 }
 
@@ -161,7 +161,7 @@ static ResultTable read_table(const RunScreen *screen)
 {
     const Alternatives *all = screen->ui->question_open ? NULL : screen->alternatives;
     ResultTable table = {.count = 1, .result = episodes_result(screen->episodes)};
-    const ClientImpact *original = all ? &all->original : &table.result.impact;
+    const ClientImpact *original = all ? &all->original : &table.result.verdict->impact;
     uint32_t helpful = 0;
     while (all && helpful < ALTERNATIVES_SHOWN && alternatives_shown(all, helpful)) helpful++;
     if (screen->lists_changes) table.count += helpful;
@@ -173,12 +173,16 @@ static ResultTable read_table(const RunScreen *screen)
         const ClientImpact *impact = change ? &change->impact : original;
         table.rows[i] =
             (ResultRow){change,
-                        {outage_cell(impact, original->unserved > 0),
+                        {outage_cell(impact, impact_is_unnoticed(original)),
                          failed_cell(impact, table.count == 1), loss_cell(impact, has_keys)}};
     }
     ResultCell *outage = &table.rows[0].cells[CELL_OUTAGE];
     if (original->has_requests && outage->harm == 0 && table.count == 1)
         describe_delays(outage, screen->source);
+    const Verdict *verdict = table.result.verdict;
+    ResultCell *loss = &table.rows[0].cells[CELL_LOST];
+    if (verdict->has_evicted && !verdict->knows_evictions && !loss->detail[0])
+        PRINT(loss->detail, "keys were evicted");
     Text note = {0};
     if (all) alternatives_append_note(all, &note);
     if (helpful > 0) append_advice(all, helpful, screen->lists_changes, &note);
@@ -303,7 +307,7 @@ static void draw_result_row(Diagram *diagram, const RunScreen *screen, const Res
                             const ResultRow *row, Rect rect)
 {
     const Alternative *change = row->change;
-    RowLayout layout = lay_out_row(rect, table->result.impact.has_requests);
+    RowLayout layout = lay_out_row(rect, table->result.verdict->impact.has_requests);
     bool is_narrow = rect.w < NARROW_FRAME;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, change ? ROW_OBJECT : "original");
     diagram->background = change ? diagram->colors.panel : diagram->colors.raised;
@@ -323,7 +327,8 @@ static void draw_table(Diagram *diagram, const RunScreen *screen, const ResultTa
                        Rect room)
 {
     bool is_narrow = room.w < NARROW_FRAME;
-    RowLayout head = lay_out_row(rect_take_top(&room, 50), table->result.impact.has_requests);
+    RowLayout head =
+        lay_out_row(rect_take_top(&room, 50), table->result.verdict->impact.has_requests);
     draw_line_of(diagram, head.title, (TextStyle){is_narrow ? 20 : 26, .weight = WEIGHT_BOLD},
                  table->is_terse ? "Changes" : "The same run with one change");
     if (head.chart.w > 0 && !table->is_brief)
@@ -359,7 +364,7 @@ static void draw_single(Diagram *diagram, const RunScreen *screen, const ResultT
 {
     bool is_narrow = room.w < NARROW_FRAME;
     float needed = is_narrow ? 270 : 170;
-    bool has_chart = table->result.impact.has_requests && room.h > needed + 70;
+    bool has_chart = table->result.verdict->impact.has_requests && room.h > needed + 70;
     Rect figures = has_chart ? rect_take_top(&room, needed)
                              : rect_inset(room, 0, fmaxf(room.h - needed, 0) / 2);
     float height = figures.h / (float)CELL_COUNT;

@@ -55,7 +55,7 @@ static void begin_trials(App *app)
                             .outlasts_script = source->by_hand.count > 0 ||
                                                source_end(source) > source->script_end};
     self->original = source;
-    trials_init(&self->trials, &subject, episodes_result(screen->episodes).impact,
+    trials_init(&self->trials, &subject, episodes_result(screen->episodes).verdict->impact,
                 (TrialPlayer){open_copy, advance_copy, close_copy, self});
     screen->alternatives = &self->trials.results;
     app->dirty = true;

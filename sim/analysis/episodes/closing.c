@@ -1,4 +1,4 @@
-/* verdict.c -- This file writes the caption that closes a run: its harm, and the faults and the obstacle behind most of
+/* closing.c -- This file writes the caption that closes a run: its harm, and the faults and the obstacle behind most of
  * it.
  *
  * It reads only this run, so it can name a fault without which the harm would be the same (see lua/run/trials.h). */
@@ -12,14 +12,14 @@
 /* A second fault is named if it has a part in this percentage of the time for which the first is blamed. */
 #define SECOND_PERCENT 45U
 
-typedef struct Verdict {
+typedef struct MainCauses {
     const Fault *faults[2]; /* NULL if there are fewer */
     const Harm *longest; /* one with the obstacle that has lasted longest; NULL without an outage */
     const Fault *loss;   /* the failure in loss_blame, unless that is about a mere risk */
     LossBlame loss_blame;
     Sentence loss_rule;
     bool has_lost_keys; /* they outnumber the lost writes */
-} Verdict;
+} MainCauses;
 
 /* --- selecting --- */
 
@@ -31,7 +31,11 @@ static SimSpan weight_of(const Episodes *self, const Harm *harm, const ClientImp
     const Stretches *over =
         outages_of_client(&self->facts->outages, HOST_NONE, self->now.time, &open);
     if (period.to <= period.from || (harm->share == SENTENCE_NONE && !harm->is_felt)) return 0;
-    if (!impact->has_requests || (impact->is_open && period.to == self->now.time))
+    /* Slots that are still unserved matter more than any outage that has ended. */
+    if (impact->is_unserved && !impact->is_open)
+        return period.to == self->now.time ? period.to - period.from : 0;
+    if (impact_is_unnoticed(impact) || !impact->has_requests ||
+        (impact->is_open && period.to == self->now.time))
         return period.to - period.from;
     SimSpan ended = stretches_within(over, period.from, period.to);
     if (!impact->is_open) return ended;
@@ -75,7 +79,7 @@ static bool is_named_with(const Episodes *self, const Fault *a, const Fault *b)
     return a == b || share_phrase(self, a, b);
 }
 
-static void select_faults(const Episodes *self, const ClientImpact *impact, Verdict *verdict)
+static void select_faults(const Episodes *self, const ClientImpact *impact, MainCauses *causes)
 {
     const FaultList *faults = &self->facts->faults;
     size_t size = (faults->all.count + 1) * sizeof(SimSpan);
@@ -92,55 +96,57 @@ static void select_faults(const Episodes *self, const ClientImpact *impact, Verd
         for (uint32_t i = 0; i < faults->all.count; i++)
             if (spans[i] > spans[best]) best = i;
         if (spans[best] <= least) break;
-        verdict->faults[rank] = &faults->all.items[best];
+        causes->faults[rank] = &faults->all.items[best];
         least = spans[best] / 100 * SECOND_PERCENT;
         spans[best] = 0;
         /* The fault behind a loss leaves no room for another second one. */
-        const Fault *loss = verdict->loss;
-        if (!loss || is_named_with(self, loss, verdict->faults[0])) continue;
+        const Fault *loss = causes->loss;
+        if (!loss || is_named_with(self, loss, causes->faults[0])) continue;
         for (uint32_t i = 0; i < faults->all.count; i++)
             if (!is_named_with(self, loss, &faults->all.items[i])) spans[i] = 0;
     }
     mem_free(NULL, spans, size);
-    const Fault *first = verdict->faults[0], *second = verdict->faults[1];
-    if (second && share_phrase(self, first, second)) verdict->faults[1] = NULL;
+    const Fault *first = causes->faults[0], *second = causes->faults[1];
+    if (second && share_phrase(self, first, second)) causes->faults[1] = NULL;
 }
 
 /* The reason in a verdict must belong to a fault that the verdict names. */
-static bool is_reason_of(const Episodes *self, const Harm *harm, const Verdict *verdict)
+static bool is_reason_of(const Episodes *self, const Harm *harm, const MainCauses *causes)
 {
-    const Fault *first = verdict->faults[0], *second = verdict->faults[1];
+    const Fault *first = causes->faults[0], *second = causes->faults[1];
     return !first || is_blamed_for_obstacle(self, harm, first) ||
            is_blamed_for_obstacle(self, harm, second);
 }
 
-static Verdict select_causes(const Episodes *self, const ClientImpact *impact)
+static MainCauses select_causes(const Episodes *self, const ClientImpact *impact)
 {
-    Verdict verdict = {.longest = NULL};
+    MainCauses causes = {.longest = NULL};
     SimSpan spans[RECORDED_COUNT] = {0}, most = 0, assessed = 0;
     const RunEvent *loss = event_text_loss(self, (IndexRange){0, self->events.count});
-    verdict.loss_blame = blame_loss(self, loss);
-    verdict.loss = verdict.loss_blame.is_risk ? NULL : verdict.loss_blame.failure;
-    select_faults(self, impact, &verdict);
+    causes.loss_blame = blame_loss(self, loss);
+    causes.loss = causes.loss_blame.is_risk ? NULL : causes.loss_blame.failure;
+    select_faults(self, impact, &causes);
     for (const Harm *harm = self->harms.items; harm < self->harms.items + self->harms.count;
          harm++) {
         SimSpan *span = &spans[harm->obstacle.form];
         assessed += weight_of(self, harm, impact);
         if (harm_is_recovery(self, harm)) continue;
-        if (is_reason_of(self, harm, &verdict)) *span += weight_of(self, harm, impact);
+        if (is_reason_of(self, harm, &causes)) *span += weight_of(self, harm, impact);
         if (*span <= most) continue;
         most = *span;
-        verdict.longest = harm;
+        causes.longest = harm;
     }
     /* Slow requests count as harm only once they have ended. An obstacle of the rest is not that of the outage. */
-    if (impact->has_requests && 3 * assessed < impact->outage) verdict.longest = NULL;
-    verdict.has_lost_keys = impact->lost_keys > impact->discarded;
-    verdict.loss_rule = loss ? loss->rule : SENTENCE_NONE;
-    for (uint32_t i = 0; verdict.loss && i < ARRAY_LENGTH(verdict.faults); i++) {
-        if (verdict.faults[i] && share_phrase(self, verdict.loss, verdict.faults[i]))
-            verdict.loss = verdict.faults[i];
+    if (impact->has_requests && 3 * assessed < impact->outage &&
+        (impact->is_open || !impact->is_unserved))
+        causes.longest = NULL;
+    causes.has_lost_keys = impact->lost_keys > impact->discarded;
+    causes.loss_rule = loss ? loss->rule : SENTENCE_NONE;
+    for (uint32_t i = 0; causes.loss && i < ARRAY_LENGTH(causes.faults); i++) {
+        if (causes.faults[i] && share_phrase(self, causes.loss, causes.faults[i]))
+            causes.loss = causes.faults[i];
     }
-    return verdict;
+    return causes;
 }
 
 static uint64_t hash_fault(const Episodes *self, const Fault *fault)
@@ -152,14 +158,14 @@ static uint64_t hash_fault(const Episodes *self, const Fault *fault)
 }
 
 /* The sum of two faults' hashes does not depend on which of them has done more harm. */
-VerdictCauses verdict_causes(const Episodes *self, const ClientImpact *impact)
+VerdictCauses closing_causes(const Episodes *self, const ClientImpact *impact)
 {
-    Verdict verdict = select_causes(self, impact);
-    uint64_t faults = hash_fault(self, verdict.faults[0]) + hash_fault(self, verdict.faults[1]);
+    MainCauses causes = select_causes(self, impact);
+    uint64_t faults = hash_fault(self, causes.faults[0]) + hash_fault(self, causes.faults[1]);
     const char *reason =
-        obstacle_reason(verdict.longest ? verdict.longest->obstacle.form : RECORDED_NONE);
+        obstacle_reason(causes.longest ? causes.longest->obstacle.form : RECORDED_NONE);
     uint64_t outage = hash_bytes(hash_u64(HASH_START, faults), reason, strlen(reason));
-    return (VerdictCauses){outage, verdict.loss ? hash_fault(self, verdict.loss) : outage};
+    return (VerdictCauses){outage, causes.loss ? hash_fault(self, causes.loss) : outage};
 }
 
 /* --- wording --- */
@@ -207,10 +213,10 @@ static uint32_t append_loss_causes(const Captioning *self, const LossBlame *blam
     return total;
 }
 
-static void say_causes(const Captioning *self, const Verdict *verdict, bool has_outage)
+static void say_causes(const Captioning *self, const MainCauses *causes, bool has_outage)
 {
-    const Fault *first = verdict->faults[0], *second = verdict->faults[1];
-    CauseForm form = verdict->longest ? verdict->longest->obstacle.form : RECORDED_NONE;
+    const Fault *first = causes->faults[0], *second = causes->faults[1];
+    CauseForm form = causes->longest ? causes->longest->obstacle.form : RECORDED_NONE;
     const char *reason = obstacle_reason(form);
     Text faults = {0};
     if (first) append_fault(self, second && second < first ? second : first, &faults);
@@ -220,22 +226,21 @@ static void say_causes(const Captioning *self, const Verdict *verdict, bool has_
     if (!first) sentence = *reason ? SENTENCE_BECAUSE : SENTENCE_CAUSE_UNKNOWN;
     Clause clause = {.text = text_chars(&faults), .state = reason, .n = second ? 2 : 1};
     /* If one fault has also lost a shard's keys, that matters more than what held up the requests. */
-    bool is_one_fault = has_outage && first && !second && verdict->loss == first;
-    if (is_one_fault && verdict->loss_rule == SENTENCE_EMPTIED) sentence = SENTENCE_CAUSED_EMPTY;
-    else if (is_one_fault && verdict->has_lost_keys && form == RECORDED_STARTING)
-        has_outage = false;
+    bool is_one_fault = has_outage && first && !second && causes->loss == first;
+    if (is_one_fault && causes->loss_rule == SENTENCE_EMPTIED) sentence = SENTENCE_CAUSED_EMPTY;
+    else if (is_one_fault && causes->has_lost_keys && form == RECORDED_STARTING) has_outage = false;
     Clause refused = {.who = self->episodes->cross_slot};
     bool has_cross_slot = hosts_count(&refused.who) > 0;
     if (has_outage && !(has_cross_slot && sentence == SENTENCE_CAUSE_UNKNOWN))
         captioning_say(self, sentence, clause, &self->out->effect);
     if (has_cross_slot) captioning_say(self, SENTENCE_CROSS_SLOT, refused, &self->out->effect);
     text_clear(&faults);
-    uint32_t causes = append_loss_causes(self, &verdict->loss_blame, &faults);
-    if (causes > 1 || (verdict->loss && (!has_outage || !is_one_fault))) {
-        captioning_say(self, verdict->loss ? SENTENCE_LOSS_CAUSED : SENTENCE_RISK_CAUSED,
+    uint32_t loss_causes = append_loss_causes(self, &causes->loss_blame, &faults);
+    if (loss_causes > 1 || (causes->loss && (!has_outage || !is_one_fault))) {
+        captioning_say(self, causes->loss ? SENTENCE_LOSS_CAUSED : SENTENCE_RISK_CAUSED,
                        (Clause){.text = faults.chars}, &self->out->effect);
-    } else if (verdict->loss_rule == SENTENCE_LOST_BY_CUT ||
-               verdict->loss_rule == SENTENCE_LOST_BY_FREEZE) {
+    } else if (causes->loss_rule == SENTENCE_LOST_BY_CUT ||
+               causes->loss_rule == SENTENCE_LOST_BY_FREEZE) {
         captioning_say(self, SENTENCE_LOSS_BY_FAILOVER, clause, &self->out->effect);
     }
     text_deinit(&faults);
@@ -283,20 +288,14 @@ static void say_data(const Captioning *self, const ClientImpact *impact)
         captioning_join(self, SENTENCE_AT_RISK, (Clause){.n = impact->at_risk}, out);
 }
 
-/* Says which slots are open at the end, if any. */
-static void say_open_slots(const Captioning *self)
+/* A running operation closes its slots by itself. */
+static void say_open_slots(const Captioning *self, const Verdict *verdict)
 {
-    uint64_t slots[BITSET_WORDS(SLOT_COUNT)] = {0};
-    for (uint32_t i = 0; i < self->state->hosts.count; i++) {
-        const HostState *host = &self->state->hosts.items[i];
-        for (uint32_t k = 0; k < host->open_slots.count && state_runs_node(host); k++)
-            bitset_add(slots, host->open_slots.items[k].slot);
-    }
-    Clause clause = {.n = bitset_count(slots, BITSET_WORDS(SLOT_COUNT)),
-                     .slot = (uint16_t)bitset_next(slots, SLOT_COUNT, 0)};
-    if (clause.n > 0)
-        captioning_join(self, clause.n == 1 ? SENTENCE_LEFT_OPEN : SENTENCE_LEFT_OPEN_MANY, clause,
-                        &self->out->effect);
+    Clause clause = {.n = verdict->open_slots,
+                     .slot = (uint16_t)bitset_next(verdict->open, SLOT_COUNT, 0)};
+    if (clause.n > 0 && self->episodes->open_operations == 0)
+        captioning_say(self, clause.n == 1 ? SENTENCE_LEFT_OPEN : SENTENCE_LEFT_OPEN_MANY, clause,
+                       &self->out->effect);
 }
 
 /* Returns whether the last migration has stopped before the end of its plan, and if so says where. */
@@ -311,75 +310,81 @@ static bool say_stopped_migration(const Captioning *self)
     if (is_short)
         captioning_say(self, SENTENCE_UNFINISHED,
                        (Clause){.n = last->moves.count, .m = last->planned}, &self->out->effect);
-    if (self->episodes->migrating.count == 0) say_open_slots(self);
     return is_short;
 }
 
-/* Names the last operation if it has failed, as a reshard can before its first move or after its last one. */
-static void say_failed_operation(const Captioning *self)
+/* An unfinished operation is harm that no request shows. */
+static void say_unfinished(const Captioning *self, const Verdict *verdict)
 {
-    const Episodes *episodes = self->episodes;
-    const RunEvent *events = episodes->events.items;
-    for (const RunEvent *event = events + episodes->events.count - 1;
-         event > events && event->at.seq > episodes->last_operation; event--) {
-        if (event->verb != VERB_ERROR && event->verb != VERB_INTERRUPT) continue;
-        const SlotMigration *migrations = episodes->facts->migrations.list.items;
-        uint64_t operation =
-            event->verb == VERB_ERROR ? event->number : migrations[event->number].operation;
-        if (operation == 0 || operation != episodes->last_operation) continue;
-        TraceRecord begun;
-        Text name = {0};
-        trace_get(episodes->trace, operation, &begun);
-        text_append_bytes(&name, begun.u.OPERATION_BEGUN.name.chars,
-                          begun.u.OPERATION_BEGUN.name.size);
-        captioning_say(self, SENTENCE_NOT_FINISHED, (Clause){.state = text_chars(&name)},
+    const VerdictOperation *failed = verdict_failed_operation(verdict);
+    const PlannedOperation *plan =
+        failed ? admin_events_operation(self->episodes, failed->run.seq) : NULL;
+    bool has_stopped = say_stopped_migration(self);
+    if (plan && plan->restarts > 0)
+        captioning_say(self, SENTENCE_ROLL_UNFINISHED,
+                       (Clause){.n = hosts_count(&plan->restarted), .m = plan->restarts},
                        &self->out->effect);
-        text_deinit(&name);
-        return;
+    else if (failed && !has_stopped)
+        captioning_say(self, SENTENCE_NOT_FINISHED, (Clause){.state = failed->run.name},
+                       &self->out->effect);
+    say_open_slots(self, verdict);
+}
+
+/* Returns whether the slots that are still unserved must be named, because no client shows that the outage goes on. */
+static bool has_quiet_outage(const Verdict *verdict)
+{
+    return verdict->unwritable_slots > 0 && !verdict->impact.is_open;
+}
+
+static void say_service(const Captioning *self, const Verdict *verdict, bool has_outage)
+{
+    const ClientImpact *impact = &verdict->impact;
+    Text *out = &self->out->event;
+    if (has_quiet_outage(verdict)) {
+        captioning_say(self,
+                       verdict->unreadable_slots > 0 ? SENTENCE_STILL_UNSERVED
+                                                     : SENTENCE_STILL_UNWRITABLE,
+                       (Clause){.n = verdict->unwritable_slots}, out);
+        if (verdict->refusal.result == RESULT_CLUSTERDOWN && verdict->unwritable_slots < SLOT_COUNT)
+            captioning_join(self, SENTENCE_STILL_DOWN,
+                            (Clause){.who = hosts_one(verdict->refusal.host)}, out);
+    } else if (!impact->has_requests) {
+        captioning_say(self, has_outage ? SENTENCE_COST_UNMEASURED : SENTENCE_COST_IDLE,
+                       (Clause){0}, out);
+    } else if (impact_is_unnoticed(impact) && !impact->is_open) {
+        captioning_say(self, SENTENCE_COST_UNNOTICED, (Clause){.t = impact->unserved}, out);
+    } else {
+        captioning_say(self,
+                       impact->is_open ? SENTENCE_COST_OPEN
+                       : has_outage    ? SENTENCE_COST_OUTAGE
+                                       : SENTENCE_COST_NONE,
+                       (Clause){.t = impact->outage}, out);
     }
 }
 
-/* An unfinished operation is harm that no request shows. A later operation is taken to continue or replace it. */
-static void say_unfinished(const Captioning *self)
+void closing_text(const Captioning *self, const Verdict *verdict)
 {
     const Episodes *episodes = self->episodes;
-    bool has_stopped = say_stopped_migration(self);
-    if (!has_stopped && !admin_events_operation(episodes, episodes->last_operation))
-        say_failed_operation(self);
-    if (episodes->operations.count == 0) return;
-    const PlannedOperation *last = &episodes->operations.items[episodes->operations.count - 1];
-    Clause clause = {.n = hosts_count(&last->restarted), .m = last->restarts, .state = last->name};
-    if (last->has_failed && (last->restarts > 0 || !has_stopped))
-        captioning_say(self, last->restarts > 0 ? SENTENCE_ROLL_UNFINISHED : SENTENCE_NOT_FINISHED,
-                       clause, &self->out->effect);
-}
-
-void verdict_text(const Captioning *self, const ClientImpact *impact)
-{
-    const Episodes *episodes = self->episodes;
+    const ClientImpact *impact = &verdict->impact;
     Caption *out = self->out;
-    Verdict verdict = select_causes(episodes, impact);
-    bool has_outage = impact->has_requests
-                          ? impact->outage > 0 || impact->failed > 0 || impact->is_open
-                          : verdict.longest != NULL;
-    Sentence sentence = has_outage ? SENTENCE_COST_OUTAGE : SENTENCE_COST_NONE;
-    if (impact->is_open) sentence = SENTENCE_COST_OPEN;
-    if (!impact->has_requests)
-        sentence = has_outage ? SENTENCE_COST_UNMEASURED : SENTENCE_COST_IDLE;
+    MainCauses causes = select_causes(episodes, impact);
+    bool has_outage = impact_downtime(impact) > 0 || impact->failed > 0 || impact->is_open ||
+                      impact->is_unserved || (!impact->has_requests && causes.longest);
     if (episodes->failed_checks > 0)
         captioning_say(self, SENTENCE_END_FAILED, (Clause){.n = episodes->failed_checks},
                        &out->event);
-    if (trace_header(episodes->trace)->level > 0)
-        captioning_say(self, sentence, (Clause){.t = impact->outage}, &out->event);
+    if (verdict->knows_slots) say_service(self, verdict, has_outage);
     say_data(self, impact);
-    out->is_harmful = has_outage || impact->discarded > 0 || impact->lost_keys > 0;
-    say_causes(self, &verdict, has_outage);
-    /* The end card has all of the harm, except for keys that clients do not see. */
-    if (out->has_picture && out->effect.size > 0 && recorded_unseen_keys(self->state).n == 0) {
+    out->is_harmful =
+        has_outage || impact->discarded > 0 || impact->lost_keys > 0 || verdict->has_evicted;
+    say_causes(self, &causes, has_outage);
+    /* The end card has all of the harm, except for keys that clients do not see and the node that still refuses. */
+    if (out->has_picture && out->effect.size > 0 && recorded_unseen_keys(self->state).n == 0 &&
+        !has_quiet_outage(verdict)) {
         text_deinit(&out->event);
         out->event = out->effect;
         out->effect = (Text){0};
     } else if (!out->has_picture || out->effect.size == 0) {
-        say_unfinished(self);
+        say_unfinished(self, verdict);
     }
 }
