@@ -270,9 +270,8 @@ void during_failure_text(const Drill *drill, Text *out)
                     : undisturbed->lost > 0  ? "loses data"
                                              : "causes an outage");
     else
-        text_append(out, "The cluster %s %u of %u runs with a failure.",
-                    fault_is_survived(drill->faults.items)
-                        ? "survives the operation itself, but not"
-                        : "does not survive",
-                    failed, runs);
+        text_append(
+            out, "The cluster does not survive %u of %u runs with a failure.%s", failed, runs,
+            fault_is_survived(drill->faults.items) ? " Without one, the operation does no harm."
+                                                   : "");
 }
