@@ -181,7 +181,7 @@ define { "RESHARD", "<key>|SLOTS <first>[-<last>] [TO <node>]",
 
 -- SLOTSCOPE WAIT does not block. Until the cluster has healed, it returns a number (`ticket`: its start time plus 1), and the caller calls it again with that number.
 define { "WAIT", "HEALED [<timeout>]",
-  "Reply when every slot is served, the running nodes agree and their replicas are in sync.", least = 1, most = 2,
+  "Reply when every slot accepts writes, the running nodes agree and their replicas are in sync.", least = 1, most = 2,
   run = function(words, ticket)
     if not selection.keyword(words, "healed") then
       fail("expected SLOTSCOPE WAIT HEALED [<timeout>], not WAIT %s", shown(words[2]))
