@@ -151,7 +151,7 @@ local function add_workload(cluster, client, keys, numbers)
   local number, err = core.workload_add(registry.client_hosts[client], keys, seeds, numbers)
   if not number then fail("client: %s", err) end
   workloads[client], clients.cluster_of[client], weights[client] = number, cluster, numbers.weight
-  is_endless[client] = numbers.rate + numbers.loops > 0 and numbers.limit == 0
+  is_endless[client] = (numbers.rate or 0) + (numbers.loops or 0) > 0 and numbers.limit == 0
   return client
 end
 

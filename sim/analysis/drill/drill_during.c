@@ -70,6 +70,8 @@ static bool is_worse_example(const WeakPlace *a, const WeakPlace *b)
 {
     if (a->keys != b->keys) return a->keys > b->keys;
     if (a->writes != b->writes) return a->writes > b->writes;
+    if (a->harmful.lost_keys != b->harmful.lost_keys)
+        return a->harmful.lost_keys > b->harmful.lost_keys;
     return a->repair.price[0] != '\0' && b->repair.price[0] == '\0';
 }
 
@@ -88,14 +90,15 @@ static void add_finding(Drill *drill, WeakPlace found)
     bool is_new_part = !(place->kinds >> fault->kind & 1);
     uint32_t runs = place->runs + 1, faults = place->faults + is_new_part;
     uint32_t kinds = place->kinds | 1U << fault->kind;
-    DrillRepair harmful =
-        found.harmful.lost_keys > place->harmful.lost_keys ? found.harmful : place->harmful;
+    DrillRepair harmful = place->harmful.title[0] != '\0' ? place->harmful : found.harmful;
+    double most_lost = fmax(place->harmful.lost_keys, found.harmful.lost_keys);
     bool shows_undisturbed = drill->faults.items[place->fault].kind == DRILL_UNDISTURBED;
     if (is_worse_example(&found, place) && !shows_undisturbed) *place = found;
     place->runs = runs;
     place->single = place->faults = faults;
     place->kinds = kinds;
-    place->harmful = harmful;
+    if (place->harmful.title[0] == '\0') place->harmful = harmful;
+    place->harmful.lost_keys = most_lost;
     if (is_new_part) array_push(NULL, &fault->places, index);
 }
 

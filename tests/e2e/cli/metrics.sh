@@ -24,7 +24,7 @@ prints "--level 2 records" "$work/one.json"
 grep -q bus_bytes "$work/one.json" && fail "level 1 has no bus_bytes, and tells some"
 wants 0 run "$work/busy.lua" --level 0 --quiet --measures "$work/zero.json"
 prints "--level 1 records" "$work/zero.json"
-grep -q '"operations":' "$work/zero.json" && fail "level 0 has no operations, and tells some"
+grep -q '"operations":[[:space:]]*[0-9]' "$work/zero.json" && fail "level 0 has no operations, and tells some"
 
 wants 0 run "$work/busy.trace" --quiet # played again
 refused "finished run, so --seed has no effect" run "$work/busy.trace" --seed 5

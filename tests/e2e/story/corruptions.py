@@ -136,8 +136,9 @@ CASES = [
         {"open slot n1", "old map n2", "silent n2"},
         (
             (r", and the migration stops after \d+ of 200 slots", ""),
-            (r"The migration stopped after \d+ of 200 slots, and slot", "Slot"),
-            (r", and slot \d+ is still open", ""),
+            (r"The migration stopped after \d+ of 200 slots\. ", ""),
+            (r" Slot \d+ is still open\.$", ""),
+            (r"1 slot is still not served", "5,461 slots are still not served"),
             (r"stopped after \d+", "stopped after 99"),
         ),
     ),

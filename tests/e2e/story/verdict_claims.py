@@ -9,7 +9,7 @@ from causes import REASONS, REFUSES_WRITES, parties, troubled
 from clauses import ROUNDING, Clause, event
 from conditions import is_unreachable
 from generate import Fault
-from harm_claims import at_risk
+from harm_claims import PARTS, PROBE_KEYS, SLOTS, at_risk
 from timeline import Request, Timeline, remembered, slot_of
 
 CUTS = ("isolate", "split", "pair", "one_way", "zone", "flap")
@@ -218,7 +218,24 @@ def open_at_end(run: Timeline) -> set[int]:
     return {slot for node in run.nodes if run.at(node, run.end).status != "down" for slot in run.at(node, run.end).open_slots}
 
 
+def is_refused_at_end(c: Clause, access: str) -> bool:
+    """The probes are too few to hit an open slot."""
+    accepted = c.run.simulator.accepted(c.run.scenario, c.run.end - NEGLIGIBLE, PROBE_KEYS)
+    refused = sum(any((access, client, key) not in accepted for client in c.run.scenario.clients) for key in PROBE_KEYS)
+    if refused == 0:
+        return c.number() <= len(open_at_end(c.run))
+    return abs(refused / PARTS - c.number() / SLOTS) <= 3 / PARTS
+
+
 def add_forms() -> None:
+    event("{n} slots? {is} still not served", lambda c: is_refused_at_end(c, "write"), "outage")
+    event("{n} slots? still refuses? writes", lambda c: is_refused_at_end(c, "write"), "outage")
+    event("{who} keeps replying CLUSTERDOWN", lambda c: c.each(lambda node: c.run.at(node, c.run.end).state == "fail"))
+    event(
+        "some slots were unserved for {t}, longer than clients noticed",
+        lambda c: sum(end - begin for begin, end in c.run.find_outages(0)) < c.seconds <= c.run.end,
+        "outage",
+    )
     event(
         r"the outage (lasted |(?P<open>has not ended \()){t}( in total| so far\))",
         lambda c: has_lasted(c, c.run.outages) or has_lasted(c, with_unserved_slots(c.run)),

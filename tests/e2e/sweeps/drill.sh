@@ -14,7 +14,8 @@ echo 'cluster { primaries = 3, formed = true }' >plain.lua
 wants 2 run plain.lua --set 'fault=zone a'
 holds "an empty name is suggested" grep -q 'no node is in zone "a"$' err
 wants 1 drill twin.lua --seeds 1..1 --faults zones,restart -o zones
-holds "not two zones that are lost for good" grep -q '^One zone is lost  *1 of 3 ' out
+holds "a zone may be lost" grep -q '^One zone is lost  *0 of 3 ' out
+holds "no word about the open slot, whose target is in zone a" grep -q '^3  Slot 4376 is partly migrated$' out
 holds "no word about the shard in one zone" grep -q '^1  n18 and its replicas are in zone c$' out
 holds "no word about the primary without a replica" grep -q '^2  n26 has no working replica$' out
 holds "no command to look at it" grep -q "^   Reproduce: slotscope view twin.lua --seed 1 --set 'fault=zone c'$" out
@@ -45,9 +46,9 @@ holds "not 6 of 15 pairs" grep -q '^Two nodes crash at once  *9 of 15 ' out
 holds "three primaries and their replicas are a weak place" grep -q '^0 weak places$' out
 wants 1 drill three.lua --seeds 1..3 -o alone --jobs 1
 holds "one process gives other results" diff -r whole alone
-wants 1 run three.lua --seed 2 --set 'fault=n1 n2' --json records.jsonl
-took=$(sed -n 's/.*"without service","value":"\([0-9.]*\) s".*/\1/p' records.jsonl)
-holds "the run alone is another one" grep -q "\"fault\":\"n1 n2\"},\"seed\":\"2\".*\"without service\":$took[,.]" whole/results.jsonl
+wants 1 run three.lua --seed 2 --set 'fault=n1 n2' --json records.jsonl --measures measures.json
+took=$(sed -n 's/.*\("longest_outage_s":[0-9.]*,\).*/\1/p' measures.json)
+holds "the run alone is another one" grep -q "\"fault\":\"n1 n2\"},\"seed\":\"2\".*${took:-none}" whole/results.jsonl
 holds "the script still listens" test "$(grep -c '"heard"' records.jsonl)" = 0
 
 # The target has most keys of the open slot, so redis-cli --cluster fix would delete the others.

@@ -18,6 +18,8 @@ from typing import Any
 
 KEYS = 600
 CLUSTER = f'local c = cluster {{ primaries = 3, replicas = 1, keys = {KEYS}, node_timeout = "2s" }}\nwait "2s"\n'
+# With a client of its own, a scenario gets none from the drill, so the probe can repeat the run exactly.
+CLIENT = 'c:client { rate = 5, keys = "own:{1..20}" }\n'
 RESHARD = "c:reshard { slots = 100, from = c.n1, to = c.n2 }\n"
 # Appended to a scenario that has started its operation as `tool`.
 PROBE = f"""
@@ -32,7 +34,12 @@ for _, each in ipairs(c.nodes) do
     if each:role() == "primary" then
       local _, err = each:connect():call "GET key:1"
       refuses = refuses or (err or ""):find "CLUSTERDOWN" ~= nil
-      keys = keys + each:call "DBSIZE"
+      for slot in each:call("CLUSTER NODES"):gmatch "%[(%d+)%->%-" do
+        local number = 0
+        while slot_of("new:" .. number) ~= tonumber(slot) do number = number + 1 end
+        refuses = refuses or c:set("new:" .. number, "value") == nil
+      end
+      keys = keys + #each:call "KEYS key:*"
     end
   end
 end
@@ -91,34 +98,34 @@ def compare_with_requests(folder: Path, source: str, profile: str) -> None:
     start = source.replace("c:reshard {", "local tool = c:reshard { background = true,")
     (folder / "probe.lua").write_text(start + PROBE)
     for run in runs_of(folder / profile):
-        reports = run["reports"]
+        found = run["outcome"]
         if run["set"]["fault"] == "undisturbed":
             continue
-        victim, time = reports["fault"].split(" at ")
+        victim, time = found["injected"].split(" at ")
         settings = ["--set", f"victim={victim}", "--set", f"time={time}", "--profile", profile]
         output = slotscope(folder, "run", "probe.lua", "--seed", run["seed"], *settings).stdout
-        outcome = (reports["back"] == "no", reports["open slots"] > 0, reports["keys lost"] > 0)
+        outcome = ("down" in found["fails_by"], found["open_slots"] > 0, found["counted_keys"] > 0)
         wanted = "probe: " + " ".join(str(each).lower() for each in outcome)
-        check(wanted in output, f"{profile}, seed {run['seed']}, {reports['fault']}: expected {wanted}")
+        check(wanted in output, f"{profile}, seed {run['seed']}, {found['injected']}: expected {wanted}")
 
 
 def stuck_target(folder: Path) -> None:
     later = 'say "SKIPPED" expect(false, "SKIPPED")\n'
     for profile, is_stuck in ("redis-7.0", True), ("redis-8.6", True), ("valkey-9.1", False):
-        status, verdict, _ = drill(folder, CLUSTER + RESHARD + later, "--seeds=1..4", "--profile", profile, "-o", profile)
+        status, verdict, _ = drill(folder, CLUSTER + CLIENT + RESHARD + later, "--seeds=1..4", "--profile", profile, "-o", profile)
         found = parts(verdict)
         check(list(found) == ["undisturbed", "source", "target", "replica", "bystander", "tool"], f"{list(found)}")
-        check(status == is_stuck, f"{profile}: status {status}")
-        causes = [place.get("cause") for place in verdict["weak_places"]]
-        check(causes == ["import-blocked"] * is_stuck, f"{profile}: {causes}")
+        check(status == 1 and found["target"]["down_runs"] > 0, f"{profile}: the crash of the target")
+        causes = {place.get("cause") for place in verdict["weak_places"]}
+        check(causes == {"open-slot", *["import-blocked"] * is_stuck}, f"{profile}: {causes}")
         check((found["source"]["down_runs"] > 0) == is_stuck, f"{profile}: the crash of the source")
         check(found["tool"]["stopped_runs"] == 4 and found["tool"]["result"] == "survived", "a killed tool")
         check_findings(folder, verdict)
-        compare_with_requests(folder, CLUSTER + RESHARD, profile)
+        compare_with_requests(folder, CLUSTER + CLIENT + RESHARD, profile)
 
 
 def lost_data(folder: Path) -> None:
-    source = CLUSTER.replace("replicas = 1", "replicas = 0") + RESHARD
+    source = CLUSTER.replace("replicas = 1", "replicas = 0") + CLIENT + RESHARD
     status, verdict, _ = drill(folder, source, "--seeds=1..2", "--faults=target,tool", "-o", "redis-7.0")
     check(status == 1 and parts(verdict)["target"]["lost_runs"] == 2, "a target without a replica loses data")
     check_findings(folder, verdict)
@@ -141,7 +148,7 @@ def background_and_tasks(folder: Path) -> None:
 def moments_cover_all_operations(folder: Path) -> None:
     second = "c:reshard { slots = 100, from = c.n3, to = c.n1 }\n"
     drill(folder, CLUSTER + RESHARD + 'wait "10s"\n' + second, "--seeds=1..6", "--faults=source", "-o", "both")
-    victims = [run["reports"]["fault"].split()[0] for run in runs_of(folder / "both") if "fault" in run["reports"]]
+    victims = [run["outcome"]["injected"].split()[0] for run in runs_of(folder / "both") if "injected" in run["outcome"]]
     check(victims.count("n1") >= 2 and victims.count("n3") >= 2, f"the sources of both reshards crash: {victims}")
 
 

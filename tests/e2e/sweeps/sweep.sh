@@ -148,4 +148,14 @@ assert (table["rate"], table["end"], table["held"], table["lost"]) == ("5", "hel
 assert table["events (report)"] == "my events (report)" and table["events (report) (report)"] == "my events"
 assert [table[name + " (report)"] for name in ("end", "rate", "slotscope_release")] == ["my end", "my rate", "my slotscope_release"]'
 
+# --- harm is counted, even if no check fails ---
+cat >harm.lua <<'END'
+local c = cluster { primaries = 3, keys = 3000 }
+if setting("full", false) then c.n2:call "CONFIG SET maxmemory 1" end
+local moved = c:reshard { slots = 20, from = c.n1, to = c.n2 }
+END
+wants 0 sweep harm.lua --seeds 1..2 --vary full=false,true
+holds "the failed operation is not counted" grep -q '^In 2 of 4 runs, an operation fails.*OOM' out
+holds "the open slot is not counted" grep -q '^In 2 of 4 runs, a slot stays open' out
+
 verdict "sweeps"

@@ -3,10 +3,9 @@
 
 The killed node is not restarted. A run can have any combination of these outcomes:
 
-  down    A slot has no running owner, or its owner answers CLUSTERDOWN.
+  down    A slot has no running owner, its owner answers CLUSTERDOWN, or it redirects new keys to no working node.
   open    A running node has a slot marked as migrating or importing.
-  hidden  A client that follows MOVED and ASK cannot read an initial key, although its slot is not down.
-          The drill counts such a run under "open", because closing the slot makes the key readable again.
+  hidden  A client that follows MOVED and ASK cannot read an initial key, although its owner serves.
   lost    One of those keys is on no running node.
 
 The exit status is 1 if a real and a simulated rate differ significantly, by Fisher's exact test.
@@ -26,6 +25,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from functools import partial
+from itertools import count
 from math import comb
 from pathlib import Path
 
@@ -105,8 +105,10 @@ def classify(cluster: Cluster) -> set[str]:
     keys = [key for key in KEYS if slot_of(key) in owners]
     values = send(cluster, owners, "GET", keys)
     hidden = {key for key in keys if values.get(key) != cluster.data[key]}
+    marks = (word[1:].split("->-") for node in set(owners.values()) for word in own_slots(node) if "->-" in word)
+    new_keys = [next(key for n in count() if slot_of(key := f"new:{n}") == int(slot)) for slot, _ in marks]
     outcomes = {
-        "down": len(owners) < SLOTS,
+        "down": len(owners) < SLOTS or len(send(cluster, owners, "GET", new_keys)) < len(new_keys),
         "hidden": bool(hidden),
         "lost": bool(hidden - cluster.held_keys()),
         "open": any(word.startswith("[") for node in cluster.answering() for word in own_slots(node)),
@@ -167,8 +169,8 @@ def running_reshard(trial: Trial) -> Iterator["subprocess.Popen[bytes]"]:
         subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log) as tool,
     ):
 
-        def await_slots(count: int) -> float:
-            while tool.poll() is None and path.read_text().count(f"from {source.address} to") < count:
+        def await_slots(number: int) -> float:
+            while tool.poll() is None and path.read_text().count(f"from {source.address} to") < number:
                 time.sleep(0.001)
             return time.monotonic()
 

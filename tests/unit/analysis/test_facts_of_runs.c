@@ -52,7 +52,8 @@ static void metrics_follow_their_definitions(void)
         {"c:client { policy = 'ioredis' } wait '1s' c.n1:call 'CLIENT PAUSE 9000' wait '5s'",
          "outage_s", 4.9, 5},
         {NO_RETRY "replica:kill() wait '9s'", "outage_s", 0, 0},
-        {NO_RETRY "c.n1:call 'CLIENT PAUSE 5000' wait '9s'", "unserved_s", 0, 0},
+        {NO_RETRY "c.n1:call 'CLIENT PAUSE 5000' wait '9s'", "unserved_s", 5, 5.1},
+        {NO_RETRY "c.n1:call 'CLIENT PAUSE 500' wait '9s'", "unserved_s", 0, 0},
         /* Overwriting or expiring the key later changes nothing. */
         {"isolate(c.n1) " TEN_WRITES
          "wait '9s' c:owner(0):call 'SET {06S}k v PX 1' heal() wait '20s'",

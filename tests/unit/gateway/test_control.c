@@ -136,6 +136,18 @@ static void processes_stop_and_start(void)
     check_steps(CLUSTER, steps, ARRAY_LENGTH(steps));
 }
 
+static void a_primary_that_refuses_writes_has_not_healed(void)
+{
+    static const Step steps[] = {
+        {"KILL REPLICA OF b", "+OK"},
+        {"WAIT HEALED 20s", "-ERR not healed after 20 s: 5461 slots"},
+        {"RESTART DEAD", "+OK"},
+        {"WAIT HEALED", "+OK"},
+    };
+    check_steps(CLUSTER_WITH("primaries = 3, replicas = 1, min_replicas_to_write = 1"), steps,
+                ARRAY_LENGTH(steps));
+}
+
 static void the_network_fails_and_heals(void)
 {
     static const Step steps[] = {
@@ -468,6 +480,7 @@ void test_control_suite(void)
     CU_pSuite suite = CU_add_suite("the verbs of SLOTSCOPE", NULL, NULL);
     CU_ADD_TEST(suite, nodes_are_selected);
     CU_ADD_TEST(suite, processes_stop_and_start);
+    CU_ADD_TEST(suite, a_primary_that_refuses_writes_has_not_healed);
     CU_ADD_TEST(suite, the_network_fails_and_heals);
     CU_ADD_TEST(suite, operations_reply_when_done);
     CU_ADD_TEST(suite, nodes_are_added_and_read);
