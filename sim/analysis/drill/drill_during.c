@@ -70,9 +70,11 @@ static bool is_worse_example(const WeakPlace *a, const WeakPlace *b)
 {
     if (a->keys != b->keys) return a->keys > b->keys;
     if (a->writes != b->writes) return a->writes > b->writes;
+    if (a->repair.lost_keys != b->repair.lost_keys)
+        return a->repair.lost_keys > b->repair.lost_keys;
     if (a->harmful.lost_keys != b->harmful.lost_keys)
         return a->harmful.lost_keys > b->harmful.lost_keys;
-    return a->repair.price[0] != '\0' && b->repair.price[0] == '\0';
+    return strlen(a->repair.price) > strlen(b->repair.price); /* it has a warning */
 }
 
 static void add_finding(Drill *drill, WeakPlace found)
@@ -227,7 +229,7 @@ static void append_clients(const DrillFault *fault, Text *out)
     if (fault->counts.down > 0) text_append(out, " Slots stay unserved in %u.", fault->counts.down);
     if (impact->is_partial || fault->counts.down == fault->runs) return;
     text_append(out, fault->counts.down > 0 ? " Otherwise, clients notice " : " Clients notice ");
-    if (impact->outage > 0) text_append(out, "an outage of up to %.1f s", impact->outage);
+    if (impact->outage > 0) text_append(out, "outages of up to %.1f s in total", impact->outage);
     else text_append(out, "no outage");
     if (impact->failed > 0) text_append(out, ", and up to %.0f requests fail.", impact->failed);
     else text_append(out, ", and no request fails.");

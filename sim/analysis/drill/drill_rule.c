@@ -297,6 +297,7 @@ static DrillRepair describe_repair(const Repair *repair)
     DRILL_COPY(described.title, text_chars(&text));
     text_clear(&text);
     diagnosis_append_plain(&repair->loss, &text);
+    if (text.size == 0 && repair->had_keys) text_append(&text, "In the test, it lost no key.");
     if (text.size > 0 && repair->warning.size > 0) text_append(&text, " ");
     diagnosis_append_plain(&repair->warning, &text);
     DRILL_COPY(described.price, text_chars(&text));
@@ -308,8 +309,10 @@ static void describe_repairs(const Verdict *verdict, DrillOutcome *outcome)
 {
     const Repair *best = verdict_repair(verdict), *worst = best;
     if (!best) return;
-    for (uint32_t i = 1; i < verdict->diagnosis.repairs.count; i++)
-        if (best[i].is_tested && best[i].lost_keys > worst->lost_keys) worst = &best[i];
+    for (uint32_t i = 0; i < verdict->diagnosis.repairs.count; i++) {
+        const Repair *other = &verdict->diagnosis.repairs.items[i];
+        if (other->is_tested && other->lost_keys > worst->lost_keys) worst = other;
+    }
     outcome->repair = describe_repair(best);
     if (worst != best) outcome->harmful = describe_repair(worst);
 }

@@ -276,5 +276,14 @@ const VerdictOperation *verdict_failed_operation(const Verdict *verdict)
 const Repair *verdict_repair(const Verdict *verdict)
 {
     const Repair *repairs = verdict->diagnosis.repairs.items;
-    return verdict->diagnosis.repairs.count > 0 && repairs[0].is_tested ? repairs : nullptr;
+    uint32_t count = verdict->diagnosis.repairs.count;
+    if (count == 0 || !repairs[0].is_tested) return nullptr;
+    for (uint32_t i = 0; i < count; i++) {
+        const Repair *each = &repairs[i];
+        if (each->is_tested && each->loss.size == 0 && each->warning.size == 0 &&
+            each->change.keys <= repairs[0].change.keys &&
+            each->change.writes <= repairs[0].change.writes)
+            return each;
+    }
+    return repairs;
 }

@@ -198,8 +198,10 @@ static void print_parts(const Drill *drill)
                keys == 0 && counts->lost == 0 ? "unknown" : cells[2], cells[3], cells[4], outage,
                failed);
     }
-    printf(
-        "The outage and the failed requests are the highest of the runs that do not stay down.\n");
+    printf("A run stays down if slots remain unserved until a repair. If the operation stops, "
+           "repeat it.\n"
+           "The total outage and the failed requests are the highest of the runs that do not stay "
+           "down.\n");
     if (keys == 0)
         printf("The cluster has no keys before the operation, so a loss may not show.\n");
 }
