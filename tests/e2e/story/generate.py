@@ -125,7 +125,7 @@ class Builder:
 
     def add_reshard(self, slots: int, options: str = "") -> None:
         source, target = self.migrating = self.rng.sample(self.primaries, 2)
-        code = f"c:reshard {{ slots = {slots}, from = c.{source}, to = c.{target}{options}, background = true }}"
+        code = f"local _ = c:reshard {{ slots = {slots}, from = c.{source}, to = c.{target}{options}, background = true }}"
         self.scenario.operations.append(self.action(code))
 
     def add_scale(self) -> None:
@@ -133,7 +133,7 @@ class Builder:
         rng, scenario = self.rng, self.scenario
         grows = scenario.primaries == 3 or rng.random() < 0.3
         options = f"primaries = {scenario.primaries + (1 if grows else -1)}" + rng.choice(["", ", background = true"])
-        scenario.operations.append(self.action(f"c:scale {{ {options} }}"))
+        scenario.operations.append(self.action(f"local _ = c:scale {{ {options} }}"))
         if grows:
             self.primaries.append(f"n{len(self.nodes) + 1}")
             self.nodes += [f"n{len(self.nodes) + 1 + i}" for i in range(scenario.replicas + 1)]

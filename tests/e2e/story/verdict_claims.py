@@ -1,5 +1,6 @@
 """The predicates of the clauses of a verdict, whose step is the whole run. In them, `c` is the clause."""
 
+import re
 from collections import defaultdict
 from functools import lru_cache
 from itertools import pairwise
@@ -30,6 +31,9 @@ SHUTDOWN_TIMEOUT = 10.2  # a primary waits this long for its replicas before it 
 # The reason in a verdict must hold for over this share of the time for which any other one holds without it.
 MAIN_SHARE = 0.5
 NEGLIGIBLE = 0.002  # in seconds; most changes follow each other more closely, while a message spreads
+# A verdict with one of these phrases is about slots, and not about the requests of the workload.
+STILL_FAILS = "still (not served|refuse)"
+UNNOTICED = "longer than clients noticed"
 
 
 def faults_named(c: Clause) -> list[Fault]:
@@ -167,9 +171,18 @@ def hosts_of(run: Timeline, fault: Fault) -> set[str]:
     return set(fault.nodes).union(*sides)
 
 
+def follows(c: Clause, pattern: str) -> bool:
+    return any(re.search(pattern, other.match[0]) for other in c.before)
+
+
 def is_main_reason(c: Clause) -> bool:
-    """The reason must explain much of the outage that a fault before it in the verdict has caused."""
+    """The reason must explain much of the outage that a fault before it in the verdict has caused, or what still fails."""
     reason = next(reason for reason in REASONS if reason.lower() == c["reason"])
+    if follows(c, STILL_FAILS):
+        return any(reason == other for other, _ in reasons_at(c.run, c.run.end - NEGLIGIBLE))
+    if follows(c, UNNOTICED):
+        middles = ((since + until) / 2 for since, until in pairwise(c.run.moments(0, c.run.end)) if until - since >= NEGLIGIBLE)
+        return any(reason == other for time in middles for other, _ in reasons_at(c.run, time))
     faults = [fault for other in c.before if other.form.tag == "fault" for fault in faults_named(other)]
     counts = [count_reasons(c.run, fault) for fault in faults] or [count_reasons(c.run, None)]
     for spans in counts:
@@ -193,6 +206,10 @@ def has_led_to_outage(c: Clause) -> bool:
     start = next((other.match[0].lower() for other in reversed((*c.before, c)) if not other.match[0].lower().startswith(LISTED)), "")
     if "goes back to" in start:
         return has_led_to_loss(c) if start.startswith("the loss") else has_led_to_risk(c)
+    if follows(c, STILL_FAILS) or follows(c, UNNOTICED):
+        struck = ((node, fault.start.time) for fault in faults_named(c) for node in fault.nodes)
+        if any(c.run.at(node, time - NEGLIGIBLE).own.slots or c.run.at(node, time - NEGLIGIBLE).open_slots for node, time in struck):
+            return True
     return any(fault.start.time < end for fault in faults_named(c) for _, end in c.run.outages)
 
 
