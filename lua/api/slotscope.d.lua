@@ -1857,7 +1857,7 @@ function Client:measures(options) end
 ### Metrics as JSON
 
 `slotscope run my.lua --measures my.json` writes the same metrics to a file. There, the name of a duration ends with its unit, as in
-`outage_s`, `without_service_s`, `p50_ms`, `p99_ms` and `lag_ms`.
+`outage_s`, `without_service_s`, `p50_ms`, `p99_ms` and `lag_ms`. The file also has the [`outcome`](results.md#outcome) of the run.
 
 | Field | Meaning |
 |---|---|

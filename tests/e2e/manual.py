@@ -163,7 +163,8 @@ def check_metrics(page: Path, build: Path) -> Iterator[Check]:
     status, output = run_command("slotscope run crash --measures -", build, ROOT)
     fields = set(re.findall(r'"(\w+)"\s*:', output))
     yield status == 0 and len(fields) > 30, f"--measures writes only {len(fields)} fields"
-    named = set(re.findall(r"`(\w+)`", page.read_text(encoding="utf-8")))
+    outcome = (page.parent / "results.md").read_text(encoding="utf-8").partition("## Outcome")[2].partition("\n## ")[0]
+    named = set(re.findall(r"`(\w+)`", page.read_text(encoding="utf-8") + outcome))
     for field in sorted(fields):
         yield field in named or re.sub("_m?s$", "", field) in named, f"the field {field} of --measures is missing"
 

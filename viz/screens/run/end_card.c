@@ -87,7 +87,8 @@ static void describe_delays(ResultCell *cell, const MotionSource *source)
 /* With `shows_slots`, the time with unserved slots takes the place of the outage that clients have noticed. */
 static ResultCell outage_cell(const ClientImpact *impact, bool shows_slots)
 {
-    SimSpan time = shows_slots ? impact_downtime(impact) : impact->outage;
+    SimSpan time =
+        shows_slots && impact->unserved > impact->outage ? impact->unserved : impact->outage;
     bool goes_on = impact->is_open || impact->is_unserved;
     ResultCell cell = {shows_slots ? "Unserved" : "Outage", "none", "", time + goes_on};
     if (cell.harm > 0) PRINT(cell.value, "%s s", impact_seconds(time).chars);
@@ -162,6 +163,8 @@ static ResultTable read_table(const RunScreen *screen)
     const Alternatives *all = screen->ui->question_open ? NULL : screen->alternatives;
     ResultTable table = {.count = 1, .result = episodes_result(screen->episodes)};
     const ClientImpact *original = all ? &all->original : &table.result.verdict->impact;
+    bool shows_slots =
+        impact_is_unnoticed(original) || (original->is_unserved && original->outage == 0);
     uint32_t helpful = 0;
     while (all && helpful < ALTERNATIVES_SHOWN && alternatives_shown(all, helpful)) helpful++;
     if (screen->lists_changes) table.count += helpful;
@@ -173,8 +176,8 @@ static ResultTable read_table(const RunScreen *screen)
         const ClientImpact *impact = change ? &change->impact : original;
         table.rows[i] =
             (ResultRow){change,
-                        {outage_cell(impact, impact_is_unnoticed(original)),
-                         failed_cell(impact, table.count == 1), loss_cell(impact, has_keys)}};
+                        {outage_cell(impact, shows_slots), failed_cell(impact, table.count == 1),
+                         loss_cell(impact, has_keys)}};
     }
     ResultCell *outage = &table.rows[0].cells[CELL_OUTAGE];
     if (original->has_requests && outage->harm == 0 && table.count == 1)
