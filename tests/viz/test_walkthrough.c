@@ -273,7 +273,9 @@ static void the_end_card_gives_extent_and_results(void)
          "not ended",
          {"5.0 s", "Failed requests over time"}},
         {CLUSTER "c.n1:power_off() wait '200ms'", "write pause", {"Unserved", "not ended"}},
-        {CLUSTER "c.n1:call 'CLIENT PAUSE 900' wait '300ms'",
+        {CLUSTER
+         "local idle = c:client { rate = 50 } wait '1s' idle:stop() c.n5:failover() wait '1s' "
+         "c.n1:power_off() idle:go() wait '400ms'",
          "write pause",
          {"not yet", "unanswered"}},
         {CLUSTER "c:rolling_restart { profile = 'valkey-9.1' } wait '1s'",
