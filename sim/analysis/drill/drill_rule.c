@@ -49,7 +49,9 @@ static void count_data(const Verdict *verdict, DrillOutcome *outcome)
     bool is_final = repair || verdict->unreadable_slots == 0;
     if (is_final) {
         missing.keys += verdict->hidden.keys + (repair ? repair->change.keys : 0);
-        missing.writes += verdict->hidden.writes + (repair ? repair->change.writes : 0);
+        /* The change also counts readable writes that the repair has replicated. */
+        int64_t hidden = verdict->hidden.writes + (repair ? repair->change.writes : 0);
+        missing.writes += hidden > 0 ? hidden : 0;
     }
     if (is_final)
         outcome->last_writes = fmax(fmin((double)missing.writes, (double)verdict->last.writes), 0);

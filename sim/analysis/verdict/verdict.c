@@ -10,12 +10,36 @@
 
 #include <string.h>
 
+/* Returns whether the host is the only primary that claims its slots, and replies to reads of them. */
+static bool is_sole_server(const TraceState *state, HostId host)
+{
+    SlotsId claim = service_claim(state, host);
+    if (claim == SLOTS_EMPTY) return false;
+    for (HostId other = 0; other < state->hosts.count; other++)
+        if (other != host && service_share_slots(state, claim, service_claim(state, other)))
+            return false;
+    uint32_t slot = bitset_next(bitpool_words(state->slots, claim), SLOT_COUNT, 0);
+    return service_of_slot(state, (SlotRequest){HOST_NONE, (uint16_t)slot, ACCESS_READ}).result ==
+           RESULT_SERVED;
+}
+
+/* Writes that only a working primary has are at risk, but clients can still read them. */
+static MissingData find_missing(const TraceState *state)
+{
+    MissingData missing = diagnosis_missing_data(state);
+    for (HostId host = 0; host < state->hosts.count; host++) {
+        uint64_t at_risk = state->hosts.items[host].observed.at_risk;
+        if (at_risk > 0 && is_sole_server(state, host)) missing.writes -= (int64_t)at_risk;
+    }
+    return missing;
+}
+
 VerdictStart verdict_start(const Metrics *metrics, Sim *sim)
 {
     ClientImpact impact = impact_of(metrics, SIM_TIME_NEVER);
     return (VerdictStart){live_replay_position_of(sim), trace_count(sim_trace(sim)),
                           impact.failed - impact.pending, sim_tombstones(sim)->evictions,
-                          diagnosis_missing_data(&metrics_facts(metrics)->outline)};
+                          find_missing(&metrics_facts(metrics)->outline)};
 }
 
 /* --- service --- */
@@ -107,7 +131,7 @@ static int64_t count_hidden(int64_t missing, int64_t missing_before, int64_t los
 static void judge_data(Verdict *out, const VerdictSubject *subject, const TraceState *state,
                        const VerdictStart *start)
 {
-    MissingData missing = diagnosis_missing_data(state);
+    MissingData missing = find_missing(state);
     out->lost = (MissingData){(int64_t)out->impact.lost_keys, (int64_t)out->impact.discarded};
     out->hidden.keys = count_hidden(missing.keys, start->missing.keys, out->lost.keys);
     out->hidden.writes = count_hidden(missing.writes, start->missing.writes, out->lost.writes);

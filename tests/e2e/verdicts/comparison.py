@@ -31,6 +31,7 @@ PATTERNS = {
     "story: no loss": r"[Nn]o acknowledged write was lost",
     "story: outage": r"outage lasted|an outage|unserved|not served|not ended",
     "story: down": r"not ended|still (?:refuse|not served)",
+    "story: risk": r"writes? (?:is|are) at risk",
     "story: loss": r"\d (?:acknowledged writes?|keys?) (?:was|were|is|are) (?:lost|at risk|hidden)|do not see|cannot see",
     "story: eviction": r"evicted",
     "story: open slot": r"(?:is|are) still open",
@@ -155,7 +156,8 @@ def compare_summary(text: str, found: Findings) -> Disagreements:
     # The line gives either the keys or the writes of a loss, whichever are more.
     lost, at_risk = max(number("lost keys", text), number("discarded writes", text)), number("at risk", text)
     keys = harmed_keys(found)
-    yield from within("the loss", lost + at_risk, Range(keys.least, keys.most + found.missing_writes.most))
+    most = keys.most + found.missing_writes.most + min(at_risk, found.unreplicated_writes)
+    yield from within("the loss", lost + at_risk, Range(keys.least, most))
     yield from within("evicted keys", number("evicted keys", text), found.evicted)
     yield from within("open slots", number("open slots", text), found.open_slots)
     yield from mentions("a failed operation", says("failed operation", text), failed_operations(found))
@@ -171,7 +173,8 @@ def compare_story(text: str, found: Findings) -> Disagreements:
     # Any run can have an outage between two samples.
     yield from mentions("an outage", has_outage, Range(found.longest_outage.least if is_noticeable else 0, found.longest_outage.most))
     yield from mentions("unserved slots", says("story: down", text), Range(found.down.least, found.down.most or found.may_be_in_outage))
-    yield from mentions("a loss", says("story: loss", text), harmed_keys(found))
+    is_mere_risk = found.unreplicated_writes > 0 and harmed_keys(found).most == 0 and says("story: risk", text)
+    yield from mentions("a loss", says("story: loss", text) and not is_mere_risk, harmed_keys(found))
     yield from mentions("evictions", says("story: eviction", text), found.evicted)
     yield from mentions("an open slot", says("story: open slot", text), found.open_slots)
     if failed_operations(found).least > 0 and not says("story: failed operation", text):

@@ -145,6 +145,13 @@ class Findings:
         return result
 
     @cached_property
+    def unreplicated_writes(self) -> int:
+        """Counts the readable writes that only one server has, although other keys have a replica."""
+        rows = self.replies["keys"]
+        single = {row["key"] for row in rows if not row["is_replicated"] and re.match(r"\$\d", row["reply"])}
+        return sum(write["key"] in single for write in self.writes) if any(row["is_replicated"] for row in rows) else 0
+
+    @cached_property
     def overwritten(self) -> list[Json]:
         """The writes whose loss the final values cannot show, because their key was written again."""
         last = {write["key"]: write for write in self.writes}

@@ -195,7 +195,8 @@ static Probes ask_servers(Sim *sim, const char *line)
     return probes;
 }
 
-static void list_keys(Sim *sim, Keyspace *names)
+/* Adds the keys of all servers to `names`. Those that it has already go to `repeated`, unless that is nullptr. */
+static void list_keys(Sim *sim, Keyspace *names, Keyspace *repeated)
 {
     Probes probes = ask_servers(sim, "KEYS *");
     for (uint32_t i = 0; i < probes.count; i++) {
@@ -207,7 +208,10 @@ static void list_keys(Sim *sim, Keyspace *names)
         RespStatus status =
             resp_read((Slice){reply->chars, reply->size}, &values, &used, &err, nullptr);
         SIM_ASSERT(status == RESP_DONE);
-        for (uint32_t k = 1; k < values.count; k++) add_name(names, values.items[k].text);
+        for (uint32_t k = 1; k < values.count; k++) {
+            Slice name = values.items[k].text;
+            add_name(repeated && keyspace_find(names, name) ? repeated : names, name);
+        }
         array_deinit(nullptr, &values);
     }
     probes_deinit(&probes);
@@ -379,7 +383,7 @@ static bool take_sample(void *state)
     read_records(prober);
     SimImage *image = sim_save(prober->sim);
     if (cJSON_GetArraySize(cJSON_GetObjectItem(prober->out, "samples")) == 0) {
-        list_keys(prober->sim, prober->keys);
+        list_keys(prober->sim, prober->keys, nullptr);
         sim_load(prober->sim, image);
         for (const Key *key = nullptr; (key = keyspace_next(prober->keys, key));)
             add_slice(add_row(prober, "initial"), "key", (Slice){key->name, key->size});
@@ -403,8 +407,8 @@ static bool take_sample(void *state)
 /* --- the end of the run --- */
 
 /* Returns the names of the keys in any server's memory or files. All servers are cut off, and restarted without
- * nodes.conf, so that they keep all that they load. */
-static Keyspace *find_copies(Prober *prober, const SimImage *image)
+ * nodes.conf, so that they keep all that they load. `replicated` gets the keys in the memory of several servers. */
+static Keyspace *find_copies(Prober *prober, const SimImage *image, Keyspace *replicated)
 {
     Sim *sim = prober->sim;
     Keyspace *copies = keyspace_create(nullptr);
@@ -415,12 +419,13 @@ static Keyspace *find_copies(Prober *prober, const SimImage *image)
         if (sim_host_status(sim, host) == PROCESS_IS_FROZEN)
             submit_accepted(sim, (Command){.kind = CMD_THAW, .host = host});
     }
-    list_keys(sim, copies);
+    list_keys(sim, copies, replicated);
     sim_load(sim, image);
     sim_mark_branch(sim);
     for (HostId host = 0; host < (HostId)sim_host_count(sim); host++) {
         if (sim_host_is_client(sim, host)) continue;
-        /* This is refused if the process is down already. */
+        /* These are refused if the disk has room, or if the process is down already. */
+        sim_submit(sim, &(Command){.kind = CMD_DISK_FULL, .host = host}, nullptr, nullptr);
         sim_submit(sim, &(Command){.kind = CMD_KILL, .host = host}, nullptr, nullptr);
         add_cut(sim, OWN_RULES + host, UINT64_C(1) << host,
                 ~(UINT64_C(1) << host) & ((UINT64_C(1) << sim_host_count(sim)) - 1));
@@ -429,7 +434,7 @@ static Keyspace *find_copies(Prober *prober, const SimImage *image)
         submit_accepted(sim, (Command){.kind = CMD_START, .host = host});
     }
     sim_run_until(sim, sim_now(sim) + SIM_SEC);
-    list_keys(sim, copies);
+    list_keys(sim, copies, nullptr);
     sim_load(sim, image);
     return copies;
 }
@@ -437,7 +442,8 @@ static Keyspace *find_copies(Prober *prober, const SimImage *image)
 /* A new client reads every key. */
 static void read_keys(Prober *prober, const SimImage *image)
 {
-    Keyspace *copies = find_copies(prober, image);
+    Keyspace *replicated = keyspace_create(nullptr),
+             *copies = find_copies(prober, image, replicated);
     for (const Key *next = keyspace_next(prober->keys, nullptr); next;) {
         const Key *key = next;
         HostId machine = add_machine(prober);
@@ -452,11 +458,13 @@ static void read_keys(Prober *prober, const SimImage *image)
             add_slice(row, "key", name);
             cJSON_AddStringToObject(row, "reply", text_chars(&probes.items[i].reply));
             cJSON_AddBoolToObject(row, "has_copy", keyspace_find(copies, name) != nullptr);
+            cJSON_AddBoolToObject(row, "is_replicated", keyspace_find(replicated, name) != nullptr);
         }
         probes_deinit(&probes);
         sim_load(prober->sim, image);
     }
     keyspace_destroy(copies);
+    keyspace_destroy(replicated);
 }
 
 /* Lets the copy run on, to end the clients' pending requests, and to see whether all slots are served again. */
