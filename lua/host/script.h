@@ -42,8 +42,8 @@ typedef struct ScriptVariation {
 #define SCRIPT_REFRESH_OPTION "refresh_every = \"2s\""
 #define SCRIPT_REFRESH_PERIOD (2 * SIM_SEC)
 
-/* Adds the fault if it is on, and the directive or SCRIPT_REFRESH_OPTION unless that is "". Returns false if there is no
- * room. */
+/* Adds the fault if it is on, and the directive or SCRIPT_REFRESH_OPTION unless that is "". Returns false if there is
+ * no room. */
 bool script_variation_add(ScriptVariation *variation, ScriptSkippedFault fault,
                           const char *directive);
 bool script_variation_is_empty(const ScriptVariation *variation);

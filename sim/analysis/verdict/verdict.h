@@ -117,7 +117,7 @@ void verdict_deinit(Verdict *verdict);
 bool verdict_has_harm(const Verdict *verdict);
 /* Returns the last operation that has failed, unless one of the same kind has succeeded after it; else nullptr. */
 const VerdictOperation *verdict_failed_operation(const Verdict *verdict);
-/* Returns the least harmful repair that has worked on a branch, or nullptr. Of equal ones, it prefers one without a risk. */
+/* Returns the least harmful repair that has worked on a branch, or nullptr. Among equals, a riskless one wins. */
 const Repair *verdict_repair(const Verdict *verdict);
 
 /* --- verdict_format.c --- */

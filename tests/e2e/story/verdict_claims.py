@@ -10,8 +10,8 @@ from causes import REASONS, REFUSES_WRITES, parties, troubled
 from clauses import ROUNDING, Clause, event
 from conditions import is_unreachable
 from generate import Fault
-from harm_claims import PARTS, PROBE_KEYS, SLOTS, at_risk
-from timeline import Request, Timeline, remembered, slot_of
+from harm_claims import PARTS, PROBE_KEYS, at_risk
+from timeline import SLOTS, Request, Timeline, remembered, slot_of
 
 CUTS = ("isolate", "split", "pair", "one_way", "zone", "flap")
 FAULT_KINDS = {
