@@ -15,7 +15,7 @@ static bool is_sole_server(const TraceState *state, HostId host)
 {
     SlotsId claim = service_claim(state, host);
     if (claim == SLOTS_EMPTY) return false;
-    for (HostId other = 0; other < state->hosts.count; other++)
+    for (HostId other = 0; other < (HostId)state->hosts.count; other++)
         if (other != host && service_share_slots(state, claim, service_claim(state, other)))
             return false;
     uint32_t slot = bitset_next(bitpool_words(state->slots, claim), SLOT_COUNT, 0);
@@ -27,7 +27,7 @@ static bool is_sole_server(const TraceState *state, HostId host)
 static MissingData find_missing(const TraceState *state)
 {
     MissingData missing = diagnosis_missing_data(state);
-    for (HostId host = 0; host < state->hosts.count; host++) {
+    for (HostId host = 0; host < (HostId)state->hosts.count; host++) {
         uint64_t at_risk = state->hosts.items[host].observed.at_risk;
         if (at_risk > 0 && is_sole_server(state, host)) missing.writes -= (int64_t)at_risk;
     }
