@@ -54,7 +54,8 @@ $(UNITS:%=$(WEB)/obj/%.o): $(WEB)/obj/%.o: $(WEB_STAMP)
 # The page has Lua's pow already, so the view does without that of the C library and its tables.
 $(WEB)/obj/viz/%.o: WEB_FLAGS += -Dpow=elementary_pow
 # These do not run for each event of a simulation, so their size matters even more than their speed.
-$(foreach folder,viz lua sim/analysis sim/twin sim/config sim/rdb,$(WEB)/obj/$(folder)/%.o): WEB_FLAGS += -Oz
+WEB_COLD := viz lua $(addprefix sim/,analysis twin config rdb server/admin server/acl world/faults trace/narration)
+$(foreach folder,$(WEB_COLD),$(WEB)/obj/$(folder)/%.o): WEB_FLAGS += -Oz
 $(WEB)/obj/lua/host/api.o: $(WEB)/gen/api.inc
 
 $(eval $(call source_rules,$(WEB_LIBRARIES),$(WEB),WEB_COMPILE_LIBRARY,WEB_AR))
