@@ -20,7 +20,8 @@ npm-package: packages
 	@.packaging/packages.sh web
 	@$(MAKE) $(SUB) $(NPM)/slotscope-$(NPM_VERSION).tgz
 
-$(eval $(call source_rules,zstd,$(NPM),WEB_COMPILE_LIBRARY,WEB_AR))
+NODE_COMPILE_LIBRARY = $(WEB_COMPILE_LIBRARY) -O2
+$(eval $(call source_rules,zstd,$(NPM),NODE_COMPILE_LIBRARY,WEB_AR))
 $(NPM)/obj/%.o: %.c $(WEB_STAMP) $(call source_stamp,zstd,$(NPM))
 	@mkdir -p $(@D)
 	@echo "compile $< for Node.js$(progress)"

@@ -13,11 +13,11 @@ WEB_AR := emar
 # Asked once, and only when something is compiled for the web.
 WEB_TARGET = $(eval WEB_TARGET := $$(shell emcc --cflags 2>/dev/null))$(WEB_TARGET)
 WEB_LUA_FLAGS = $(call source_includes,lua)
-# Our code is compiled for size, which decides how soon a page opens. The libraries are compiled for speed.
+# The page's code is compiled for size, which decides how soon it opens.
 WEB_COMMON = -Os -DNDEBUG -ffp-contract=off $(POSIX) -w
 WEB_FLAGS = $(WEB_TARGET) $(WEB_COMMON) $(LANGUAGE) -I$(WEB)/gen -Ibuild/gen $(WEB_LUA_FLAGS) \
   $(call source_includes,$(filter-out lua,$(WEB_LIBRARIES))) -MMD -MP
-WEB_COMPILE_LIBRARY = $(WEB_LIBRARY_CC) $(WEB_COMMON) -O2
+WEB_COMPILE_LIBRARY = $(WEB_LIBRARY_CC) $(WEB_COMMON)
 # SMALLEST=1 runs wasm-opt and zopfli, which take two minutes on one core and save 7% of the download.
 SMALLEST ?= $(IS_FULL)
 SIZE_STAMP := $(WEB)/size-$(if $(SMALLEST),smallest,default).stamp
