@@ -124,7 +124,8 @@ def remedies() -> None:
     source += 'wait "9s" c:rolling_restart { profile = "redis-8.6" }\n'
     _, text, _, _, _ = drill(source, "--during", "--faults=primary", seeds=5)
     check(re.search(r"Remedy: Force a failover.*\n   Avoid: Restart n\d\. This loses \d+ keys", text), text)
-    check(all(re.search("lose|lost no key", remedy) for remedy in re.findall(r"Remedy: Restart.*", text)), f"a restart without its price:\n{text}")
+    restarts = re.findall(r"Remedy: Restart.*", text)
+    check(all(re.search("lose|lost no key", remedy) for remedy in restarts), f"a restart without its price:\n{text}")
     alone = scenario("keys = 300").replace("replicas = 1", "replicas = 0") + OPERATION
     _, text, _, _, _ = drill(alone, "--during", "--faults=bystander")
     check(re.search(r"Remedy: .*This loses \d+ keys", text), f"a remedy without its price:\n{text}")
