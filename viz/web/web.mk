@@ -85,15 +85,18 @@ $(WEB)/fonts.css: viz/web/fonts.sh
 
 -include $(shell find $(WEB)/obj -name '*.parts' -prune -o -name '*.d' -print 2>/dev/null)
 
-# Beside the native programs: the content of every trace in Node.js, and a page in Chromium. One test limits the size
-# of a first visit, so the player is that of a release.
-.PHONY: test-web
-test-web test-browsers bench-web: export SMALLEST := 1
-test-web: site
-	@.packaging/packages.sh browser
+# The player's types and lints, and the content of every trace in Node.js beside that of the native program.
+.PHONY: test-player
+test-player: site
 	@$(MAKE) $(SUB) programs
 	@cd $(WEB)/player && npx tsc && npx biome ci --colors=off --max-diagnostics=10
 	@node $(WEB)/player/same_traces.mjs $(OUT) $(or $(N),3)
+
+# Also pages in Chromium. One test limits the size of a first visit, so the player is that of a release.
+.PHONY: test-web
+test-web test-browsers bench-web: export SMALLEST := 1
+test-web: test-player
+	@.packaging/packages.sh browser
 	@tests/e2e/web/browser.sh $(OUT)
 
 # A first visit of the site in Chromium, Firefox and WebKit.
