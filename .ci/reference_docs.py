@@ -22,7 +22,6 @@ REFERENCE = Path("docs/reference")
 ENUMS = Path("sim/trace/enums.h")
 EVENTS = Path("sim/trace/trace_events.def")
 RULES = Path("sim/config/rules.def")
-CHECKED = {"FULLY": "Fully", "BY_HISTORIES": "By histories", "FROM_SOURCE": "Only from release notes"}
 
 
 @dataclass(frozen=True)
@@ -98,44 +97,38 @@ def forms() -> Iterator[str]:
     )
 
 
-def ranges_of(rule: Row) -> list[tuple[str, str]]:
-    """Returns when a rule holds in Redis and in Valkey, as in ("SINCE", "7.2") or ("NEVER", "")."""
-    found = re.findall(r"(ALWAYS|NEVER|SINCE|BEFORE|ONLY)(?:\((\d+), (\d+)\))?", rule.arguments)[:2]
-    return [(word, f"{major}.{minor}" if major else "") for word, major, minor in found]
+def range_text(word: str, arguments: str) -> str:
+    """Describes when a rule holds in one product, without its backports: "since 7.2", or "never"."""
+    changes = [change.split()[-1] for change in re.findall(r'"([^"]*)"', arguments)]
+    return f"from {changes[0]} until {changes[1]}" if word == "BETWEEN" else " ".join([word.lower(), *changes])
 
 
 def rules() -> Iterator[str]:
-    groups: dict[tuple[tuple[str, str], ...], list[list[str]]] = {}
+    groups: dict[tuple[str, ...], list[list[str]]] = {}
     for row in read_rows(RULES.read_text(), "RULE"):
-        groups.setdefault(tuple(ranges_of(row)), []).append(row.strings)
-    order = ["ALWAYS", "BEFORE", "SINCE", "ONLY", "NEVER"]
-    for ranges in sorted(groups, key=lambda both: [(order.index(word), number) for word, number in both]):
-        ordered = sorted(groups[ranges], key=lambda rule: [int(part) for part in rule[1].removeprefix("§").split(".")])
+        found = re.findall(r"\b(ALWAYS|NEVER|SINCE|BEFORE|BETWEEN)\b(\([^)]*\))?", row.arguments)[:2]
+        groups.setdefault(tuple(range_text(*each) for each in found), []).append([row.strings[0], *row.strings[-2:]])
+    order = ["always", "before", "since", "from", "never"]
+
+    def place(text: str) -> tuple[int, list[int]]:
+        return order.index(text.split()[0]), [int(part) for part in re.findall(r"\d+", text)]
+
+    for redis, valkey in sorted(groups, key=lambda both: [*map(place, both)]):
+        ordered = sorted(groups[redis, valkey], key=lambda rule: [int(part) for part in rule[1].removeprefix("§").split(".")])
         for name, _, effect in ordered:
             if not effect:
                 sys.exit(f"the rule {name} has no description")
-        redis, valkey = (f"{word.lower()} {number}".strip() for word, number in ranges)
         yield f"## Redis {redis}, Valkey {valkey}"
         yield "\n".join(f"- `{name}`: {effect} ({protocol_link(section)})" for name, section, effect in ordered)
 
 
 def profiles() -> Iterator[str]:
-    ranges = {row.name: ranges_of(row) for row in read_rows(RULES.read_text(), "RULE")}
-
-    def holds(rule: str, product: str, release: list[int]) -> bool:
-        word, number = ranges[rule][product == "VALKEY"]
-        if not number:
-            return word == "ALWAYS"
-        named = [int(part) for part in number.split(".")]
-        return {"BEFORE": release < named, "ONLY": release == named, "SINCE": release >= named}[word]
-
     rows = []
     for row in read_rows(Path("sim/config/profiles.def").read_text(), "PROFILE"):
-        name, product, major, minor, patch, rdb, checked = (cell.strip(' ")') for cell in row.arguments.split(","))
-        families = {"REPLIES_OF_VALKEY": "Valkey 9.1", "REPLIES_OF_REDIS": "Redis 8.6"}
-        family = next((title for rule, title in families.items() if holds(rule, product, [int(major), int(minor)])), "Redis 7.0")
-        rows.append((f"`{name}`", f"{major}.{minor}.{patch}", rdb, family, CHECKED[checked]))
-    yield table(("Profile", "Simulates", "RDB version", "Family", "Checked"), rows)
+        name, fully, by_histories = row.strings
+        major, minor, patch, rdb = (cell.strip() for cell in row.arguments.split(",")[2:6])
+        rows.append((f"`{name}`", f"{major}.{minor}.{patch}", rdb, fully or "–", by_histories or "–"))
+    yield table(("Profile", "Simulates", "RDB version", "Checked fully", "Checked by histories"), rows)
 
 
 def record_cells(row: Row) -> Sequence[str]:

@@ -5,7 +5,7 @@ local errors, registry = require "base.errors", require "hosts.registry"
 local fail, shown = errors.fail, errors.shown
 
 local message_faults = {}
-local KINDS = { "PING", "PONG", "MEET", "FAIL", "PUBLISH", "AUTH_REQUEST", "AUTH_ACK", "UPDATE", "MFSTART", "PUBLISHSHARD", "REPL" }
+local KINDS = { "PING", "PONG", "MEET", "FAIL", "PUBLISH", "AUTH_REQUEST", "AUTH_ACK", "AUTH_NACK", "UPDATE", "MFSTART", "PUBLISHSHARD", "REPL" }
 local SKIP_MAX = 1000000000
 
 local function check_kind(kind, what)

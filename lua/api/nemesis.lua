@@ -177,7 +177,7 @@ local function migrates(atomic)
     local pace = not atomic and draw(state, 3) == 1 and draw(state, 50) .. "ms" or nil
     core.spawn(true, function() cluster:reshard { slots = slots, to = registry.by_host[to], atomic = atomic, pace = pace } end)
     return format("%s:reshard { slots = \"%s\", to = %s%s }", core.cluster_word(), slots, core.word(to),
-      atomic and ", atomic = true" or pace and format(", pace = \"%s\"", pace) or "")
+      format(", atomic = %s", atomic) .. (pace and format(", pace = \"%s\"", pace) or ""))
   end
 end
 KINDS.migration, KINDS.atomic_migration = migrates(false), migrates(true)

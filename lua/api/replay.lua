@@ -19,8 +19,9 @@ end
 
 ---@param options ReplayOptions
 function replay.replay(options)
-  check.options(options, { seed = "number", settings = "table", actions = "table", ends = "any" }, "replay")
+  check.options(options, { edition = "number", seed = "number", settings = "table", actions = "table", ends = "any" }, "replay")
   if options.seed then core.save_seed(options.seed) end
+  if core.save_edition(check.integer(options.edition or 1, 1, 1000, "replay: edition")) then core.rules() end
   for name, value in pairs(options.settings or {}) do
     if core.save_setting(tostring(name), tostring(value)) and name == "profile" then
       local err = core.rules(tostring(value))

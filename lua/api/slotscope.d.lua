@@ -13,7 +13,7 @@
 
 ---@alias Key string|number
 
----@alias Profile "redis-7.0"|"redis-8.6"|"valkey-9.1"|string
+---@alias Profile "redis-7.0"|"redis-8.12"|"valkey-9.2"|string
 
 ---The hosts on one side of a network fault. A string names a zone, a node or a client.
 ---@alias Side Node|Client|Cluster|string|(Node|Client)[]
@@ -66,6 +66,7 @@ wait "10s"
 ---@class ClusterOptions: ServerOptions
 ---@field primaries? integer # The number of shards, from 1 to 1000 (default 3)
 ---@field replicas? integer # The number of replicas per primary, from 0 to 20 (default 0)
+---@field atomic? boolean # How all its operations, and the tool in its terminal, move slots. The default is the method of the release's tool.
 ---@field formed? boolean # With `true`, the nodes start as a finished cluster with synchronised replicas. Use it for large clusters.
 ---@field zones? integer|string[]|table<string, string|string[]> # The number of zones, or a list of their names. Each shard is spread over them, unless the list has a name for every node.
 ---@field link? NetworkOptions # The normal [`latency`, `jitter`, `loss` and `bandwidth`](#the-network) of the network. Latency and jitter default to 50 us each.
@@ -787,7 +788,7 @@ function fault(number) end
 ---@class DropMessageOptions
 ---@field from Node # The sending and the receiving node
 ---@field to Node # The sending and the receiving node
----@field kind "PING"|"PONG"|"MEET"|"FAIL"|"PUBLISH"|"AUTH_REQUEST"|"AUTH_ACK"|"UPDATE"|"MFSTART"|"PUBLISHSHARD"|"REPL" # `"PING"`, `"PONG"`, `"MEET"`, `"FAIL"`, `"AUTH_REQUEST"`, `"AUTH_ACK"`, `"UPDATE"`, `"MFSTART"`, `"PUBLISH"`, `"PUBLISHSHARD"`, or `"REPL"` for replication
+---@field kind "PING"|"PONG"|"MEET"|"FAIL"|"PUBLISH"|"AUTH_REQUEST"|"AUTH_ACK"|"AUTH_NACK"|"UPDATE"|"MFSTART"|"PUBLISHSHARD"|"REPL" # `"PING"`, `"PONG"`, `"MEET"`, `"FAIL"`, `"AUTH_REQUEST"`, `"AUTH_ACK"`, `"UPDATE"`, `"MFSTART"`, `"PUBLISH"`, `"PUBLISHSHARD"`, or `"REPL"` for replication
 ---@field after? DurationLike # Matching starts at the time `after`, and lets the first `skip` messages pass.
 ---@field skip? integer # Matching starts at the time `after`, and lets the first `skip` messages pass.
 
@@ -1397,7 +1398,7 @@ function Cluster:info(options) end
 ---@class MoveOptions: PacedOptions
 ---@field pipeline? integer # The keys per MIGRATE (default 10)
 ---@field replace? boolean # With `true`, a key that exists at the target is overwritten.
----@field atomic? boolean # With `true`, the slots move by atomic migration, which needs `redis-8.4`, `valkey-9.0` or later. It ignores `pipeline`, `pace` and `replace`, and rejects `plan` and `by`.
+---@field atomic? boolean # Whether the slots move by atomic migration, as by default from Redis 8.10 on, or key by key. Atomic migration needs `redis-8.4`, `valkey-9.0` or later, and ignores `pipeline`, `pace` and `replace`.
 ---@field plan? boolean # With `true`, nothing moves, and the result is an estimate, whose duration is normally within 15% of the simulated one.
 
 ---@class MoveResult
@@ -1598,6 +1599,7 @@ function Cluster:drain(node, options) end
 ---@field primaries? integer
 ---@field replicas? integer
 ---@field together? boolean
+---@field atomic? boolean # As for `reshard`
 
 ---@class ScaleResult: MoveResult
 ---@field nodes integer
@@ -2023,7 +2025,7 @@ function reseed(number) end
 ---table of options.
 ---
 ---The default is the value of `--profile`, or else `redis-7.0`. A run fails if its scenario overrides `--profile`. To choose only a default, give `cluster` the
----option `profile = setting("profile", "redis-8.6")`.
+---option `profile = setting("profile", "redis-8.12")`.
 ---
 ---```lua
 ---profile { name = "redis-7.0", rules = { ["rank-delay"] = false } }
@@ -2035,6 +2037,7 @@ function profile(options) end
 ---@class ReplayOptions
 ---@field seed? integer # The inputs of the run, unless the command line gives its own. `sweep` and `drill` choose their own seeds.
 ---@field settings? table<string, string> # The inputs of the run, unless the command line gives its own. `sweep` and `drill` choose their own seeds.
+---@field edition? integer # With 2, a name such as `valkey-8.0` means its latest patch. The default, 1, has the rules of Slotscope 1.4.
 ---@field actions? table[] # A list of `{ time, function }`. Each function receives the first cluster, and must use `spawn` if it waits.
 ---@field ends? DurationLike # The run lasts at least until this time.
 

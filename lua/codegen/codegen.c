@@ -195,8 +195,14 @@ static void tell_first_rules(ScriptWriter *writer)
 {
     Rules rules, standard;
     const char *profile = trace_header(writer->recording.recorded)->profile;
-    if (!rules_of_text(profile, &rules, NULL) || !rules_profile(PROFILE_DEFAULT, &standard, NULL))
-        return;
+    RulesEdition edition = rules_text_edition(profile);
+    if (!rules_of_text(profile, &rules, NULL)) return;
+    if (edition != RULES_EDITION) {
+        writer_begin(writer, 0, 0);
+        text_append(&writer->text, "replay { edition = %d }", edition);
+        writer_end(writer);
+    }
+    rules_of_name(PROFILE_DEFAULT, edition, &standard, NULL);
     if (rules_equal(&rules, &standard)) return;
     writer_begin(writer, 0, 0);
     line_rules(&writer->names, HOST_NONE, slice_of(profile), &writer->text);

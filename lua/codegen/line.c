@@ -257,7 +257,7 @@ void line_rules(const LineNames *names, HostId host, Slice text, Text *out)
     }
     text_append(out, "name = ");
     quote_lua(out, slice_of(name));
-    bool known = rules_of_text(told, &rules, NULL) && rules_profile(name, &standard, NULL);
+    bool known = rules_of_text(told, &rules, NULL) && rules_of_text(name, &standard, NULL);
     for (int rule = 0; known && rule < RULE_COUNT; rule++) {
         bool is_on = rule_on(&rules, (Rule)rule);
         if (is_on == rule_on(&standard, (Rule)rule)) continue;

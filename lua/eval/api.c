@@ -237,11 +237,11 @@ static void set_versions(lua_State *L)
 {
     ServerVersion version = version_of(redis_state(L)->rules);
     if (!has_rule(L, RULE_SERVER_IN_SCRIPTS)) {
-        set_version(L, "REDIS", version.number);
+        set_version(L, "REDIS", version.number.chars);
         return;
     }
     set_version(L, "REDIS", VERSION_REDIS_OF_VALKEY);
-    set_version(L, "VALKEY", version.number);
+    set_version(L, "VALKEY", version.number.chars);
     lua_pushstring(L, version.name);
     lua_setfield(L, -2, "SERVER_NAME");
 }

@@ -160,8 +160,9 @@ struct Script {
     uint64_t cluster_hosts[BITSET_WORDS(HOSTS_MAX)]; /* the nodes of the first cluster */
     bool has_real_machine;                           /* a client machine stands for real clients */
     ScriptOptions options, given_options; /* the options now, and as given to script_create */
-    char profile[PROFILE_NAME_SIZE];      /* the server version that new nodes get by default */
-    uint64_t settings_used; /* bit i is set once the script has read options.settings[i] */
+    RulesEdition edition;
+    char profile[RELEASE_TEXT_SIZE]; /* the server version that new nodes get by default */
+    uint64_t settings_used;          /* bit i is set once the script has read options.settings[i] */
     /* The server version from --profile or a replay block, which the scenario must not override; NULL once the script
      * has read it. has_given_profile is set when a node runs that version. */
     const char *given_profile;

@@ -93,6 +93,20 @@ static int l_save_seed(lua_State *L)
     return 0;
 }
 
+/* core.save_edition(number): the oldest edition of all blocks applies, unless the command line names a release */
+static int l_save_edition(lua_State *L)
+{
+    Script *script = host_of(L);
+    lua_Integer edition = luaL_checkinteger(L, 1);
+    if (edition < RULES_EDITION_FIRST || edition > RULES_EDITION)
+        return host_error(L, "replay: edition %d is unknown; use a newer Slotscope", (int)edition);
+    bool has_given_release = script->given_profile && !host_saved_setting(script, "profile");
+    if (edition >= script->edition || has_given_release || script->has_hosts) return 0;
+    script->edition = (RulesEdition)edition;
+    lua_pushboolean(L, true);
+    return 1;
+}
+
 SavedSetting *host_saved_setting(const Script *script, const char *name)
 {
     for (uint32_t i = 0; i < script->replay.settings.count; i++) {
@@ -114,9 +128,9 @@ static int l_save_setting(lua_State *L)
     if (script->replay.settings.count == SCRIPT_SETTINGS_MAX)
         return host_error(L, "replay: more than %u settings", (unsigned)SCRIPT_SETTINGS_MAX);
     while (lua_gettop(L) > 0) luaL_ref(L, LUA_REGISTRYINDEX); /* keeps both strings alive */
-    Profile profile; /* a server version applies without being read, as --profile does */
+    Release release; /* a server version applies without being read, as --profile does */
     bool is_profile =
-        strcmp(setting.name, "profile") == 0 && profile_find(setting.value, &profile, NULL);
+        strcmp(setting.name, "profile") == 0 && release_find(setting.value, &release, NULL);
     if (is_profile) script->given_profile = setting.value;
     array_push(NULL, &script->replay.settings,
                ((SavedSetting){.setting = setting, .is_used = is_profile}));
@@ -209,10 +223,8 @@ static int l_is_acting(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_replay_functions[] = {{"save_seed", l_save_seed},
-                                          {"save_setting", l_save_setting},
-                                          {"replay_at", l_replay_at},
-                                          {"user_fault", l_user_fault},
-                                          {"is_acting", l_is_acting},
-                                          {"share_globals", l_share_globals},
-                                          {NULL, NULL}};
+const luaL_Reg core_replay_functions[] = {
+    {"save_seed", l_save_seed},         {"save_edition", l_save_edition},
+    {"save_setting", l_save_setting},   {"replay_at", l_replay_at},
+    {"user_fault", l_user_fault},       {"is_acting", l_is_acting},
+    {"share_globals", l_share_globals}, {NULL, NULL}};

@@ -341,34 +341,36 @@ static bool choose_profile(Script *script, SimConfig *config, Error *err)
 {
     const ScriptOptions *options = &script->options;
     snprintf(script->profile, sizeof(script->profile), "%s", PROFILE_DEFAULT);
+    script->edition = options->edition ? options->edition : RULES_EDITION;
+    rules_of_name(PROFILE_DEFAULT, script->edition, &config->rules, NULL);
     for (uint32_t i = 0; i < options->setting_count && i < 64; i++) {
         const ScriptSetting *setting = &options->settings[i];
         if (strcmp(setting->name, "profile") != 0 || !setting->value) continue;
         bool is_meant =
             strncmp(setting->value, "redis", 5) == 0 || strncmp(setting->value, "valkey", 6) == 0;
-        if (!rules_profile(setting->value, &config->rules, is_meant ? err : NULL)) return !is_meant;
+        if (!is_meant) continue;
+        if (!rules_of_name(setting->value, script->edition, &config->rules, err)) return false;
         script->settings_used |= UINT64_C(1) << i;
         script->given_profile = setting->value;
         snprintf(script->profile, sizeof(script->profile), "%s", setting->value);
-        snprintf(config->profile, sizeof(config->profile), "%s",
-                 profile_name((Profile)config->rules.profile));
         host_note_patch(script, setting->value, 0);
     }
+    rules_text(config->rules.release, &config->rules, config->profile);
     return true;
 }
 
 void host_note_patch(Script *script, const char *profile, int line)
 {
     Error note;
-    if (profile_is_other_patch(profile, &note))
-        host_warn(script, line, note.text, "other patch releases can behave differently");
+    if (release_is_unknown_patch(profile, &note))
+        host_warn(script, line, note.text, "a later one can behave differently");
 }
 
 void host_note_profile(Script *script, const char *profile)
 {
-    Profile given, running; /* several names can select one profile */
-    if (script->given_profile && profile_find(script->given_profile, &given, NULL) &&
-        profile_find(profile, &running, NULL) && given == running)
+    Release given, running; /* two names can select one release */
+    if (script->given_profile && release_find(script->given_profile, &given, NULL) &&
+        release_find(profile, &running, NULL) && release_equal(given, running))
         script->has_given_profile = true;
 }
 

@@ -87,7 +87,8 @@ typedef struct ScriptOptions {
     void *pick_port_state;
     /* For runs that give a verdict: an error of the script ends the run at once, even after an action of the user. */
     bool is_strict;
-    uint64_t unix_ms; /* the Unix time at virtual time 0; 0 selects the default */
+    uint64_t unix_ms;     /* the Unix time at virtual time 0; 0 selects the default */
+    RulesEdition edition; /* 0 selects the present one */
     ScriptVariation variation;
     ScriptPause pause;
     ScriptTry attempt;

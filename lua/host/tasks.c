@@ -561,6 +561,13 @@ static bool is_action_due(const Script *script)
            (!script->round.follows_notice || script->failed || !has_work(script));
 }
 
+static void refuse_clash(Script *script)
+{
+    Error why;
+    if (script->edition != RULES_EDITION_FIRST && sim_find_clash(script->sim, &why))
+        host_fail(script, 0, "%s", why.text);
+}
+
 ScriptStatus script_run(Script *script, SimTime until, Error *err)
 {
     if (!script_is_suspended(script)) script->round.follows_notice = false;
@@ -570,6 +577,7 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err)
     if (script->round.awaits_events && !run_events(script, until)) return SCRIPT_RUNNING;
     while (!script->failed || script->replay.is_pending) {
         bool noticed = script->round.follows_notice;
+        if (!script->failed) refuse_clash(script);
         if (!script->failed) run_due(script, noticed);
         if (script->failed && !script->replay.is_pending) break;
         if (script->round.is_suspended) return SCRIPT_RUNNING;

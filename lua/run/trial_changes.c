@@ -50,7 +50,7 @@ static Configured read_configured(const Sim *sim)
         if (config->maxmemory > all.maxmemory) all.maxmemory = config->maxmemory;
         all.needs_coverage |= config->require_full_coverage;
         all.checks_validity |= config->replica_validity_factor > 0;
-        all.forbids_failover |= config->replica_no_failover;
+        all.forbids_failover |= config->replica_no_failover != NO_FAILOVER_NO;
         all.writes_alone |= config->min_replicas_to_write == 0;
         all.allows_lag |= config->min_replicas_max_lag_s != 1;
         all.lacks_aof |= !config->appendonly;

@@ -4,6 +4,7 @@
  * Redis: clusterUpdateState(). */
 #include "sim/cluster/clusterstate.h"
 
+#include "sim/cluster/election.h"
 #include "sim/cluster/log/decisionlog.h"
 #include "sim/cluster/table/peers.h"
 #include "sim/config/rule.h"
@@ -90,6 +91,7 @@ void clusterstate_update(Node *self, NodeEnv *env)
 
     /* 2. to 4. Each slot must have an owner, and no owner may be marked FAIL. */
     Census census = self->derived.census;
+    election_check_quorum(self, env);
     bool is_covered = self->derived.assigned == SLOT_COUNT && census.failed_owners == 0;
     DownReason reason = self->cfg.require_full_coverage && !is_covered ? DOWN_UNCOVERED : DOWN_NOT;
 

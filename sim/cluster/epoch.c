@@ -50,11 +50,24 @@ void epoch_on_collision(Node *self, NodeId sender, uint64_t sender_epoch, NodeEn
     effect_push(env, (Effect){.kind = EFFECT_PERSIST, .u.fsync = 1});
 }
 
+static bool shares_epoch(const Node *self)
+{
+    for (uint32_t i = 0; i < self->known.count; i++) {
+        PeerRef ref = self->known.items[i];
+        if (ref & PEER_HANDSHAKE || ref == self->self) continue;
+        if (self->peers[ref].epoch == self->peers[self->self].epoch) return true;
+    }
+    return false;
+}
+
 /* Redis: clusterBumpConfigEpochWithoutConsensus(). */
 bool epoch_bump(Node *self, NodeEnv *env)
 {
-    uint64_t mine = node_me(self)->epoch;
-    if (mine != 0 && mine == epoch_max(self)) return false;
+    uint64_t mine = node_me(self)->epoch, max = epoch_max(self);
+    bool overtakes = rule_on(env->rules, RULE_BUMP_OVERTAKES);
+    if (mine != 0 && mine == max && !(overtakes && shares_epoch(self))) return false;
+    if (overtakes && max > self->current_epoch)
+        self_set_epochs(self, max, self->last_vote_epoch, env);
     TraceRecord *note = effect_note(env, TRACE_EPOCH_BUMPED);
     note->u.EPOCH_BUMPED.epoch = self->current_epoch + 1;
     take_next_epoch(self, env);

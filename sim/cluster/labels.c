@@ -7,12 +7,12 @@
 
 #define EXTENSION_HEADER_BYTES 8u
 #define EXTENSION_ALIGNMENT    8u
-#define PORT_BYTES             2u
+#define NUMBER_BYTES           4u
 
 static const struct {
     const char *directive, *field; /* an announced value's names in redis.conf and nodes.conf */
     Rule rule; /* the version rule under which nodes announce the value; RULE_COUNT: always */
-    bool is_port;
+    bool is_number;
 } rows[LABEL_COUNT] = {
     [LABEL_HOSTNAME] = {"cluster-announce-hostname", NULL, RULE_COUNT, false},
     [LABEL_NODENAME] = {"cluster-announce-human-nodename", "nodename", RULE_HUMAN_NODENAME, false},
@@ -25,6 +25,8 @@ static const struct {
     [LABEL_CLIENT_TLS_PORT] = {"cluster-announce-client-tls-port", "client-tls-port",
                                RULE_CLIENT_ADDRESS, true},
     [LABEL_ZONE] = {"availability-zone", "availability-zone", RULE_AVAILABILITY_ZONE, false},
+    [LABEL_PRIORITY] = {"cluster-replica-priority", "replica-priority", RULE_REPLICA_PRIORITY,
+                        true},
 };
 
 const char *label_directive(Label label)
@@ -41,7 +43,7 @@ const char *label_field(Label label)
 
 static bool is_set(uint32_t label, Slice value)
 {
-    return value.size > 0 && !(rows[label].is_port && slice_is(value, "0"));
+    return value.size > 0 && !(rows[label].is_number && slice_is(value, "0"));
 }
 
 static bool has_values(const Labels *labels, const Slice *values)
@@ -79,6 +81,13 @@ const char *labels_get(const LabelTable *table, PeerRef ref, Label label)
 {
     const Labels *labels = labels_of(table, ref);
     return labels && (table->understood >> label & 1) ? labels->values[label] : NULL;
+}
+
+int64_t labels_priority(const LabelTable *table, PeerRef ref)
+{
+    int64_t priority;
+    const char *text = labels_get(table, ref, LABEL_PRIORITY);
+    return text && slice_integer(slice_of(text), &priority) ? priority : 0;
 }
 
 void labels_forget(LabelTable *table, NodeId node)
@@ -149,7 +158,7 @@ uint32_t labels_bytes(const Node *self)
     for (uint32_t i = 0; i < LABEL_COUNT; i++) {
         const char *value = labels_get(&self->labels, self->self, (Label)i);
         if (!value) continue;
-        uint32_t size = rows[i].is_port ? PORT_BYTES : (uint32_t)strlen(value) + 1;
+        uint32_t size = rows[i].is_number ? NUMBER_BYTES : (uint32_t)strlen(value) + 1;
         bytes += EXTENSION_HEADER_BYTES +
                  (size + EXTENSION_ALIGNMENT - 1) / EXTENSION_ALIGNMENT * EXTENSION_ALIGNMENT;
     }
@@ -166,7 +175,8 @@ static void append_field(const LabelTable *table, NodeId node, Label label, Text
 
 void labels_append_fields(const LabelTable *table, NodeId node, uint16_t tls_port, Text *out)
 {
-    for (uint32_t i = LABEL_ZONE; i > LABEL_NODENAME; i--) append_field(table, node, (Label)i, out);
+    for (uint32_t i = LABEL_COUNT - 1; i > LABEL_NODENAME; i--)
+        append_field(table, node, (Label)i, out);
     text_append(out, ",tls-port=%u", tls_port);
     append_field(table, node, LABEL_NODENAME, out);
 }

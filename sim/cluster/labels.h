@@ -1,5 +1,5 @@
 /* labels.h -- Labels are the values that a node announces in the extensions of its heartbeats: host name, node name,
- * address for clients and availability zone (protocol.md §3.4, §13.1, §13.5, §13.6).
+ * address for clients, availability zone and replica priority (protocol.md §3.4 and §13).
  *
  * A node learns the labels of another node from its PINGs and PONGs, and forgets a label that they no longer carry. Few
  * clusters use labels, so a node that has learned none keeps no table. */
@@ -17,6 +17,7 @@ typedef enum Label {
     LABEL_CLIENT_PORT,
     LABEL_CLIENT_TLS_PORT,
     LABEL_ZONE,
+    LABEL_PRIORITY,
     LABEL_COUNT
 } Label;
 
@@ -33,6 +34,8 @@ const Labels *labels_make(const Slice *values, const Labels *old, Mem *mem);
 
 /* Returns a value that a peer has announced, such as its zone; NULL if it has not, or this version ignores it. */
 const char *labels_get(const LabelTable *table, PeerRef ref, Label label);
+/* Returns the cluster-replica-priority that a peer has announced; 0 by default. */
+int64_t labels_priority(const LabelTable *table, PeerRef ref);
 /* Stores a node's announced host name, zone etc. as read from nodes.conf. `values` has one element for each Label. */
 void labels_put(LabelTable *table, NodeId node, const Slice *values, const Rules *rules, Mem *mem);
 void labels_forget(LabelTable *table, NodeId node);

@@ -14,6 +14,7 @@ static void take_primary(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
     const Peer *peer = &self->peers[sender];
     bool is_promoted = (peer->flags & FLAG_REPLICA) != 0;
     peer_make_primary(self, sender, env);
+    slots_check_chain(self, env);
     if (is_promoted || peer->slots != msg->slots)
         LOG_EVENT(env, LOG_TOPOLOGY_MISMATCH, .node = sender);
     if (is_promoted && peer->slots == msg->slots && rule_on(env->rules, RULE_FOLLOW_BY_SHARD))
@@ -42,6 +43,14 @@ static bool demote_in_shard(Node *self, NodeId sender, NodeId primary, uint64_t 
     return true;
 }
 
+/* Returns whether `node` replicates `above`, directly or through other replicas. */
+static bool is_below(const Node *self, NodeId node, NodeId above)
+{
+    for (uint32_t i = 0; i < self->capacity && node != NODE_NONE && node != above; i++)
+        node = self->peers[node].primary;
+    return node == above;
+}
+
 static bool take_replica(Node *self, NodeId sender, const Msg *msg, NodeEnv *env)
 {
     const Peer *peer = &self->peers[sender];
@@ -49,13 +58,20 @@ static bool take_replica(Node *self, NodeId sender, const Msg *msg, NodeEnv *env
     bool is_new = primary != NODE_NONE && peer->primary != primary;
     if (peer->flags & FLAG_PRIMARY) decisionlog_demotion(self, msg, env);
     if (is_new && peer->flags & FLAG_PRIMARY) {
+        bool is_stale = peer->epoch > msg->config_epoch && shard_is_same(self, sender, primary);
+        if (is_stale && rule_on(env->rules, RULE_STALE_DEMOTION_IGNORED)) return false;
         if (!rule_on(env->rules, RULE_STALE_DEMOTION_DROPPED))
             slots_on_demotion(self, sender, primary, msg->config_epoch, env);
         else if (shard_is_same(self, sender, primary) &&
                  !demote_in_shard(self, sender, primary, msg->config_epoch, env))
             return false;
     }
+    if (is_new && rule_on(env->rules, RULE_CYCLES_IGNORED) && is_below(self, primary, sender)) {
+        is_new = false;
+        primary = NODE_NONE; /* it keeps the primary that it has */
+    }
     peer_make_replica(self, sender, primary, env);
+    slots_check_chain(self, env);
     if (is_new) LOG_EVENT(env, LOG_NOW_REPLICA, .node = sender, .other = primary);
     /* If this node's own primary became a replica, follow the new primary; do so before the shard IDs change below. */
     if (is_new && rule_on(env->rules, RULE_CHAIN_AT_ONCE)) slots_follow_chain(self, env);

@@ -3,6 +3,7 @@
 
 #include "sim/base/array.h"
 #include "sim/commands/command_about.h"
+#include "sim/config/release_ranges.h"
 #include "sim/config/rule.h"
 
 #include <string.h>
@@ -46,13 +47,13 @@ enum { R8 = 1 << FAMILY_REDIS_8, VK = 1 << FAMILY_VALKEY };
 
 static const struct {
     const char *name;
-    uint32_t versions;
-} exclusive[] = {
-#define ONLY(name, versions) {name, versions},
+    ReleaseRange releases[PRODUCT_COUNT];
+} firsts[] = {
+#define FIRST(name, redis, valkey) {name, {redis, valkey}},
 #define CHANGED(...)
 #include "sim/commands/versions.def"
 #undef CHANGED
-#undef ONLY
+#undef FIRST
 };
 
 typedef struct Change {
@@ -64,23 +65,29 @@ typedef struct Change {
 } Change;
 
 static const Change changes[] = {
-#define ONLY(name, versions)
+#define FIRST(...)
 #define CHANGED(...) {__VA_ARGS__},
 #include "sim/commands/versions.def"
 #undef CHANGED
-#undef ONLY
+#undef FIRST
 };
 
 /* --- which commands exist --- */
 
-bool newer_in_version(Family version, const CommandRow *row)
+/* Returns the releases that have a command with CF_NEWER, or NULL if versions.def does not restrict them. */
+static const ReleaseRange *releases_with(const CommandRow *row)
 {
     uint32_t at;
+    array_search(at, 0, ARRAY_LENGTH(firsts), strcmp(firsts[at].name, row->name) < 0);
+    bool is_listed = at < ARRAY_LENGTH(firsts) && strcmp(firsts[at].name, row->name) == 0;
+    return is_listed ? firsts[at].releases : NULL;
+}
+
+static bool is_in_release(Release release, const CommandRow *row)
+{
     if (!(row->flags & CF_NEWER)) return true;
-    if (version == FAMILY_REDIS_7) return false;
-    array_search(at, 0, ARRAY_LENGTH(exclusive), strcmp(exclusive[at].name, row->name) < 0);
-    bool is_exclusive = at < ARRAY_LENGTH(exclusive) && strcmp(exclusive[at].name, row->name) == 0;
-    return !is_exclusive || (exclusive[at].versions >> version & 1) != 0;
+    const ReleaseRange *releases = releases_with(row);
+    return releases ? release_is_in(release, releases) : release_family(release) != FAMILY_REDIS_7;
 }
 
 bool newer_exists(const Rules *rules, const CommandRow *row)
@@ -89,16 +96,19 @@ bool newer_exists(const Rules *rules, const CommandRow *row)
     if (!(row->flags & CF_NEWER)) return true;
     for (uint32_t i = 0; i < ARRAY_LENGTH(commands); i++) {
         if (strcmp(row->name, commands[i].name) != 0) continue;
-        if (rule_on(rules, commands[i].rule)) return true;
         has_rule = true;
+        if (!rule_on(rules, commands[i].rule)) continue;
+        /* A rule that a scenario has switched on brings all its commands. */
+        return !rule_is_standard(commands[i].rule, rules_commands(rules)) ||
+               is_in_release(rules_commands(rules), row);
     }
-    return !has_rule && newer_in_version(rules_family(rules), row);
+    return !has_rule && is_in_release(rules_commands(rules), row);
 }
 
 const CommandRow *newer_find_in(Family version, Slice name)
 {
     const CommandRow *row = command_find_any(name);
-    return row && newer_in_version(version, row) ? row : NULL;
+    return row && is_in_release(profile_row(profile_of_family(version))->release, row) ? row : NULL;
 }
 
 const CommandRow *newer_at(const Rules *rules, uint32_t index)

@@ -1,5 +1,5 @@
 /* newer.h -- This module decides which commands a server version has, and with which arity and flags. It covers the
- * commands that Redis 8.6 and Valkey 9.1 have added (CF_NEWER) or changed (versions.def). It is needed because
+ * commands that later releases have added (CF_NEWER) or changed (versions.def). It is needed because
  * command_count, command_at, command_sub and command_find know only the commands of Redis 7.0. */
 #ifndef COMMANDS_NEWER_H
 #define COMMANDS_NEWER_H
@@ -15,8 +15,7 @@ const CommandRow *newer_sub(const Rules *rules, const CommandRow *container, uin
 /* Finds a command by name, ignoring case; NULL if a server with these rules does not have it. */
 const CommandRow *newer_find(const Rules *rules, Slice name);
 
-/* Whether a server version has a command, and (next line) its lookup by name; for configuration files and ACL rules. */
-bool newer_in_version(Family version, const CommandRow *row);
+/* Finds a command of the family's latest release by name; for configuration files and ACL rules. */
 const CommandRow *newer_find_in(Family version, Slice name);
 
 /* Returns a copy of the command's row with that version's arity and flags. Do not pass the copy to command_is. */

@@ -2,6 +2,7 @@
 #include "sim/config/conffile.h"
 
 #include "sim/config/ports.h"
+#include "sim/config/rule.h"
 #include "sim/config/settings.h"
 
 #include "sim/base/assert.h"
@@ -249,14 +250,14 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
     char value[VALUE_TEXT_MAX] = "";
     Error err = {{0}}, real = {{0}};
     Slice first = words->items[0];
-    Family version = reading->config->version;
+    Release release = reading->config->release;
     uint32_t index;
-    const Setting *setting = setting_find(first, &index) ? setting_in_file(index, version) : NULL;
+    const Setting *setting = setting_find(first, &index) ? setting_in_file(index, release) : NULL;
     bool is_save = slice_is(first, "save");
     if (slice_is(first, "include") && words->count == 2) return include(reading, words);
     if (words->count == 3 && (slice_is(first, "replicaof") || slice_is(first, "slaveof")))
         return follow(reading, words);
-    if (is_obsolete(version, first) && words->count == 2) return true;
+    if (is_obsolete(reading->config->version, first) && words->count == 2) return true;
     if (slice_is(first, "user") && words->count > 1) return true; /* sim/server/auth.c obeys it */
     if (slice_is(first, "loadmodule") && words->count > 1)
         return refuse(reading->problem, "Module loading failed",
@@ -267,7 +268,7 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
                       "rename-command takes a command and its new name, or \"\" for none");
     if (!setting_is_named(setting, first)) {
         bool sentinel = slice_is(first, "sentinel");
-        config_check(version, name, "", &err); /* for the nearest name */
+        config_check(release, name, "", &err); /* for the nearest name */
         advise(words, value, &err);
         return refuse(reading->problem,
                       sentinel ? "sentinel directive while not in sentinel mode"
@@ -337,7 +338,7 @@ bool conf_read(NodeConfig *config, Slice text, ConfProblem *problem)
     Text scratch = {0};
     Slice line, whole = text;
     bool fine = true;
-    *problem = (ConfProblem){.profile = profile_of_family(config->version)};
+    *problem = (ConfProblem){.release = config->release};
     while (fine && take_line(&text, &line)) {
         problem->line++;
         line = scan_trim(line, SCAN_SPACES);
@@ -350,6 +351,26 @@ bool conf_read(NodeConfig *config, Slice text, ConfProblem *problem)
     array_deinit(NULL, &words);
     text_deinit(&scratch);
     return fine;
+}
+
+static bool says_yes(Slice text, const char *name, bool otherwise)
+{
+    ConfLine line;
+    return conf_find(text, name, &line) ? slice_is(slice_of(line.value), "yes") : otherwise;
+}
+
+bool conf_check_bus(const NodeConfig *config, const Rules *rules, Slice text, ConfProblem *problem)
+{
+    bool is_default =
+        rule_on(rules, RULE_BUS_PROTECTED) && says_yes(text, "cluster-enabled", false);
+    if (!config->cluster_enabled || !says_yes(text, CONF_BUS_PROTECTION, is_default)) return true;
+    if (ports_read(text).is_tls) return true;
+    *problem = (ConfProblem){.fault = CONF_FILE, .release = config->release};
+    return refuse(problem,
+                  CONF_BUS_PROTECTION " is enabled but tls-cluster is disabled. Set 'tls-cluster "
+                                      "yes', or '" CONF_BUS_PROTECTION
+                                      " no' if only trusted hosts can reach the bus port.",
+                  CONF_BUS_PROTECTION " needs tls-cluster yes; set that, or switch it off");
 }
 
 bool conf_next(Slice *text, ConfLine *out)
@@ -409,11 +430,13 @@ static bool sets_directive(Slice text, uint32_t index)
     return false;
 }
 
-void conf_change_version(NodeConfig *config, Family version, Slice text)
+void conf_change_version(NodeConfig *config, Release release, Slice text)
 {
-    if (config->version == version) return;
-    NodeConfig before = config_default_of(config->version), after = config_default_of(version);
-    config->version = version;
+    Release old = config->release;
+    config->release = release;
+    if (config->version == release_family(release)) return;
+    NodeConfig before = config_default_of(old), after = config_default_of(release);
+    config->version = after.version;
     for (uint32_t i = 0; i < config_count(); i++) {
         char value[CONFIG_VALUE_SIZE];
         if (is_same(&before, &after, i) || !is_same(config, &before, i)) continue;
@@ -422,17 +445,17 @@ void conf_change_version(NodeConfig *config, Family version, Slice text)
     }
 }
 
-void conf_fatal_title(Profile profile, Text *out)
+void conf_fatal_title(Release release, Text *out)
 {
-    const ProfileRow *row = profile_row(profile);
     text_append(out, "*** FATAL CONFIG FILE ERROR (%s %s) ***",
-                row->release.product == PRODUCT_VALKEY ? "Version" : "Redis", row->number);
+                release.product == PRODUCT_VALKEY ? "Version" : "Redis",
+                release_number(release).chars);
 }
 
 void conf_fatal_text(const ConfProblem *problem, Text *out)
 {
     if (problem->fault != CONF_START) {
-        conf_fatal_title(problem->profile, out);
+        conf_fatal_title(problem->release, out);
         text_append(out, "\n");
     }
     if (problem->fault == CONF_LINE)
@@ -474,7 +497,7 @@ static void append_output(const NodeConfig *config, const char *name, Text *out)
 static void append_directive(const NodeConfig *config, uint32_t index, Text *out)
 {
     char value[CONFIG_VALUE_SIZE];
-    const char *name = setting_nearest(setting_index(config_name(index)), config->version)->name;
+    const char *name = setting_nearest(setting_index(config_name(index)), config->release)->name;
     if (strcmp(name, "save") == 0) {
         append_save(&config->save, out);
         return;
@@ -501,7 +524,7 @@ static void line_name(Slice line, char *name, uint32_t capacity)
 /* Quoted, but for what has several words: each of them is one of the line's then. */
 static void append_changed(const NodeConfig *config, uint32_t index, Slice value, Text *out)
 {
-    const Setting *setting = setting_nearest(index, config->version);
+    const Setting *setting = setting_nearest(index, config->release);
     text_append(out, "%s ", setting->name);
     bool plain =
         setting->kind != SETTING_TEXT || (setting->flags & SETTING_WORDS && value.size > 0);
@@ -550,7 +573,7 @@ static void sign(Rewriting *rewriting)
 void conf_rewrite(Slice old, const NodeConfig *config, const Slice *changed, Text *out)
 {
     uint32_t settings = setting_count();
-    NodeConfig defaults = config_default_of(config->version);
+    NodeConfig defaults = config_default_of(config->release);
     Rewriting rewriting = {.config = config, .changed = changed, .out = out};
     rewriting.done = mem_alloc(NULL, config_count() * sizeof(bool));
     rewriting.changed_done = mem_alloc(NULL, settings * sizeof(bool));

@@ -20,26 +20,30 @@ typedef enum ConfFault {
 /* What is wrong with a redis.conf, and where. */
 typedef struct ConfProblem {
     ConfFault fault;
-    Profile profile; /* the release that reports it */
+    Release release; /* that reports it */
     uint32_t line;
     char shown[128]; /* the faulty line, trimmed, and truncated if it is long */
     Error reason;    /* in the words of redis-server, if it has a message for this */
     Error advice;    /* the simulator's own hint: the allowed values, or a similar directive */
 } ConfProblem;
 
-/* Reads `text` as the server version config->version does. If a line is wrong, returns false, sets *problem and leaves
+/* Reads `text` as the release config->release does. If a line is wrong, returns false, sets *problem and leaves
  * *config unchanged. */
 bool conf_read(NodeConfig *config, Slice text, ConfProblem *problem);
+#define CONF_BUS_PROTECTION "cluster-bus-port-protected-mode"
+/* Returns false and sets *problem if a protected bus port has no TLS. Where protection is the default, it applies only
+ * to a complete redis.conf, which is one that says `cluster-enabled yes`. */
+bool conf_check_bus(const NodeConfig *config, const Rules *rules, Slice text, ConfProblem *problem);
 /* Appends the text that redis-server prints for this configuration error before it exits. */
 void conf_fatal_text(const ConfProblem *problem, Text *out);
 /* Returns the title line that this version prints before a fatal error in its configuration. */
-void conf_fatal_title(Profile profile, Text *out);
+void conf_fatal_title(Release release, Text *out);
 /* Reads a redis.conf for a scenario. If it is invalid, returns false and sets *err to one sentence, "line 3: ...". */
 bool config_read(NodeConfig *config, const char *text, Error *err);
 
 /* Switches *config to the defaults of another version. A directive keeps its value if the redis.conf `text` sets it, or
  * if the value differs from the old version's default. */
-void conf_change_version(NodeConfig *config, Family version, Slice text);
+void conf_change_version(NodeConfig *config, Release release, Slice text);
 
 /* One directive of a file that conf_read has accepted. */
 typedef struct ConfLine {

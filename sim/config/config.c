@@ -4,6 +4,7 @@
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/text/text.h"
+#include "sim/config/rule.h"
 #include "sim/config/settings.h"
 
 #include <inttypes.h>
@@ -18,6 +19,7 @@ typedef enum ValueKind {
     VALUE_FSYNC,
     VALUE_POLICY,
     VALUE_SPAN,
+    VALUE_BAR,
     VALUE_OR_OFF
 } ValueKind;
 
@@ -41,6 +43,7 @@ static const Directive DIRECTIVES[] = {
 #define INDEX_COUNT     (DIRECTIVE_COUNT + 2)
 
 static const char *const FSYNC_WORDS[] = {"no", "always", "everysec"};
+static const char *const BAR_WORDS[] = {"no", "yes", "if-empty"};
 static const char *const POLICY_WORDS[] = {
     "noeviction",   "allkeys-lru",     "allkeys-lfu",  "allkeys-random", "volatile-lru",
     "volatile-lfu", "volatile-random", "volatile-ttl", "allkeys-lrm",    "volatile-lrm"};
@@ -64,6 +67,7 @@ static bool is_name(const char *word, const char *name)
 NodeConfig config_default(void)
 {
     return (NodeConfig){
+        .release = release_of_family(FAMILY_REDIS_7),
         .save = SAVE_DEFAULT,
         .output = {[OUTPUT_REPLICA] = {256u << 20, 64u << 20, 60},
                    [OUTPUT_PUBSUB] = {32u << 20, 8u << 20, 60}},
@@ -73,14 +77,15 @@ NodeConfig config_default(void)
     };
 }
 
-NodeConfig config_default_of(Family version)
+NodeConfig config_default_of(Release release)
 {
     NodeConfig config = config_default();
-    config.version = version;
-    for (uint32_t i = 0; version != FAMILY_REDIS_7 && i < DIRECTIVE_COUNT; i++) {
+    config.release = release;
+    config.version = release_family(release);
+    for (uint32_t i = 0; config.version != FAMILY_REDIS_7 && i < DIRECTIVE_COUNT; i++) {
         uint32_t index = setting_index(DIRECTIVES[i].name);
-        const Setting *own = setting_in(index, version);
-        const Setting *old = setting_in(index, FAMILY_REDIS_7);
+        const Setting *own = setting_in(index, release);
+        const Setting *old = setting_in(index, release_of_family(FAMILY_REDIS_7));
         if (!own || (old && strcmp(own->value, old->value) == 0)) continue;
         bool is_valid = config_set(&config, DIRECTIVES[i].name, own->value, NULL);
         SIM_ASSERT(is_valid);
@@ -111,6 +116,7 @@ static uint64_t read_value(const NodeConfig *config, const Directive *directive)
     switch (directive->kind) {
     case VALUE_U32:
     case VALUE_POLICY:
+    case VALUE_BAR:
     case VALUE_FSYNC: memcpy(&small, at, sizeof(small)); return small;
     case VALUE_SPAN: memcpy(&small, at, sizeof(small)); return small + config->node_timeout_rest_ms;
     case VALUE_OR_OFF:
@@ -129,6 +135,7 @@ static void write_value(NodeConfig *config, const Directive *directive, uint64_t
     switch (directive->kind) {
     case VALUE_U32:
     case VALUE_POLICY:
+    case VALUE_BAR:
     case VALUE_FSYNC: memcpy(at, &small, sizeof(small)); break;
     case VALUE_SPAN:
         if (value > NODE_TIMEOUT_MAX_MS) small = NODE_TIMEOUT_MAX_MS;
@@ -180,6 +187,7 @@ void config_value_text(const NodeConfig *config, uint32_t index, char *out, uint
     switch (DIRECTIVES[index].kind) {
     case VALUE_BOOL: snprintf(out, size, "%s", value ? "yes" : "no"); break;
     case VALUE_FSYNC: snprintf(out, size, "%s", FSYNC_WORDS[value]); break;
+    case VALUE_BAR: snprintf(out, size, "%s", BAR_WORDS[value]); break;
     case VALUE_POLICY: snprintf(out, size, "%s", POLICY_WORDS[value]); break;
     case VALUE_U32:
     case VALUE_SPAN:
@@ -353,6 +361,12 @@ static bool set_directive(NodeConfig *config, const Directive *directive, const 
             return error_set(err, "%s must be 'yes' or 'no', not '%s'", directive->name, text);
         }
         break;
+    case VALUE_BAR:
+        if (!read_word(text, BAR_WORDS, ARRAY_LENGTH(BAR_WORDS), &value)) {
+            return error_set(err, "%s must be 'yes' or 'no', or 'if-empty' in Valkey 9.2, not '%s'",
+                             directive->name, text);
+        }
+        break;
     case VALUE_FSYNC:
         if (!read_word(text, FSYNC_WORDS, ARRAY_LENGTH(FSYNC_WORDS), &value)) {
             return error_set(err, "%s must be 'no', 'always' or 'everysec', not '%s'",
@@ -405,16 +419,16 @@ static bool check_ignored(const Setting *setting, const char *text, Error *err)
     return error_set(err, "%s: %s, not '%s'", setting->name, reason.text, text);
 }
 
-static bool no_such_directive(Family version, const char *name, Error *err)
+static bool no_such_directive(Release release, const char *name, Error *err)
 {
     const char *names[2 * SETTINGS_MAX];
     uint32_t count = 0;
     for (uint32_t i = 0; i < DIRECTIVE_COUNT; i++) { /* first, so that they win a tie */
-        if (setting_in_file(setting_index(DIRECTIVES[i].name), version))
+        if (setting_in_file(setting_index(DIRECTIVES[i].name), release))
             names[count++] = DIRECTIVES[i].name;
     }
     for (uint32_t i = 0; i < setting_count(); i++) {
-        const Setting *setting = setting_in(i, version);
+        const Setting *setting = setting_in(i, release);
         if (setting) names[count++] = setting->name;
         if (setting && setting->old_name[0]) names[count++] = setting->old_name;
     }
@@ -424,17 +438,18 @@ static bool no_such_directive(Family version, const char *name, Error *err)
     return error_set(err, "there is no directive '%s' that a virtual node supports", name);
 }
 
-static bool of_other_version(Family version, uint32_t index, const char *name, Error *err)
+static bool of_other_release(Release release, uint32_t index, const char *name, Error *err)
 {
     const char *others[FAMILY_COUNT] = {"", ""};
     uint32_t count = 0;
     for (Family other = 0; other < FAMILY_COUNT; other++) {
-        if (setting_is_named(setting_in(index, other), slice_of(name)))
-            others[count++] = profile_name(profile_of_family(other));
+        const ProfileRow *row = profile_row(profile_of_family(other));
+        if (setting_is_named(setting_in(index, row->release), slice_of(name)))
+            others[count++] = row->name;
     }
     return error_set(err, "%s has no directive '%s'; remove it, or choose the profile \"%s%s%s\"",
-                     profile_name(profile_of_family(version)), name, others[0],
-                     count > 1 ? "\" or \"" : "", others[1]);
+                     release_label(release).chars, name, others[0], count > 1 ? "\" or \"" : "",
+                     others[1]);
 }
 
 bool config_set(NodeConfig *config, const char *name, const char *value, Error *err)
@@ -446,19 +461,19 @@ bool config_set(NodeConfig *config, const char *name, const char *value, Error *
         return set_directive(config, &DIRECTIVES[index], value, err);
     }
     if (setting_find(slice_of(name), &index))
-        return check_ignored(setting_nearest(index, config->version), value, err);
-    return no_such_directive(config->version, name, err);
+        return check_ignored(setting_nearest(index, config->release), value, err);
+    return no_such_directive(config->release, name, err);
 }
 
-bool config_check(Family version, const char *name, const char *value, Error *err)
+bool config_check(Release release, const char *name, const char *value, Error *err)
 {
     uint32_t index;
     NodeConfig scratch = config_default();
-    scratch.version = version;
-    if (!setting_find(slice_of(name), &index)) return no_such_directive(version, name, err);
-    const Setting *setting = setting_in_file(index, version);
+    scratch.release = release;
+    if (!setting_find(slice_of(name), &index)) return no_such_directive(release, name, err);
+    const Setting *setting = setting_in_file(index, release);
     if (!setting_is_named(setting, slice_of(name)))
-        return of_other_version(version, index, name, err);
+        return of_other_release(release, index, name, err);
     return config_set(&scratch, name, value, err) && check_ignored(setting, value, err);
 }
 
@@ -477,6 +492,16 @@ bool config_find(const char *name, uint32_t *index)
 const char *output_class_word(OutputClass class)
 {
     return OUTPUT_WORDS[class];
+}
+
+OutputLimit output_limit_of_replica(const NodeConfig *config, const Rules *rules)
+{
+    OutputLimit limit = config->output[OUTPUT_REPLICA];
+    uint64_t least = config->repl_backlog_size;
+    if (limit.hard > 0 && limit.hard < least) limit.hard = least;
+    if (limit.soft > 0 && limit.soft < least && rule_on(rules, RULE_SOFT_LIMIT_RAISED))
+        limit.soft = least;
+    return limit;
 }
 
 bool output_is_over(const OutputLimit *limit, OutputExcess *excess, uint64_t waits, uint64_t now_s)

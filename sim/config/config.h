@@ -17,6 +17,10 @@
 #define CONFIG_TYPE_FSYNC  uint32_t
 #define CONFIG_TYPE_POLICY uint32_t
 #define CONFIG_TYPE_SPAN   uint32_t
+#define CONFIG_TYPE_BAR    uint32_t
+
+/* Values of `cluster-replica-no-failover`. */
+enum { NO_FAILOVER_NO, NO_FAILOVER_YES, NO_FAILOVER_IF_EMPTY };
 
 /* Values of `appendfsync`. */
 enum { FSYNC_NO, FSYNC_ALWAYS, FSYNC_EVERYSEC };
@@ -69,8 +73,9 @@ typedef struct NodeConfig {
     SavePoints save;
     OutputLimit output[OUTPUT_COUNT];
     uint64_t node_timeout_rest_ms; /* the excess of cluster-node-timeout over its 5-day limit */
-    /* The server version whose directives and defaults apply. Always Redis 7.0 in a Command passed to sim_submit. */
-    Family version;
+    /* The release whose directives and defaults apply. Always Redis 7.0 in a Command passed to sim_submit. */
+    Release release;
+    Family version; /* of `release` */
 } NodeConfig;
 
 /* A longer cluster-node-timeout is reported as it was set, but acts as this one (5 days), because nodes count
@@ -83,16 +88,23 @@ static inline uint32_t node_timeout_told(const NodeConfig *config)
     return config->cluster_enabled ? config->node_timeout_ms : 0;
 }
 
+/* Returns whether cluster-replica-no-failover forbids an automatic failover to a replica with this offset. */
+static inline bool config_forbids_failover(const NodeConfig *config, uint64_t offset)
+{
+    return config->replica_no_failover == NO_FAILOVER_YES ||
+           (config->replica_no_failover == NO_FAILOVER_IF_EMPTY && offset == 0);
+}
+
 #define CONFIG_VALUE_SIZE 256 /* the buffer size for the text of any directive's value */
 
 NodeConfig config_default(void); /* returns the defaults of Redis 7.0 */
-NodeConfig config_default_of(Family version);
+NodeConfig config_default_of(Release release);
 /* Sets a directive from its name in redis.conf, current or old, and its text ("yes"/"no", a number, "1mb" for a size).
  * Directives that NodeConfig lacks (port, logfile, ...; see config.c) are only validated. Returns false and sets *err
  * if the value is invalid or the name unknown; the error then suggests the nearest name. */
 bool config_set(NodeConfig *config, const char *name, const char *value, Error *err);
-/* Validates a directive as config_set does, and also requires that the version has it. */
-bool config_check(Family version, const char *name, const char *value, Error *err);
+/* Validates a directive as config_set does, and also requires that the release has it. */
+bool config_check(Release release, const char *name, const char *value, Error *err);
 /* Finds a directive of NodeConfig by its current or old name. */
 bool config_find(const char *name, uint32_t *index);
 /* Parses a memory size such as "1048576", "1mb" or "64kb". Returns false if the text is not one. */
@@ -105,6 +117,8 @@ void config_value_text(const NodeConfig *config, uint32_t index, char *out, uint
 void config_file_text(const NodeConfig *config, uint32_t index, char *out, uint32_t size);
 
 const char *output_class_word(OutputClass class); /* the class's name in CONFIG GET */
+/* Returns the output buffer limit of a replica. It shares the backlog's memory, so a smaller limit would gain nothing. */
+OutputLimit output_limit_of_replica(const NodeConfig *config, const Rules *rules);
 /* Returns true if a connection with `waits` bytes of unsent output must be closed. */
 bool output_is_over(const OutputLimit *limit, OutputExcess *excess, uint64_t waits, uint64_t now_s);
 

@@ -1,16 +1,16 @@
-/* profile.h -- A profile is a minor release of Redis or Valkey, such as redis-7.2. It simulates one patch release.
+/* profile.h -- A profile is a release line of Redis or Valkey that can be simulated, such as redis-7.2. Its name stands
+ * for its latest patch release.
  *
- * Its protocol follows from the rules (rules.h). Commands, directives, wording, memory and CPU time exist in only three
- * variants, the *families*, and each profile uses one of them. */
+ * The protocol of a release follows from the rules (rules.h). Wording, memory and CPU time exist in only three variants,
+ * the *families*, and each release uses one of them. */
 #ifndef CONFIG_PROFILE_H
 #define CONFIG_PROFILE_H
 
 #include "sim/base/error.h"
+#include "sim/config/release.h"
 
-#include <stdint.h>
-
-#define PROFILE_NAME_SIZE 32
-#define PROFILE_DEFAULT   "redis-7.0"
+#define PROFILE_DEFAULT "redis-7.0"  /* of a scenario that names no release */
+#define PROFILE_CURRENT "redis-8.12" /* of the clusters that Slotscope starts by itself */
 
 typedef enum Profile {
 #define PROFILE(NAME, ...) PROFILE_##NAME,
@@ -20,40 +20,32 @@ typedef enum Profile {
 } Profile;
 
 typedef enum Family { FAMILY_REDIS_7, FAMILY_REDIS_8, FAMILY_VALKEY, FAMILY_COUNT } Family;
-typedef enum Product { PRODUCT_REDIS, PRODUCT_VALKEY, PRODUCT_COUNT } Product;
-
-typedef struct Release {
-    Product product;
-    uint32_t major, minor, patch;
-} Release;
-
-typedef enum ProfileCheck {
-    CHECKED_FULLY,        /* replies, histories and timing were compared with the real server */
-    CHECKED_BY_HISTORIES, /* histories and known defects were compared */
-    CHECKED_FROM_SOURCE   /* the real server was never run */
-} ProfileCheck;
 
 typedef struct ProfileRow {
-    const char *name;   /* "redis-7.2" */
-    const char *title;  /* "Redis 7.2" */
-    const char *number; /* "7.2.11" */
-    Release release;
+    const char *name;  /* "redis-7.2" */
+    const char *title; /* "Redis 7.2" */
+    Release release;   /* its latest patch release */
     uint8_t rdb_version;
-    ProfileCheck checked;
 } ProfileRow;
 
 const ProfileRow *profile_row(Profile profile);
 const char *profile_name(Profile profile);
-const char *product_title(Product product); /* "Redis" or "Valkey" */
-/* Returns the profile on whose real server the family was measured. */
-Profile profile_of_family(Family family);
-
-/* Returns the profile of the same minor release. Without one, it returns the product's latest earlier profile, or else
- * its first. */
+/* Returns the profile of the release's line. Without one, it returns the product's latest earlier profile, or else its
+ * first. */
 Profile profile_nearest(Release release);
-/* Finds the profile for a name such as "redis-7.2" or "redis-7.2.4". Returns false and sets *err if there is none. */
-bool profile_find(const char *name, Profile *profile, Error *err);
-/* Returns whether `name` is of another patch release than the one that is simulated, and if so says that in *note. */
-bool profile_is_other_patch(const char *name, Error *note);
+
+/* Finds the release for a name such as "redis-7.2" or "redis-7.2.4". Returns false and sets *err if its line has no
+ * profile. */
+bool release_find(const char *name, Release *release, Error *err);
+/* Returns the release itself if its line has a profile, and otherwise that of the nearest profile. */
+Release release_nearest(Release release);
+/* Returns the shortest name of a release, which is that of its profile if it is the latest patch. */
+ReleaseText release_label(Release release);
+/* Returns whether `name` is of a patch release that is later than any known, and if so says that in *note. */
+bool release_is_unknown_patch(const char *name, Error *note);
+/* Returns the release on whose real server the family was measured. */
+Release release_of_family(Family family);
+/* Returns the latest release of the family. */
+Profile profile_of_family(Family family);
 
 #endif

@@ -25,5 +25,7 @@ static inline void rule_toggle(Rules *rules, Rule rule)
 }
 
 const char *rule_name(Rule rule);
+/* Returns whether a release has the rule, unless a scenario switches it. */
+bool rule_is_standard(Rule rule, Release release);
 
 #endif

@@ -4,17 +4,12 @@
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/text/text.h"
+#include "sim/config/release_ranges.h"
 #include "sim/config/rule.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define MINOR_RELEASE(major, minor) ((major)*100U + (minor))
-
-typedef struct ReleaseRange { /* from `first` to before `end`, as values of MINOR_RELEASE */
-    uint16_t first, end;
-} ReleaseRange;
 
 typedef struct RuleRow {
     const char *name;
@@ -22,19 +17,9 @@ typedef struct RuleRow {
 } RuleRow;
 
 static const RuleRow ROWS[] = {
-#define ALWAYS                                         0, UINT16_MAX
-#define NEVER                                          0, 0
-#define SINCE(major, minor)                            MINOR_RELEASE(major, minor), UINT16_MAX
-#define BEFORE(major, minor)                           0, MINOR_RELEASE(major, minor)
-#define ONLY(major, minor)                             MINOR_RELEASE(major, minor), MINOR_RELEASE(major, minor) + 1
-#define RULE(NAME, name, redis, valkey, section, what) {name, {{redis}, {valkey}}},
+#define RULE(NAME, name, redis, valkey, section, what) {name, {redis, valkey}},
 #include "sim/config/rules.def"
 #undef RULE
-#undef ONLY
-#undef BEFORE
-#undef SINCE
-#undef NEVER
-#undef ALWAYS
 };
 
 static_assert(ARRAY_LENGTH(ROWS) == RULE_COUNT, "one row a rule");
@@ -42,7 +27,7 @@ static_assert(RULE_COUNT <= RULES_MAX, "raise RULES_MAX");
 
 /* The longest result of rules_text(): all rules are switched. */
 typedef struct LongestText {
-    char profile[PROFILE_NAME_SIZE];
+    char profile[RELEASE_TEXT_SIZE];
 #define RULE(NAME, name, ...) char NAME[sizeof(name) + 1];
 #include "sim/config/rules.def"
 #undef RULE
@@ -65,29 +50,58 @@ const char *rule_name(Rule rule)
     return row_of(rule)->name;
 }
 
-static bool holds_in(Rule rule, const Release *release)
+static void set_rule(Rules *rules, Rule rule, bool on)
 {
-    ReleaseRange range = ROWS[rule].holds[release->product];
-    uint32_t number = MINOR_RELEASE(release->major, release->minor);
-    return range.first <= number && number < range.end;
+    if (rule_on(rules, rule) != on) rule_toggle(rules, rule);
 }
 
-Rules rules_of_profile(Profile profile)
+bool rule_is_standard(Rule rule, Release release)
 {
-    const Release *release = &profile_row(profile)->release;
-    Rules rules = {.profile = profile};
-    for (Rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (holds_in(rule, release)) rule_toggle(&rules, rule);
-    }
+    return release_is_in(release, row_of(rule)->holds);
+}
+
+Rules rules_of_release(Release release)
+{
+    Rules rules = {.release = release};
+    for (Rule rule = 0; rule < RULE_COUNT; rule++)
+        set_rule(&rules, rule, rule_is_standard(rule, release));
     return rules;
+}
+
+/* The first edition simulated one patch release of each line. */
+static Rules rules_of_first_edition(Release release)
+{
+    static const Release simulated[] = {
+        {PRODUCT_REDIS, 7, 0, 15}, {PRODUCT_REDIS, 7, 2, 11}, {PRODUCT_REDIS, 7, 4, 7},
+        {PRODUCT_REDIS, 8, 0, 2},  {PRODUCT_REDIS, 8, 2, 0},  {PRODUCT_REDIS, 8, 4, 0},
+        {PRODUCT_REDIS, 8, 6, 2},  {PRODUCT_REDIS, 8, 8, 0},  {PRODUCT_VALKEY, 7, 2, 7},
+        {PRODUCT_VALKEY, 8, 0, 1}, {PRODUCT_VALKEY, 8, 1, 1}, {PRODUCT_VALKEY, 9, 0, 3},
+        {PRODUCT_VALKEY, 9, 1, 0}};
+    for (size_t i = 0; i < ARRAY_LENGTH(simulated); i++) {
+        if (!release_same_line(release, simulated[i])) continue;
+        Rules rules = rules_of_release(simulated[i]);
+        set_rule(&rules, RULE_OWN_COMMANDS, false);
+        set_rule(&rules, RULE_BUS_AFTER_REPLIES, false);
+        if (profile_nearest(release) != PROFILE_REDIS_8_4) return rules;
+        set_rule(&rules, RULE_ROLE_TOLD, true);
+        set_rule(&rules, RULE_EPOCH_BROADCAST, true);
+        return rules;
+    }
+    return rules_of_release(release);
+}
+
+bool rules_of_name(const char *name, RulesEdition edition, Rules *rules, Error *err)
+{
+    Release release;
+    if (!release_find(name, &release, err)) return false;
+    *rules = edition == RULES_EDITION_FIRST ? rules_of_first_edition(release)
+                                            : rules_of_release(release);
+    return true;
 }
 
 bool rules_profile(const char *name, Rules *rules, Error *err)
 {
-    Profile profile;
-    if (!profile_find(name, &profile, err)) return false;
-    *rules = rules_of_profile(profile);
-    return true;
+    return rules_of_name(name, RULES_EDITION, rules, err);
 }
 
 Family rules_family(const Rules *rules)
@@ -96,18 +110,27 @@ Family rules_family(const Rules *rules)
     return rule_on(rules, RULE_REPLIES_OF_REDIS) ? FAMILY_REDIS_8 : FAMILY_REDIS_7;
 }
 
-Family rules_family_of(Profile profile)
+Family release_family(Release release)
 {
-    const Release *release = &profile_row(profile)->release;
-    if (holds_in(RULE_REPLIES_OF_VALKEY, release)) return FAMILY_VALKEY;
-    return holds_in(RULE_REPLIES_OF_REDIS, release) ? FAMILY_REDIS_8 : FAMILY_REDIS_7;
+    if (rule_is_standard(RULE_REPLIES_OF_VALKEY, release)) return FAMILY_VALKEY;
+    return rule_is_standard(RULE_REPLIES_OF_REDIS, release) ? FAMILY_REDIS_8 : FAMILY_REDIS_7;
 }
 
-Profile rules_release(const Rules *rules)
+Release rules_release(const Rules *rules)
 {
-    Profile profile = (Profile)rules->profile;
     Family family = rules_family(rules);
-    return rules_family_of(profile) == family ? profile : profile_of_family(family);
+    return release_family(rules->release) == family ? rules->release : release_of_family(family);
+}
+
+Release rules_commands(const Rules *rules)
+{
+    return rule_on(rules, RULE_OWN_COMMANDS) ? rules_release(rules)
+                                             : release_of_family(rules_family(rules));
+}
+
+bool rules_have_option(const Rules *rules, const char *redis, const char *valkey)
+{
+    return release_is_in(rules_commands(rules), (ReleaseRange[]){SINCE(redis), SINCE(valkey)});
 }
 
 bool rules_equal(const Rules *a, const Rules *b)
@@ -115,10 +138,10 @@ bool rules_equal(const Rules *a, const Rules *b)
     return memcmp(a, b, sizeof(*a)) == 0;
 }
 
-void rules_text(Profile profile, const Rules *rules, char text[RULES_TEXT_SIZE])
+void rules_text(Release release, const Rules *rules, char text[RULES_TEXT_SIZE])
 {
-    Rules standard = rules_of_profile(profile);
-    size_t used = (size_t)snprintf(text, RULES_TEXT_SIZE, "%s", profile_name(profile));
+    Rules standard = rules_of_release(release);
+    size_t used = (size_t)snprintf(text, RULES_TEXT_SIZE, "%s", release_name(release).chars);
     for (Rule rule = 0; rule < RULE_COUNT; rule++) {
         bool is_on = rule_on(rules, rule);
         if (is_on == rule_on(&standard, rule)) continue;
@@ -139,13 +162,24 @@ static bool apply_switch(const char *word, Rules *rules, Error *err)
     return true;
 }
 
+/* Only the first edition wrote a release without its patch. */
+RulesEdition rules_text_edition(const char *text)
+{
+    char name[RELEASE_TEXT_SIZE];
+    Release release;
+    snprintf(name, sizeof(name), "%.*s", (int)strcspn(text, " "), text);
+    bool is_first = release_parse(name, &release) && release.patch == RELEASE_ANY_PATCH;
+    return is_first ? RULES_EDITION_FIRST : RULES_EDITION;
+}
+
 bool rules_of_text(const char *text, Rules *rules, Error *err)
 {
     for (const char *at = text;; at++) {
         char word[128];
         size_t size = strcspn(at, " ");
         snprintf(word, sizeof(word), "%.*s", (int)size, at);
-        if (!(at == text ? rules_profile(word, rules, err) : apply_switch(word, rules, err)))
+        if (!(at == text ? rules_of_name(word, rules_text_edition(word), rules, err)
+                         : apply_switch(word, rules, err)))
             return false;
         at += size;
         if (*at == '\0') return true;
@@ -166,7 +200,7 @@ bool rules_set(Rules *rules, const char *name, bool on, Error *err)
 {
     for (Rule rule = 0; rule < RULE_COUNT; rule++) {
         if (strcmp(ROWS[rule].name, name) != 0) continue;
-        if (rule_on(rules, rule) != on) rule_toggle(rules, rule);
+        set_rule(rules, rule, on);
         return true;
     }
     return no_such_rule(name, err);

@@ -1,5 +1,5 @@
-/* rules.h -- A Rules value says which rules are in force: a profile such as redis-7.0, with single rules switched on or
- * off.
+/* rules.h -- A Rules value says which rules are in force: those of a release such as redis-7.0.15, with single rules
+ * switched on or off.
  *
  * Each host has rules of its own, so nodes of several releases can form one cluster. */
 #ifndef CONFIG_RULES_H
@@ -16,25 +16,36 @@
  * rule rebuilds only the files that include rule.h. */
 typedef struct Rules {
     uint64_t bits[RULES_MAX / 64];
-    uint64_t profile; /* the Profile that they were derived from; its width avoids padding */
+    Release release; /* from which they were derived */
 } Rules;
 
-/* Gets the rules of a profile such as "redis-7.0". Returns false and sets *err as profile_find does. */
+/* What the names of releases mean. Saved runs and students' work store their edition; without one, it is the first. */
+typedef enum RulesEdition {
+    RULES_EDITION_FIRST = 1, /* up to Slotscope 1.4: all names of a line mean one patch release */
+    RULES_EDITION = 2
+} RulesEdition;
+
+/* Gets the rules of a name such as "redis-7.0". Returns false and sets *err as release_find does. */
 bool rules_profile(const char *name, Rules *rules, Error *err);
-Rules rules_of_profile(Profile profile);
-/* The family of a node with these rules. It decides which directives the node has, and their defaults. */
+bool rules_of_name(const char *name, RulesEdition edition, Rules *rules, Error *err);
+Rules rules_of_release(Release release);
 Family rules_family(const Rules *rules);
-Family rules_family_of(Profile profile);
-/* The release that a node with these rules reports. It is Rules.profile, unless a switched rule changes the family. */
-Profile rules_release(const Rules *rules);
+Family release_family(Release release);
+/* The release that a node with these rules reports. It is Rules.release, unless a switched rule changes the family. */
+Release rules_release(const Rules *rules);
+/* The release whose commands, options and directives a node with these rules has. */
+Release rules_commands(const Rules *rules);
+/* Returns whether a node with these rules has an option of a command that begins with these releases (release.h). */
+bool rules_have_option(const Rules *rules, const char *redis, const char *valkey);
 bool rules_equal(const Rules *a, const Rules *b);
-/* The buffer size for a set of rules as traces write it: the name of the profile, then each rule that differs from it,
- * with + for on and - for off: "redis-7.0 -rank-delay +light-publish". */
+/* The buffer size for a set of rules as traces write it: the name of the release, then each rule that differs from it,
+ * with + for on and - for off: "redis-7.0.15 -rank-delay +light-publish". */
 #define RULES_TEXT_SIZE 8192
-void rules_text(Profile profile, const Rules *rules, char text[RULES_TEXT_SIZE]);
-/* Parses what rules_text writes, or the form of older traces, "redis-7.0 ~80", which has the rules that differ as
- * hexadecimal bits. Returns false and sets *err (which may be NULL) if the profile or a rule is unknown. */
+void rules_text(Release release, const Rules *rules, char text[RULES_TEXT_SIZE]);
+/* Parses what rules_text writes. Older traces have a name of the first edition, and perhaps the rules that differ as
+ * hexadecimal bits: "redis-7.0 ~80". Returns false and sets *err (which may be NULL) if a name is unknown. */
 bool rules_of_text(const char *text, Rules *rules, Error *err);
+RulesEdition rules_text_edition(const char *text);
 /* Switches one rule on or off. For an unknown name, returns false and suggests the most similar name in *err. */
 bool rules_set(Rules *rules, const char *name, bool on, Error *err);
 

@@ -6,6 +6,7 @@
 #include "sim/base/assert.h"
 #include "sim/base/text/ip.h"
 #include "sim/config/config.h"
+#include "sim/config/release_ranges.h"
 #include "sim/config/rule.h"
 
 #include <inttypes.h>
@@ -19,10 +20,29 @@ enum {
     R8 = 1 << FAMILY_REDIS_8,
     VK = 1 << FAMILY_VALKEY,
     ALL = R7 | R8 | VK,
+    R82 = 1 << FAMILY_COUNT, /* this and the next stand for the releases in `parts` */
+    R88 = R82 << 1,
+    R810 = R82 << 2,
+    R812 = R82 << 3,
+    R_BUS = R82 << 4,
+    VK92 = R82 << 5,
     IMMUTABLE = SETTING_IMMUTABLE,
     PROTECTED = SETTING_PROTECTED,
     WORDS = SETTING_WORDS,
     HIDDEN = SETTING_HIDDEN
+};
+
+/* The parts of families whose directives differ from those of the release on which the family was measured. */
+static const struct {
+    uint16_t bit;
+    ReleaseRange releases[PRODUCT_COUNT];
+} parts[] = {
+    {R82, {BETWEEN("8.2", "8.6"), NEVER}},
+    {R88, {SINCE("8.8"), NEVER}},
+    {R810, {SINCE("8.10"), NEVER}},
+    {R812, {SINCE("8.12"), NEVER}},
+    {R_BUS, {SINCE("8.2.10 8.4.7 8.6.7 8.8.3 8.10.2"), NEVER}},
+    {VK92, {NEVER, SINCE("9.2")}},
 };
 
 static const Setting settings[] = {
@@ -50,6 +70,7 @@ static const struct {
     {"cluster-announce-human-nodename", RULE_HUMAN_NODENAME},
     {"cluster-blacklist-ttl", RULE_REPLIES_OF_VALKEY},
     {"cluster-manual-failover-timeout", RULE_ATOMIC_SLOT_MIGRATION},
+    {"cluster-replica-priority", RULE_REPLICA_PRIORITY},
     {"cluster-slot-migration-handoff-max-lag-bytes", RULE_SLOT_IMPORT},
     {"cluster-slot-migration-log-max-len", RULE_ATOMIC_SLOT_MIGRATION},
     {"cluster-slot-migration-max-archived-tasks", RULE_SLOT_IMPORT},
@@ -72,13 +93,24 @@ const Setting *setting_at(uint32_t index)
     return &settings[index];
 }
 
-const Setting *setting_in(uint32_t index, Family version)
+static bool is_defined_in(const Setting *setting, Release release)
 {
+    if ((setting->versions & ALL) == ALL) return true;
+    for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) {
+        if (setting->versions & parts[i].bit && release_is_in(release, parts[i].releases))
+            return true;
+    }
+    return setting->versions >> release_family(release) & 1;
+}
+
+const Setting *setting_in(uint32_t index, Release release)
+{
+    const Setting *found = NULL;
     if (setting_at(index)->status == SETTING_VARIANT) return NULL;
     do {
-        if (settings[index].versions >> version & 1) return &settings[index];
+        if (is_defined_in(&settings[index], release)) found = &settings[index];
     } while (++index < ARRAY_LENGTH(settings) && settings[index].status == SETTING_VARIANT);
-    return NULL;
+    return found;
 }
 
 /* The rule that brings the directive, or RULE_COUNT. */
@@ -93,21 +125,21 @@ static Rule rule_of(uint32_t index)
 
 const Setting *setting_under(uint32_t index, const Rules *rules)
 {
-    const Setting *own = setting_in(index, rules_family(rules));
+    const Setting *own = setting_in(index, rules_commands(rules));
     if (own) return own;
     Rule rule = rule_of(index);
     return rule != RULE_COUNT && rule_on(rules, rule) ? &settings[index] : NULL;
 }
 
-const Setting *setting_in_file(uint32_t index, Family version)
+const Setting *setting_in_file(uint32_t index, Release release)
 {
-    const Setting *own = setting_in(index, version);
+    const Setting *own = setting_in(index, release);
     return own || rule_of(index) == RULE_COUNT ? own : &settings[index];
 }
 
-const Setting *setting_nearest(uint32_t index, Family version)
+const Setting *setting_nearest(uint32_t index, Release release)
 {
-    const Setting *own = setting_in(index, version);
+    const Setting *own = setting_in(index, release);
     return own ? own : &settings[index];
 }
 

@@ -41,7 +41,7 @@ typedef struct Setting {
     const char *name, *old_name; /* old_name is the directive's alias; "" if it has none */
     SettingStatus status;
     SettingKind kind;
-    uint8_t versions; /* the versions that have this definition: a bit for each Family */
+    uint16_t versions; /* the releases that have this definition, as bits (settings.c) */
     uint8_t flags;
     int64_t min;
     uint64_t max;
@@ -52,14 +52,14 @@ typedef struct Setting {
 uint32_t setting_count(void);
 const Setting *setting_at(uint32_t index);
 /* The directive as a version defines it; NULL if the version does not have it. */
-const Setting *setting_in(uint32_t index, Family version);
+const Setting *setting_in(uint32_t index, Release release);
 /* Returns a directive's definition for a server with these rules, or NULL if the server lacks it. A server also has a
  * directive of another version if the rule for that directive's feature is switched on. */
 const Setting *setting_under(uint32_t index, const Rules *rules);
-/* Returns the directive's definition for checking a redis.conf; NULL if neither `version` nor any rule enables it. */
-const Setting *setting_in_file(uint32_t index, Family version);
-/* Returns a directive's definition in `version`, or else in the first version that has the directive. */
-const Setting *setting_nearest(uint32_t index, Family version);
+/* Returns the directive's definition for checking a redis.conf; NULL if neither `release` nor any rule enables it. */
+const Setting *setting_in_file(uint32_t index, Release release);
+/* Returns a directive's definition in `release`, or else in the first version that has the directive. */
+const Setting *setting_nearest(uint32_t index, Release release);
 
 /* Returns the index of the SETTING row with this name, which must exist. */
 uint32_t setting_index(const char *name);

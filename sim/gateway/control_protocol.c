@@ -90,7 +90,7 @@ static void answer_auth(const Request *request)
     else if (log_in(request, &login)) reply_status(request->reply, "OK");
 }
 
-static const char *version_number(const Request *request)
+static ReleaseText version_number(const Request *request)
 {
     Rules rules = sim_rules(request->control->sim);
     return version_of(&rules).number;
@@ -114,7 +114,7 @@ static void answer_hello(const Request *request)
     reply_bulk_text(reply, "server");
     reply_bulk_text(reply, "slotscope");
     reply_bulk_text(reply, "version");
-    reply_bulk_text(reply, version_number(request));
+    reply_bulk_text(reply, version_number(request).chars);
     reply_bulk_text(reply, "proto");
     reply_integer(reply, protocol);
     reply_bulk_text(reply, "id");
@@ -135,7 +135,7 @@ static void answer_info(const Request *request)
                 "# Server\r\nredis_version:%s\r\nredis_mode:standalone\r\n\r\n"
                 "# Persistence\r\nloading:0\r\n\r\n# Replication\r\nrole:master\r\n\r\n"
                 "# Cluster\r\ncluster_enabled:0\r\n",
-                version_number(request));
+                version_number(request).chars);
     reply_verbatim(request->reply, "txt", slice_of_text(&text));
     text_deinit(&text);
 }

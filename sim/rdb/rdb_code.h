@@ -11,6 +11,8 @@
 
 /* The opcodes that introduce the parts of an RDB file other than keys. Bytes below these denote the type of a key. */
 typedef enum RdbMark {
+    RDB_NO_EVICTION = 241, /* BLESS has protected the next key; since Redis 8.12 */
+    RDB_TEMPLATE = 242,    /* the fields of a hash template; since Redis 8.10 */
     RDB_SLOT_IMPORT = 243, /* an unfinished atomic slot import; written by Valkey 9 */
     RDB_SLOT_SIZES = 244,  /* the key counts of one slot; written since Redis 7.4 */
     RDB_LIBRARY = 245,     /* a function library (RDB_OPCODE_FUNCTION2) */

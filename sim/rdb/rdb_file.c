@@ -4,6 +4,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/hash/crc64.h"
 #include "sim/rdb/rdb_skip.h"
+#include "sim/rdb/rdb_template.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -98,6 +99,8 @@ typedef struct Reading {
     RdbAbout *about;
     Text name, other; /* keep strings that do not lie in the file as they are */
     ByteWriter older; /* a value of a newer encoding, in one of version 10 */
+    RdbTemplates templates;
+    ByteWriter expanded; /* a hash with a template, as an ordinary one */
     Mem *mem;
     Error *err;
 } Reading;
@@ -125,12 +128,6 @@ static bool read_start(Reading *reading, Slice file)
     if (version < 1)
         return error_set(reading->err, "this is not an RDB file: no version follows the word %s",
                          word);
-    if (!rdb_version_reads(is_valkey ? RDB_VERSION_VALKEY : RDB_VERSION_NEWEST, (uint32_t)version))
-        return error_set(
-            reading->err,
-            "the file has RDB version %d, from a server newer than Redis 8.8 and Valkey 9.1. A "
-            "client can copy the keys instead",
-            (int)version);
     reading->version = (uint32_t)version;
     reading->in.at = MAGIC_BYTES;
     return true;
@@ -215,6 +212,15 @@ static bool read_key(Reading *reading, uint8_t mark)
     RdbType type = rdb_type_named(mark, reading->version);
     Slice name = rdb_get_string(in, &reading->name);
     if (in->failed) return refuse_cut(reading, "the name of a key");
+    ByteReader expanded;
+    if (type == RDB_HASH_TEMPLATE_LISTPACK || type == RDB_HASH_TEMPLATE_ARRAY) {
+        reading->expanded.size = 0;
+        rdb_template_expand(in, type, &reading->templates, &reading->expanded, reading->mem);
+        if (in->failed) return refuse_value(reading, name);
+        expanded = (ByteReader){.bytes = reading->expanded.bytes, .size = reading->expanded.size};
+        in = &expanded;
+        type = RDB_HASH;
+    }
     if (!rdb_type_is_simulated(type)) return skip_key(reading, type, name);
     size_t start = in->at;
     rdb_get_value(in, type, &value, reading->mem);
@@ -243,9 +249,14 @@ static bool read_part(Reading *reading, uint8_t mark)
         rdb_skip_module_data(in, &reading->other);
         return !in->failed || refuse_cut(reading, "the data of a module");
     case RDB_SLOT_IMPORT:
-        if (reading->version != RDB_VERSION_VALKEY) return read_key(reading, mark);
+        if (reading->version < RDB_VERSION_VALKEY) return read_key(reading, mark);
         rdb_skip_slot_import(in, &reading->other);
         break;
+    case RDB_TEMPLATE:
+        if (reading->version >= RDB_VERSION_VALKEY) return read_key(reading, mark);
+        rdb_template_read(in, &reading->templates, reading->mem);
+        break;
+    case RDB_NO_EVICTION: break;
     case RDB_AUX: return read_about(reading);
     case RDB_IDLE: rdb_get_length(in); break;
     case RDB_FREQUENCY: bytes_get_u8(in); break;
@@ -270,6 +281,7 @@ bool rdb_file_read(Slice file, const RdbReader *reader, RdbAbout *about, Mem *me
                        .name = {.mem = mem},
                        .other = {.mem = mem},
                        .older = {.mem = mem},
+                       .expanded = {.mem = mem},
                        .mem = mem,
                        .err = err};
     *about = (RdbAbout){0};
@@ -283,5 +295,7 @@ bool rdb_file_read(Slice file, const RdbReader *reader, RdbAbout *about, Mem *me
     text_deinit(&reading.name);
     text_deinit(&reading.other);
     bytes_deinit(&reading.older);
+    bytes_deinit(&reading.expanded);
+    array_deinit(mem, &reading.templates);
     return fine;
 }

@@ -154,7 +154,7 @@ static void unpack_zset(Reading *reading, PackedForm form, Zset *zset)
 
 RdbType rdb_type_named(uint8_t byte, uint32_t version)
 {
-    return (RdbType)(version == RDB_VERSION_VALKEY && byte > RDB_STREAM_LISTPACKS_3
+    return (RdbType)(version >= RDB_VERSION_VALKEY && byte > RDB_STREAM_LISTPACKS_3
                          ? RDB_VALKEY + byte
                          : byte);
 }
@@ -165,7 +165,7 @@ uint8_t rdb_type_since(RdbType type)
     if (type <= RDB_STREAM_LISTPACKS_3) return RDB_VERSION_COMMON;
     if (type <= RDB_HASH_LISTPACK_EX) return RDB_VERSION_FIELDS;
     if (type == RDB_STREAM_LISTPACKS_4) return RDB_VERSION_REDIS;
-    return type < RDB_VALKEY ? RDB_VERSION_NEWEST : RDB_VERSION_VALKEY;
+    return type < RDB_VALKEY ? RDB_VERSION_ARRAYS : RDB_VERSION_VALKEY;
 }
 
 static ValueType type_of(int type)
@@ -243,6 +243,12 @@ static void read_value(Reading *reading, RdbType type, Value *value)
     case RDB_HASH_2: rdb_get_expiring_hash(reading->in, type, value->u.hash, reading->mem); break;
     case RDB_VALKEY:
     case RDB_ARRAY:
+    case RDB_HASH_TEMPLATE_LISTPACK:
+    case RDB_HASH_TEMPLATE_ARRAY:
+    case RDB_BITMAP:
+    case RDB_SET_LISTPACK_EX:
+    case RDB_SET_METADATA:
+    case RDB_PATH_HASH:
     case RDB_MODULE:
     case RDB_MODULE_2: reading->in->failed = true; break;
     }

@@ -3,6 +3,8 @@
 
 #include <stdio.h>
 
+#define MODULE_NAME_LENGTH 9
+
 /* Skips the data of a module, in which a type tag precedes each item. */
 static void skip_module_parts(ByteReader *in, Text *scratch)
 {
@@ -20,8 +22,8 @@ static void name_module_type(uint64_t id, char name[RDB_TYPE_NAME_SIZE])
 {
     static const char characters[] =
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    for (int i = 0; i < RDB_TYPE_NAME_SIZE - 1; i++) name[i] = characters[id >> (58 - 6 * i) & 63];
-    name[RDB_TYPE_NAME_SIZE - 1] = '\0';
+    for (int i = 0; i < MODULE_NAME_LENGTH; i++) name[i] = characters[id >> (58 - 6 * i) & 63];
+    name[MODULE_NAME_LENGTH] = '\0';
 }
 
 /* Skips a value of Redis's array type: count, optional ARINSERT position, and each element's index, kind and value. */
@@ -39,16 +41,51 @@ static void skip_array(ByteReader *in, Text *scratch)
     }
 }
 
+static void skip_expiring_set(ByteReader *in, RdbType type, Text *scratch)
+{
+    rdb_get_raw(in, 8); /* the earliest expiry */
+    if (type == RDB_SET_LISTPACK_EX) {
+        rdb_get_string(in, scratch);
+        return;
+    }
+    for (uint64_t count = rdb_get_count(in); count > 0 && !in->failed; count--) {
+        rdb_get_length(in);
+        rdb_get_string(in, scratch);
+    }
+}
+
+/* Skips a path hash of Valkey: for each path, its name, and its fields with their values. */
+static void skip_path_hash(ByteReader *in, Text *scratch)
+{
+    for (uint64_t paths = rdb_get_count(in); paths > 0 && !in->failed; paths--) {
+        rdb_get_string(in, scratch);
+        for (uint64_t words = 2 * rdb_get_count(in); words > 0 && !in->failed; words--)
+            rdb_get_string(in, scratch);
+    }
+}
+
 bool rdb_skip_value(ByteReader *in, RdbType type, char name[RDB_TYPE_NAME_SIZE], Text *scratch)
 {
+    const char *known = NULL;
     if (type == RDB_MODULE_2) {
         name_module_type(rdb_get_length(in), name);
         skip_module_parts(in, scratch);
     } else if (type == RDB_ARRAY) {
-        snprintf(name, RDB_TYPE_NAME_SIZE, "array");
+        known = "array";
         skip_array(in, scratch);
+    } else if (type == RDB_BITMAP) {
+        known = "bitmap";
+        rdb_get_length(in);
+        rdb_get_string(in, scratch);
+    } else if (type == RDB_SET_LISTPACK_EX || type == RDB_SET_METADATA) {
+        known = "set with expiring members";
+        skip_expiring_set(in, type, scratch);
+    } else if (type == RDB_PATH_HASH) {
+        known = "pathhash";
+        skip_path_hash(in, scratch);
     }
-    return type == RDB_MODULE_2 || type == RDB_ARRAY;
+    if (known) snprintf(name, RDB_TYPE_NAME_SIZE, "%s", known);
+    return known || type == RDB_MODULE_2;
 }
 
 void rdb_skip_module_data(ByteReader *in, Text *scratch)

@@ -5,10 +5,10 @@
 
 #include "sim/rdb/rdb_value.h"
 
-#define RDB_TYPE_NAME_SIZE 10
+#define RDB_TYPE_NAME_SIZE 26
 
-/* Skips a value of a module type or of Redis's array type, and writes the name of the type as TYPE would. Returns
- * false, and reads nothing, for other types. */
+/* Skips a value of a module, or of a built-in type that is known but not simulated, and writes the name of the type.
+ * Returns false, and reads nothing, for other types. */
 bool rdb_skip_value(ByteReader *in, RdbType type, char name[RDB_TYPE_NAME_SIZE], Text *scratch);
 void rdb_skip_module_data(ByteReader *in, Text *scratch);
 void rdb_skip_slot_import(ByteReader *in, Text *scratch);

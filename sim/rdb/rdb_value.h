@@ -36,9 +36,15 @@ typedef enum RdbType {
     RDB_STREAM_LISTPACKS_4 = 26,
     RDB_STREAM_LISTPACKS_5 = 27, /* since RDB version 14: pending entries may lack a consumer */
     RDB_ARRAY = 28,
+    RDB_HASH_TEMPLATE_LISTPACK = 30, /* since RDB version 15 (rdb_template.h) */
+    RDB_HASH_TEMPLATE_ARRAY = 32,
+    RDB_BITMAP = 33,          /* since RDB version 17: a Roaring bitmap */
+    RDB_SET_LISTPACK_EX = 34, /* this and the next are sets whose members expire */
+    RDB_SET_METADATA = 35,
     /* An offset that Slotscope adds to Valkey's type numbers from 22 on, because Redis uses them for other types. */
     RDB_VALKEY = 256,
-    RDB_HASH_2 = RDB_VALKEY + 22
+    RDB_HASH_2 = RDB_VALKEY + 22,
+    RDB_PATH_HASH = RDB_VALKEY + 23 /* since RDB version 81 */
 } RdbType;
 
 /* Returns the value type that a type byte denotes in this RDB version; Redis and Valkey differ from 22 on. */

@@ -13,8 +13,8 @@
 #define RDB_VERSION_COMMON 11 /* written by Redis 7.2 and Valkey 8 */
 #define RDB_VERSION_FIELDS 12 /* written by Redis 7.4, in which hash fields can expire */
 #define RDB_VERSION_REDIS  13 /* written by Redis 8.6 */
-#define RDB_VERSION_NEWEST 14 /* written by Redis 8.8 */
-#define RDB_VERSION_VALKEY 80 /* written by Valkey 9 */
+#define RDB_VERSION_ARRAYS 14 /* written by Redis 8.8 */
+#define RDB_VERSION_VALKEY 80 /* written by Valkey 9.0; all later versions are Valkey's */
 
 /* Returns the RDB version that a server with these rules writes. */
 uint8_t rdb_version_of(const Rules *rules);

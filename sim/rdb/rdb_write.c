@@ -18,8 +18,8 @@ static RdbType set_type(const Value *value, uint8_t version)
 static RdbType hash_type(const Value *value, uint8_t version)
 {
     bool is_loose = value_is_loose(value), expires = value_has_expiring_fields(value);
-    if (version == RDB_VERSION_VALKEY && expires) return RDB_HASH_2;
-    bool has_times = version != RDB_VERSION_VALKEY && version >= RDB_VERSION_FIELDS;
+    if (version >= RDB_VERSION_VALKEY && expires) return RDB_HASH_2;
+    bool has_times = version < RDB_VERSION_VALKEY && version >= RDB_VERSION_FIELDS;
     if (has_times && is_loose && expires) return RDB_HASH_METADATA;
     if (is_loose) return RDB_HASH;
     bool is_extended = has_times && dict_history(value->u.hash)->expiries;
@@ -37,7 +37,7 @@ RdbType rdb_type_of(const Value *value, uint8_t version)
     case VALUE_HASH: return hash_type(value, version);
     case VALUE_STREAM:
         if (version == RDB_VERSION) return RDB_STREAM_LISTPACKS_2;
-        return version >= RDB_VERSION_REDIS && version != RDB_VERSION_VALKEY
+        return version >= RDB_VERSION_REDIS && version < RDB_VERSION_VALKEY
                    ? RDB_STREAM_LISTPACKS_4
                    : RDB_STREAM_LISTPACKS_3;
     }

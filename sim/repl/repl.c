@@ -246,6 +246,12 @@ void repl_follow_anew(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)
     follow(repl, primary, addr, !is_current, env);
 }
 
+void repl_follow_unsynced(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env)
+{
+    follow(repl, primary, addr, false, env);
+    repl->down_since_s = 0;
+}
+
 /* replicationUnsetMaster: the siblings and the old primary can continue from the present offset by
  * ID2. */
 void repl_promote(Repl *repl, NodeEnv *env)

@@ -196,6 +196,8 @@ void repl_announce(Repl *repl, AddrId addr);
 /* Starts replicating from a primary of another shard. The replication position is discarded, so the offset is 0 until a
  * full synchronization. As in Valkey, a replica that is already disconnected keeps its position. */
 void repl_follow_anew(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env);
+/* Follows a primary without any history, like a replica that has never synchronised. */
+void repl_follow_unsynced(Repl *repl, NodeId primary, AddrId addr, NodeEnv *env);
 /* Turns a replica into a primary (Redis: replicationUnsetMaster). It gets a new replication ID, keeps the old one as
  * replid2 up to the present offset, and disconnects its replicas. Does nothing on a primary. */
 void repl_promote(Repl *repl, NodeEnv *env);
@@ -300,7 +302,8 @@ typedef struct ReplReplica {
 uint32_t repl_replica_count(const Repl *repl);
 /* Returns true if this replica exceeds client-output-buffer-limit. `unread` is the sent bytes that wait in the output
  * buffer; the stream that waits for the end of an RDB counts, too. Call it once per turn. */
-bool repl_is_over_limit(Repl *repl, uint32_t index, uint64_t unread, NodeMs now_ms);
+bool repl_is_over_limit(Repl *repl, const Rules *rules, uint32_t index, uint64_t unread,
+                        NodeMs now_ms);
 void repl_drop_replica(Repl *repl, LinkId link, NodeEnv *env);
 /* Closes the connection to the primary, and opens a new one at once. Does nothing unless REPL_CONNECTED. */
 void repl_drop_primary(Repl *repl, NodeEnv *env);

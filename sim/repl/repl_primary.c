@@ -197,17 +197,15 @@ static Attached *replica_at(Repl *repl, uint32_t index)
     return NULL;
 }
 
-bool repl_is_over_limit(Repl *repl, uint32_t index, uint64_t unread, NodeMs now_ms)
+bool repl_is_over_limit(Repl *repl, const Rules *rules, uint32_t index, uint64_t unread,
+                        NodeMs now_ms)
 {
     Attached *attached = replica_at(repl, index);
-    OutputLimit limit = repl->cfg.output[OUTPUT_REPLICA];
+    OutputLimit limit = output_limit_of_replica(&repl->cfg, rules);
     SIM_ASSERT(attached);
     if (attached->phase <= ATTACH_WAIT_START || attached->is_claimed) return false;
     uint64_t waits =
         repl->offset - attached->sent + (attached->phase >= ATTACH_BUFFERING ? unread : 0);
-    /* A replica shares the backlog's memory: a smaller limit would gain nothing. */
-    if (limit.hard > 0 && limit.hard < repl->cfg.repl_backlog_size)
-        limit.hard = repl->cfg.repl_backlog_size;
     return output_is_over(&limit, &attached->excess, waits, now_ms / 1000);
 }
 

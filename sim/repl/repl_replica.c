@@ -255,7 +255,7 @@ static const char *load_failure(const Rules *rules)
  * looks first. The replica asks for the next copy in its next tick: as often as a real primary can make one. */
 static void refuse_copy(Repl *repl, NodeEnv *env)
 {
-    bool is_valkey = rdb_version_of(env->rules) == RDB_VERSION_VALKEY;
+    bool is_valkey = rdb_version_of(env->rules) >= RDB_VERSION_VALKEY;
     bool is_emptied = !is_valkey && repl->load != REPL_LOAD_ASIDE;
     if (is_emptied) {
         repl_flush(repl);

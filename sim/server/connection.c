@@ -102,7 +102,7 @@ static void reply_hello(Request *request)
     reply_bulk_text(reply, "server");
     reply_bulk_text(reply, version_of(request->env->rules).name);
     reply_bulk_text(reply, "version");
-    reply_bulk_text(reply, version_of(request->env->rules).number);
+    reply_bulk_text(reply, version_of(request->env->rules).number.chars);
     reply_bulk_text(reply, "proto");
     reply_integer(reply, reply->protocol);
     reply_bulk_text(reply, "id");

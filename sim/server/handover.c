@@ -3,6 +3,7 @@
 
 #include "sim/cluster/table/peers.h"
 #include "sim/cluster/log/serverlog.h"
+#include "sim/config/rule.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/server/server_internal.h"
 
@@ -18,7 +19,7 @@ static NodeId node_at(const Server *server, AddrId listens)
 }
 
 /* Of the replicas that have acknowledged the whole stream, returns the one that connected last, or NODE_NONE. */
-static NodeId successor(const Server *server)
+static NodeId successor(const Server *server, const Rules *rules)
 {
     const Repl *repl = server->parts.repl;
     NodeId best = NODE_NONE;
@@ -26,7 +27,9 @@ static NodeId successor(const Server *server)
         ReplReplica replica = repl_replica(repl, i);
         if (!replica.online || replica.acked != repl_offset(repl)) continue;
         NodeId node = node_at(server, replica.listens);
-        if (node != NODE_NONE) best = node;
+        if (node == NODE_NONE) continue;
+        bool is_barred = server->parts.node->peers[node].flags & FLAG_NOFAILOVER;
+        if (!is_barred || !rule_on(rules, RULE_SHUTDOWN_SKIPS_BARRED)) best = node;
     }
     return best;
 }
@@ -35,13 +38,13 @@ void handover_at_shutdown(Server *server, NodeEnv *env)
 {
     Repl *repl = server->parts.repl;
     if (!node_is_primary(server->parts.node)) return;
-    if (rdb_version_of(env->rules) == RDB_VERSION_VALKEY &&
+    if (rdb_version_of(env->rules) >= RDB_VERSION_VALKEY &&
         repl_valkey_replicas(repl, RDB_VERSION_VALKEY) < repl_acked_by(repl, 0)) {
         SERVER_LOG(env, LL_NOTICE,
                    "Unable to perform auto failover on shutdown since there are legacy replicas.");
         return;
     }
-    NodeId node = successor(server);
+    NodeId node = successor(server, env->rules);
     if (node == NODE_NONE) {
         SERVER_LOG(env, LL_NOTICE,
                    "Unable to find a replica to perform the auto failover on shutdown.");

@@ -54,16 +54,16 @@ void limits_close_for_input(Server *server, Client *client, NodeEnv *env)
 }
 
 /* Only the stream counts, not the RDB file before it. As for other replicas, the limit is at least the backlog. */
-static bool follower_is_over(const Server *server, Client *client, uint64_t waits, SimTime now)
+static bool follower_is_over(const Server *server, const Rules *rules, Client *client,
+                             uint64_t waits, SimTime now)
 {
-    OutputLimit limit = config_of(server)->output[OUTPUT_REPLICA];
+    OutputLimit limit = output_limit_of_replica(config_of(server), rules);
     uint64_t stream = client->follower.sent - client->follower.began;
-    if (limit.hard > 0 && limit.hard < config_of(server)->repl_backlog_size)
-        limit.hard = config_of(server)->repl_backlog_size;
     return output_is_over(&limit, &client->excess, waits < stream ? waits : stream, now / SIM_SEC);
 }
 
-bool server_is_over_limit(Server *server, ClientId id, uint64_t waits, SimTime now)
+bool server_is_over_limit(Server *server, const Rules *rules, ClientId id, uint64_t waits,
+                          SimTime now)
 {
     Client *client = server_client(server, id);
     if (!client) return false;
@@ -74,7 +74,7 @@ bool server_is_over_limit(Server *server, ClientId id, uint64_t waits, SimTime n
         &config_of(server)->output[client->is_internal            ? OUTPUT_REPLICA
                                    : client_is_subscriber(client) ? OUTPUT_PUBSUB
                                                                   : OUTPUT_NORMAL];
-    if (client->follower.is_on ? !follower_is_over(server, client, waits, now)
+    if (client->follower.is_on ? !follower_is_over(server, rules, client, waits, now)
                                : !output_is_over(limit, &client->excess, waits, now / SIM_SEC))
         return false;
     usage_note_over_limit(server);

@@ -80,6 +80,7 @@ static bool refuse_unknown(Request *request)
     Text words = {.mem = request->server->mem};
     Slice name = request->argv[0];
     if (request->row) return false;
+    if (unsimulated_name(request)) return true;
     if (newer_find(request->env->rules, name) && !request->is_old_name) {
         reply_unknown_subcommand(reply, request->argv[1], name);
         return true;
@@ -222,6 +223,25 @@ static bool refuse_without_cluster(Request *request)
     return true;
 }
 
+/* A replica has sent a request with keys elsewhere, unless the client reads from replicas. So this one has no keys. */
+static bool refuse_keyless(Request *request)
+{
+    Server *server = request->server;
+    Client *client = request->client;
+    NodeId primary = node_top_primary(server->parts.node);
+    bool exec = command_is(request->row, COMMAND_EXEC);
+    uint32_t data = CF_READONLY | CF_WRITE;
+    if (!rule_on(request->env->rules, RULE_KEYLESS_REDIRECTED) || client->readonly) return false;
+    if (primary == server->parts.node->self) return false;
+    if (!(exec ? multi_has(client, data) : request->flags & data)) return false;
+    Text endpoint = {.mem = server->mem};
+    server_endpoint(server, primary, client->side, &endpoint);
+    reply_error(&client->reply, "REDIRECT %s", text_chars(&endpoint));
+    text_deinit(&endpoint);
+    if (exec) client_discard(client, server->mem);
+    return true;
+}
+
 static bool refuse_redirect(Request *request)
 {
     Server *server = request->server;
@@ -232,7 +252,7 @@ static bool refuse_redirect(Request *request)
     if (!server_in_cluster(server) || client->imports) return false;
     RedirectCommand one = {request->row, request->argv, request->argc, request->flags};
     RedirectAnswer answer = exec ? ask_for_queued(request) : ask_redirect(request, &one, 1);
-    if (answer.what == REDIRECT_LOCAL) return false;
+    if (answer.what == REDIRECT_LOCAL) return client->follows_redirects && refuse_keyless(request);
     allow_list_count(request, answer.what);
     if (answer.what == REDIRECT_MOVED || answer.what == REDIRECT_ASK) {
         server_endpoint(server, answer.node, client->side, &endpoint);
@@ -654,6 +674,14 @@ void server_propagate(Server *server, const Text *stream, uint32_t commands, boo
     if (server->persist.aof != AOF_OFF && rule_on(env->rules, RULE_FSYNC_ACKS))
         repl_count_unreplicated(server->parts.repl, commands + (whole.size > 0 ? 2 : 0), env);
     text_deinit(&whole);
+}
+
+void server_propagate_flush(Server *server, NodeEnv *env)
+{
+    Text stream = {.mem = server->mem};
+    resp_request(&stream, &(Slice){"FLUSHALL", 8}, 1);
+    server_propagate(server, &stream, 1, false, env);
+    text_deinit(&stream);
 }
 
 void request_call(Request *request)

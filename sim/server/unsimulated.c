@@ -1,6 +1,7 @@
 /* unsimulated.c -- the error replies for commands and options that real servers have but the simulator lacks. */
 #include "sim/server/unsimulated.h"
 
+#include "sim/base/text/scan.h"
 #include "sim/server/server_internal.h"
 
 void unsimulated_command(Request *request)
@@ -9,21 +10,53 @@ void unsimulated_command(Request *request)
                 request->row->name);
 }
 
+/* These commands are later than the releases on which the command tables were measured, so they have no rows there. */
+static const struct {
+    const char *redis, *valkey, *names;
+} later[] = {
+    {"8.8", NULL,
+     "arcount ardel ardelrange arget argetrange argrep arinfo arinsert arlastitems arlen armget "
+     "armset arnext arop arring arscan arseek arset xnack"},
+    {"8.8", "9.2", "increx"},
+    {"8.10", NULL, "backup blmovem himport lmovem sdiffcard sunioncard"},
+    {"8.12", NULL,
+     "bitconvert bitrangeintarray bitroarop bless bzmove saddex sexpire sexpireat sexpiretime "
+     "spersist spexpire spexpireat spexpiretime spttl sttl zmove zmovemember"},
+    {NULL, "9.2",
+     "phdel phget phgetall phmget phmset phpathcount phpathdel phpathexists phpathscan phprefixes "
+     "phscan phset"},
+};
+
+bool unsimulated_name(Request *request)
+{
+    Slice name = request->argv[0];
+    for (size_t i = 0; i < ARRAY_LENGTH(later); i++) {
+        if (!scan_is_one_of(name, later[i].names) ||
+            !rules_have_option(request->env->rules, later[i].redis, later[i].valkey))
+            continue;
+        reply_error(&request->client->reply, "ERR Slotscope does not simulate '%.*s'",
+                    (int)name.size, name.chars);
+        return true;
+    }
+    return false;
+}
+
 #define OPTIONS_MAX 5
 
 static const struct {
     CommandId command;
-    Family version;
-    uint32_t first; /* the index in argv of the first argument that can be an option */
+    uint32_t first;             /* the index in argv of the first argument that can be an option */
+    const char *redis, *valkey; /* the first releases with these options */
     const char *words[OPTIONS_MAX];
 } options[] = {
-    {COMMAND_BGSAVE, FAMILY_VALKEY, 1, {"cancel"}},
-    {COMMAND_BITOP, FAMILY_REDIS_8, 1, {"andor", "diff", "diff1", "one"}},
-    {COMMAND_GEOSEARCH, FAMILY_VALKEY, 2, {"bypolygon"}},
-    {COMMAND_GEOSEARCHSTORE, FAMILY_VALKEY, 3, {"bypolygon"}},
-    {COMMAND_XADD, FAMILY_REDIS_8, 2, {"acked", "delref", "idmp", "idmpauto", "keepref"}},
-    {COMMAND_XREADGROUP, FAMILY_REDIS_8, 4, {"claim"}},
-    {COMMAND_XTRIM, FAMILY_REDIS_8, 2, {"acked", "delref", "keepref"}},
+    {COMMAND_BGSAVE, 1, NULL, "8.1", {"cancel"}},
+    {COMMAND_BITOP, 1, "8.2", NULL, {"andor", "diff", "diff1", "one"}},
+    {COMMAND_GEOSEARCH, 2, NULL, "9.0", {"bypolygon"}},
+    {COMMAND_GEOSEARCHSTORE, 3, NULL, "9.0", {"bypolygon"}},
+    {COMMAND_XADD, 2, "8.2", NULL, {"acked", "delref", "keepref"}},
+    {COMMAND_XADD, 2, "8.6", NULL, {"idmp", "idmpauto"}},
+    {COMMAND_XREADGROUP, 4, "8.4", NULL, {"claim"}},
+    {COMMAND_XTRIM, 2, "8.2", NULL, {"acked", "delref", "keepref"}},
 };
 
 /* Is `word` an option followed by a value? The value is skipped, as it may look like an option or an entry ID. */
@@ -60,7 +93,7 @@ bool unsimulated_option(Request *request)
     CommandId command = (CommandId)(request->row - command_rows);
     for (uint32_t i = 0; i < ARRAY_LENGTH(options); i++) {
         if (options[i].command != command) continue;
-        if (options[i].version != rules_family(request->env->rules)) continue;
+        if (!rules_have_option(request->env->rules, options[i].redis, options[i].valkey)) continue;
         const char *word = find_option(request, options[i].first, options[i].words);
         if (!word) continue;
         reply_error(&request->client->reply,

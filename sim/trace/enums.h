@@ -11,7 +11,7 @@
 #define ENUM_ID(name, word, id) id,
 
 /* clang-format off */
-/* The kinds of message: the eleven of the cluster bus (protocol.md §3.3), then replication and client traffic. */
+/* The kinds of message: those of the cluster bus (protocol.md §3.3), replication and client traffic. Only append. */
 #define MSG_VALUES(V) \
     V(MSG_PING, "PING") \
     V(MSG_PONG, "PONG") \
@@ -26,8 +26,10 @@
     V(MSG_PUBLISHSHARD, "PUBLISHSHARD") \
     V(MSG_REPL, "REPL") \
     V(MSG_CALL, "CALL") \
-    V(MSG_REPLY, "REPLY")
+    V(MSG_REPLY, "REPLY") \
+    V(MSG_AUTH_NACK, "AUTH_NACK")
 typedef enum MsgKind { MSG_VALUES(ENUM_NAME) MSG_COUNT } MsgKind;
+static inline bool msg_is_of_bus(MsgKind kind) { return kind < MSG_REPL || kind == MSG_AUTH_NACK; }
 
 /* The values of cluster_state on one node (§5.6). */
 #define STATE_VALUES(V) \

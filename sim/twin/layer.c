@@ -39,9 +39,9 @@ const char *layer_value_text(const ValuePool *pool, uint32_t value)
     return text_chars(&pool->items[value - 1]);
 }
 
-uint32_t layer_value_default(ValuePool *pool, uint32_t setting, Profile profile)
+uint32_t layer_value_default(ValuePool *pool, uint32_t setting, Release release)
 {
-    return layer_value_add(pool, setting_nearest(setting, rules_family_of(profile))->value);
+    return layer_value_add(pool, setting_nearest(setting, release)->value);
 }
 
 /* Appends the value of a redis.conf line as CONFIG GET reports it: sizes in bytes, and keywords in lower case. */
@@ -63,9 +63,9 @@ static void append_value(const Setting *setting, const char *line, Text *out)
 
 /* --- lines --- */
 
-static bool is_accepted(const char *line, Family family, ConfProblem *problem)
+static bool is_accepted(const char *line, Release release, ConfProblem *problem)
 {
-    NodeConfig config = config_default_of(family);
+    NodeConfig config = config_default_of(release);
     return conf_read(&config, slice_of(line), problem);
 }
 
@@ -77,7 +77,8 @@ static void cite_refused(Parse *parse, const TwinDirective *directive, const cha
     const char *name = setting_at(directive->setting)->name;
     bool is_valid = false;
     for (Family other = 0; other < FAMILY_COUNT; other++)
-        is_valid = is_valid || is_accepted(line, other, &ignored);
+        is_valid =
+            is_valid || is_accepted(line, profile_row(profile_of_family(other))->release, &ignored);
     /* The parser's error message repeats the directive's value, so it is shown only if the value is a single word. */
     bool is_short = strchr(line, ' ') == strrchr(line, ' ');
     /* If the real server is newer than the simulated one, a keyword that the parser refuses can be valid. */
@@ -85,7 +86,7 @@ static void cite_refused(Parse *parse, const TwinDirective *directive, const cha
     bool is_newer = parse->twin->has_newer_server && (kind == SETTING_BOOL || kind == SETTING_ENUM);
     if (is_valid)
         text_append(&topic, "directives or values that the profile %s does not have",
-                    profile_name(parse->layer->profile));
+                    release_label(parse->layer->release).chars);
     else if (is_newer) text_append(&topic, NEWER_TOPIC);
     else if (is_short)
         text_append(&topic, "an invalid line: " TWIN_PRIVATE("%s"), problem->advice.text);
@@ -140,15 +141,14 @@ static void read_directive(Parse *parse, uint32_t index)
     Twin *twin = parse->twin;
     const TwinDirective *directive = &twin->directives.items[index];
     const char *line = text_chars(&twin->directive_lines) + directive->line;
-    const Setting *setting =
-        setting_nearest(directive->setting, rules_family_of(parse->layer->profile));
+    const Setting *setting = setting_nearest(directive->setting, parse->layer->release);
     const Setting *row = setting_at(directive->setting);
     Text value = {0};
     ConfProblem problem;
     append_value(setting, line, &value);
     bool is_default = strcmp(text_chars(&value), setting->value) == 0;
     const char *obstacle = find_obstacle(row, text_chars(&value), is_default);
-    bool is_foreign = !setting_in(directive->setting, rules_family_of(parse->layer->profile));
+    bool is_foreign = !setting_in(directive->setting, parse->layer->release);
     if (row->status == SETTING_HARMLESS)
         account_ignore(twin, directive->place,
                        "directives that cannot change a run, such as file names");
@@ -156,7 +156,7 @@ static void read_directive(Parse *parse, uint32_t index)
     else if (row->status != SETTING_SIMULATED || (is_foreign && is_default) ||
              (strcmp(row->name, "cluster-enabled") == 0 && strcmp(text_chars(&value), "yes") == 0))
         account_routine(twin, "directives with their default value");
-    else if (!is_accepted(line, rules_family_of(parse->layer->profile), &problem))
+    else if (!is_accepted(line, parse->layer->release, &problem))
         cite_refused(parse, directive, line, &problem);
     else accept(parse, index, line, text_chars(&value));
     text_deinit(&value);
@@ -230,7 +230,7 @@ static void read_range(Parse *parse, uint32_t first, uint32_t end)
 void layer_read(Twin *twin, uint32_t first, uint32_t end, ValuePool *pool, Layer *layer)
 {
     Parse parse = {.twin = twin, .pool = pool, .layer = layer};
-    NodeConfig config = config_default_of(rules_family_of(layer->profile));
+    NodeConfig config = config_default_of(layer->release);
     ConfProblem problem;
     read_range(&parse, first, end);
     /* Each line was valid alone, so parsing them together can fail only because of too many save points. */

@@ -21,7 +21,7 @@ typedef struct LayerLine {
 typedef struct Layer {
     uint32_t node; /* the node with this configuration; TWIN_NO_NODE if unknown */
     SettingSource source;
-    Profile profile;
+    Release release;
     /* for each directive of settings.def: the number of its interned value, or VALUE_NONE if it is not set */
     uint32_t values[SETTINGS_MAX];
     ARRAY_OF(LayerLine) lines;
@@ -29,7 +29,7 @@ typedef struct Layer {
 
 uint32_t layer_value_add(ValuePool *pool, const char *text);
 const char *layer_value_text(const ValuePool *pool, uint32_t value);
-uint32_t layer_value_default(ValuePool *pool, uint32_t setting, Profile profile);
+uint32_t layer_value_default(ValuePool *pool, uint32_t setting, Release release);
 
 /* Returns the first input file, from number `from` on, that an `include` names, or the number of files if there is
  * none. If a matching file is in the folder of the including file, other folders are ignored. */

@@ -132,8 +132,11 @@ static void say_head(const Twin *twin, Text *out)
 
 static void append_version(const Twin *twin, Text *out)
 {
-    if (twin->profile != PROFILE_REDIS_7_0)
-        text_append(out, "  " PROFILE_OPTION ",\n", profile_name(twin->profile));
+    Release release = twin->release;
+    if (twin->is_release_assumed) release.patch = RELEASE_ANY_PATCH;
+    text_append(out, "  " PROFILE_OPTION ",%s\n", release_name(release).chars,
+                twin->is_release_assumed ? " -- assumed, because the input has no INFO" : "");
+    text_append(out, "  cluster_enabled = \"yes\",\n"); /* see conf_check_bus */
 }
 
 /* As an option of `cluster`. The option `timeout` takes values such as 3600 for a mistake, so that goes into `conf`. */
@@ -171,8 +174,9 @@ static void append_settings(const Twin *twin, Text *out)
 /* ", a = 1, b = 2" for what the node does not share with the cluster */
 static void append_own_options(const Twin *twin, uint32_t node, Text *out)
 {
-    Profile profile = twin->nodes.items[node].profile;
-    if (profile != twin->profile) text_append(out, ", " PROFILE_OPTION, profile_name(profile));
+    Release release = twin->nodes.items[node].release;
+    if (!release_equal(release, twin->release))
+        text_append(out, ", " PROFILE_OPTION, release_name(release).chars);
     /* The primary rejects this password, which keeps the link down across restarts. */
     if (twin->nodes.items[node].is_unlinked) text_append(out, ", masterauth = \"link-is-down\"");
     for (uint32_t i = 0; i < twin->settings.count; i++) {

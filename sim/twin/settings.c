@@ -8,6 +8,7 @@
 #include "sim/twin/settings.h"
 
 #include "sim/twin/address.h"
+#include "sim/config/conffile.h"
 #include "sim/twin/layer.h"
 #include "sim/twin/read/lines.h"
 #include "sim/twin/view.h"
@@ -49,8 +50,8 @@ static void read_layers(Settling *settling)
         uint32_t node = twin->views.items[all[first].view].node;
         for (SettingSource source = 0; source < SOURCE_COUNT; source++) {
             if (!has[source]) continue;
-            Layer layer = {.node = node, .source = source, .profile = twin->profile};
-            if (node != TWIN_NO_NODE) layer.profile = twin->nodes.items[node].profile;
+            Layer layer = {.node = node, .source = source, .release = twin->release};
+            if (node != TWIN_NO_NODE) layer.release = twin->nodes.items[node].release;
             if (node != TWIN_NO_NODE && source == SOURCE_FILE)
                 bitset_add(settling->has_file.bits, node);
             layer_read(twin, first, end, &settling->pool, &layer);
@@ -106,7 +107,7 @@ static void fill_values(Settling *settling, uint32_t setting, uint32_t shared)
         if (values[i] == VALUE_NONE) values[i] = shared;
         bool is_known = bitset_has(settling->has_file.bits, i) || (is_flag && node->has_epoch);
         if (values[i] == VALUE_NONE && is_known)
-            values[i] = layer_value_default(&settling->pool, setting, node->profile);
+            values[i] = layer_value_default(&settling->pool, setting, node->release);
     }
     uint32_t usual = most_common(values, twin->nodes.count);
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
@@ -127,9 +128,8 @@ static void drop_impossible(Settling *settling, uint32_t setting)
         const char *value = layer_value_text(&settling->pool, settling->values[i]);
         bool needs_name = strcmp(name, "cluster-preferred-endpoint-type") == 0 &&
                           strcmp(value, "hostname") == 0 && !node->host_name[0];
-        if (!needs_name && config_check(rules_family_of(node->profile), name, value, NULL))
-            continue;
-        uint32_t fallback = layer_value_default(&settling->pool, setting, node->profile);
+        if (!needs_name && config_check(node->release, name, value, NULL)) continue;
+        uint32_t fallback = layer_value_default(&settling->pool, setting, node->release);
         if (settling->values[i] != fallback) bitset_add(lacking.bits, i);
         settling->values[i] = fallback;
     }
@@ -147,11 +147,25 @@ static bool is_tls_replication(const Twin *twin, uint32_t setting, uint32_t node
            strcmp(setting_at(setting)->name, "tls-replication") == 0;
 }
 
+/* The line that switches off the protection of the bus port matters at the upgrade to a release that has it on. */
+static bool waives_protection(Settling *settling, uint32_t setting, uint32_t node)
+{
+    if (strcmp(setting_at(setting)->name, CONF_BUS_PROTECTION) != 0) return false;
+    for (uint32_t i = 0; i < settling->layers.count; i++) {
+        const Layer *layer = &settling->layers.items[i];
+        if (layer->source == SOURCE_FILE && (layer->node == node || layer->node == TWIN_NO_NODE) &&
+            layer->values[setting] != VALUE_NONE)
+            return setting_in(setting, settling->twin->nodes.items[node].release) != NULL;
+    }
+    return false;
+}
+
 static bool is_default(Settling *settling, uint32_t setting, uint32_t node)
 {
+    if (waives_protection(settling, setting, node)) return false;
     if (is_tls_replication(settling->twin, setting, node)) return false;
-    Profile profile = settling->twin->nodes.items[node].profile;
-    return settling->values[node] == layer_value_default(&settling->pool, setting, profile);
+    Release release = settling->twin->nodes.items[node].release;
+    return settling->values[node] == layer_value_default(&settling->pool, setting, release);
 }
 
 static void add_setting(Settling *settling, uint32_t setting, uint32_t value, uint32_t node)
@@ -169,8 +183,7 @@ static void write_values(Settling *settling, uint32_t setting)
     bool is_valid = true;
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
         needed += settling->values[i] == usual && !is_default(settling, setting, i);
-        is_valid = is_valid && config_check(rules_family_of(twin->nodes.items[i].profile),
-                                            setting_at(setting)->name,
+        is_valid = is_valid && config_check(twin->nodes.items[i].release, setting_at(setting)->name,
                                             layer_value_text(&settling->pool, usual), NULL);
     }
     bool is_shared = is_valid && 2 * needed > twin->nodes.count;
@@ -200,7 +213,7 @@ static void cite_line(Settling *settling, const Layer *layer, LayerLine line)
                 ? "other values for nodes that could not be identified; add each node's prompt"
                 : "directives that have another value in the twin",
             name);
-    } else if (value == layer_value_default(&settling->pool, directive->setting, layer->profile)) {
+    } else if (value == layer_value_default(&settling->pool, directive->setting, layer->release)) {
         account_routine(twin, "directives with their default value");
     } else {
         place.view = layer->node == TWIN_NO_NODE ? TWIN_NO_VIEW : directive->view;
@@ -221,7 +234,7 @@ static bool leaves_tls_replication_off(Settling *settling, uint32_t setting, uin
     if (!is_tls_replication(twin, setting, 0)) return false;
     for (uint32_t i = 0; i < settling->layers.count; i++) {
         if (settling->layers.items[i].source != SOURCE_FILE) continue;
-        *shared = layer_value_default(&settling->pool, setting, twin->profile);
+        *shared = layer_value_default(&settling->pool, setting, twin->release);
         twin_note(twin, TWIN_ASSUMED,
                   "tls-replication is off, because no configuration file sets it");
         return true;
@@ -301,7 +314,7 @@ bool twin_has_directive(const Twin *twin, const char *name)
 
 NodeConfig twin_node_config(const Twin *twin, uint32_t node)
 {
-    NodeConfig config = config_default_of(rules_family_of(twin->nodes.items[node].profile));
+    NodeConfig config = config_default_of(twin->nodes.items[node].release);
     for (uint32_t i = 0; i < twin->settings.count; i++) {
         const TwinSetting *setting = &twin->settings.items[i];
         if (setting->node == node || setting->node == TWIN_NO_NODE)

@@ -9,9 +9,6 @@
 /* Directives that only a configuration file can have, and that the table of settings (settings.def) does not list. */
 static const char file_only[] = "include user rename-command loadmodule";
 
-/* Directives of Redis 8.10 and Valkey 9.2, which are newer than every simulated server version. */
-static const char newer[] = "cluster-bus-port-protected-mode cluster-replica-priority";
-
 /* These directives are treated like passwords, and never copied. */
 static const char confidential[] = "masteruser primaryuser user aclfile rename-command hash-seed";
 
@@ -24,8 +21,7 @@ static const char identities[] = "port tls-port cluster-port bind cluster-announ
 bool settings_knows(Slice name)
 {
     uint32_t index;
-    return name.size > 0 && (setting_find(name, &index) || scan_is_one_of(name, file_only) ||
-                             scan_is_one_of(name, newer));
+    return name.size > 0 && (setting_find(name, &index) || scan_is_one_of(name, file_only));
 }
 
 bool settings_is_secret(Slice name)
@@ -103,10 +99,6 @@ static void add(Twin *twin, TwinDirective directive, Slice name, Slice value, Sl
     } else if (slice_is(name, "include")) {
         directive.setting = DIRECTIVE_INCLUDE;
         store(twin, directive, value);
-    } else if (scan_is_one_of(name, newer)) {
-        cite_named(twin, TWIN_UNUSED, place, NEWER_TOPIC, name);
-    } else if (scan_ends(name, "-no-failover") && slice_is(value, "if-empty")) {
-        account_cite(twin, TWIN_UNUSED, place, NEWER_TOPIC, "cluster-replica-no-failover if-empty");
     } else if (setting_find(name, &directive.setting)) {
         store(twin, directive, line);
     } else {

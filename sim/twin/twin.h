@@ -47,10 +47,11 @@ typedef struct TwinNode {
     /* The input file and line that describe the node. If several do, the text with the highest epoch wins. */
     uint32_t file, line;
     uint64_t rank;
-    Profile profile;
-    bool is_omitted;  /* a primary that `--cluster check` left out, but that a replica names */
-    bool is_unlinked; /* a replica that reports no link to its running primary */
-    bool cannot_sync; /* a replica whose version cannot have loaded the data of its primary */
+    Release release;   /* the one that is simulated */
+    bool has_shard_id; /* its line has the field shard-id, as in a nodes.conf since Redis 7.2 */
+    bool is_omitted;   /* a primary that `--cluster check` left out, but that a replica names */
+    bool is_unlinked;  /* a replica that reports no link to its running primary */
+    bool cannot_sync;  /* a replica whose version cannot have loaded the data of its primary */
 } TwinNode;
 
 /* One side of an open slot: a node is migrating the slot to another node, or importing it from there. */
@@ -115,8 +116,9 @@ typedef struct Twin {
     /* 1 + the highest configEpoch that claims each slot; 0: no claim */
     uint64_t slot_epoch[SLOT_COUNT];
     uint32_t slot_node[SLOT_COUNT];
-    Profile profile;       /* the simulated server version of most nodes */
-    bool has_newer_server; /* a real server is newer than the family that simulates it */
+    Release release;         /* the one that is simulated for most nodes */
+    bool is_release_assumed; /* the input names no version */
+    bool has_newer_server;   /* a real server is newer than every profile */
     /* the first text is from a live cluster, so the report on the input cites no file name or lines for it */
     bool is_live;
     /* Slotscope fetched the first input text from the servers, so it is complete */

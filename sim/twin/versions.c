@@ -2,20 +2,11 @@
 #include "sim/twin/versions.h"
 
 #include "sim/base/text/scan.h"
+#include "sim/config/rule.h"
 #include "sim/config/settings.h"
 #include "sim/rdb/rdb_version.h"
 #include "sim/twin/settings.h"
 #include "sim/twin/view.h"
-
-static bool is_same_minor(Release a, Release b)
-{
-    return a.product == b.product && a.major == b.major && a.minor == b.minor;
-}
-
-static bool is_same(Release a, Release b)
-{
-    return is_same_minor(a, b) && a.patch == b.patch;
-}
 
 static bool is_newer(Release a, Release b)
 {
@@ -26,7 +17,7 @@ static bool is_newer(Release a, Release b)
 static bool can_follow(Release replica, Release primary)
 {
     uint8_t own = profile_row(profile_nearest(replica))->rdb_version;
-    Rules rules = rules_of_profile(profile_nearest(primary));
+    Rules rules = rules_of_release(release_nearest(primary));
     return rdb_version_reads(own, rdb_version_for(&rules, own));
 }
 
@@ -72,26 +63,59 @@ static void note_products(Twin *twin, const TwinView *view)
                   "service, which may promote and replace nodes by its own rules");
 }
 
-/* Returns the profile of the family that knows the most directives of the input; the first one in a tie. */
-static Profile guess_profile(const Twin *twin)
+/* Counts the directives of the input that a release lacks. One of Redis 7.0 reveals nothing, because newer releases
+ * accept it even if it is obsolete. */
+static uint32_t count_lacking(const Twin *twin, Release release)
 {
-    uint32_t lacking[FAMILY_COUNT] = {0};
-    Family best = FAMILY_REDIS_7;
+    uint32_t lacking = 0;
     for (uint32_t i = 0; i < twin->directives.count; i++) {
         uint32_t setting = twin->directives.items[i].setting;
         Slice line = slice_of(text_chars(&twin->directive_lines) + twin->directives.items[i].line);
         Slice name = {line.chars, scan_until(line, 0, " \t")};
-        /* A directive of Redis 7.0 does not reveal the version, because newer ones accept it even if obsolete. */
         if (setting == DIRECTIVE_INCLUDE ||
-            setting_is_named(setting_in(setting, FAMILY_REDIS_7), name))
+            setting_is_named(setting_in(setting, release_of_family(FAMILY_REDIS_7)), name))
             continue;
-        for (Family family = 0; family < FAMILY_COUNT; family++)
-            lacking[family] += !setting_is_named(setting_in(setting, family), name);
+        lacking += !setting_is_named(setting_in(setting, release), name);
     }
-    for (Family family = 0; family < FAMILY_COUNT; family++) {
-        if (lacking[family] < lacking[best]) best = family;
+    return lacking;
+}
+
+/* Counts the formats in the input that a release does not write. */
+static uint32_t count_foreign_formats(const Twin *twin, Release release)
+{
+    static const struct {
+        const char *field; /* of CLUSTER INFO */
+        Rule rule;
+    } fields[] = {{"cluster_slot_migration_active_tasks", RULE_SLOT_IMPORT},
+                  {"cluster_nodes_pfail", RULE_LONG_INFO}};
+    Slice value;
+    uint32_t foreign = 0;
+    for (uint32_t i = 0; i < twin->nodes.count; i++)
+        foreign +=
+            twin->nodes.items[i].has_shard_id && !rule_is_standard(RULE_SHARD_ID_SENT, release);
+    for (uint32_t i = 0; i < twin->views.count; i++) {
+        for (size_t k = 0; k < ARRAY_LENGTH(fields); k++)
+            foreign += twin_view_field(&twin->views.items[i], fields[k].field, &value) &&
+                       !rule_is_standard(fields[k].rule, release);
     }
-    return profile_of_family(best);
+    return foreign;
+}
+
+/* Returns the oldest release that fits the input best. The table of directives does not say when those of a family
+ * were added, so a release before the measured one can only be chosen by formats. */
+static Release guess_release(const Twin *twin)
+{
+    Release best = release_of_family(FAMILY_REDIS_7);
+    uint32_t lacking_in_oldest = count_lacking(twin, best), fewest = UINT32_MAX;
+    for (Profile profile = 0; profile < PROFILE_COUNT; profile++) {
+        Release release = profile_row(profile)->release;
+        bool is_early = is_newer(release_of_family(release_family(release)), release);
+        uint32_t misfits = count_foreign_formats(twin, release) +
+                           (is_early ? lacking_in_oldest : count_lacking(twin, release));
+        if (misfits < fewest) best = release;
+        if (misfits < fewest) fewest = misfits;
+    }
+    return best;
 }
 
 static Release most_common(const Release *versions, uint32_t count)
@@ -100,7 +124,7 @@ static Release most_common(const Release *versions, uint32_t count)
     for (uint32_t i = 0, most = 0; i < count; i++) {
         uint32_t same = 0;
         for (uint32_t k = 0; versions[i].major > 0 && k < count; k++)
-            same += is_same(versions[i], versions[k]);
+            same += release_equal(versions[i], versions[k]);
         if (same > most) best = versions[i];
         if (same > most) most = same;
     }
@@ -121,7 +145,7 @@ static Release collect(Twin *twin, Release *versions)
             versions[view->node] = version;
             continue;
         }
-        if (stray.major > 0 && !is_same_minor(stray, version))
+        if (stray.major > 0 && !release_same_line(stray, version))
             account_cite(
                 twin, TWIN_UNUSED, place_of_line(view->file, view->line),
                 "that the versions differ, because their nodes could not be identified; add "
@@ -134,25 +158,19 @@ static Release collect(Twin *twin, Release *versions)
 
 /* --- the account --- */
 
-static void note_profile(Twin *twin, Release version, const TwinSet *nodes, Profile profile)
+static void note_profile(Twin *twin, Release version, const TwinSet *nodes)
 {
-    const ProfileRow *row = profile_row(profile);
+    const ProfileRow *row = profile_row(profile_nearest(version));
     Text before = {0}, after = {0};
-    bool has_profile = is_same_minor(version, row->release);
-    bool was_run = row->checked != CHECKED_FROM_SOURCE;
-    text_append(&before, "%s %u.%u.%u on ", product_title(version.product), version.major,
-                version.minor, version.patch);
-    if (!has_profile)
+    bool is_known = release_same_line(version, row->release) && version.patch <= row->release.patch;
+    text_append(&before, "%s on ", release_title(version).chars);
+    if (!is_known)
         text_append(&after,
-                    " behaves like the profile %s, which is the nearest but not the same release: "
-                    "outcomes, defaults and commands may differ",
-                    row->name);
-    else text_append(&after, "%s the profile %s", was_run ? ", with" : " behaves like", row->name);
-    if (has_profile && !is_same(version, row->release))
-        text_append(&after, ", which simulates %s", row->number);
-    if (!was_run) text_append(&after, "; that profile was never compared with a real server");
-    account_nodes(twin, has_profile && was_run ? TWIN_TAKEN : TWIN_ASSUMED, text_chars(&before),
-                  nodes, text_chars(&after));
+                    " behaves like %s, which is the nearest known release: outcomes, defaults and "
+                    "commands may differ",
+                    release_title(row->release).chars);
+    account_nodes(twin, is_known ? TWIN_TAKEN : TWIN_ASSUMED, text_chars(&before), nodes,
+                  text_chars(&after));
     text_deinit(&before);
     text_deinit(&after);
 }
@@ -164,11 +182,11 @@ static void note_profiles(Twin *twin, const Release *versions)
         TwinSet nodes = {{0}};
         if (bitset_has(done.bits, i)) continue;
         for (uint32_t k = i; k < twin->nodes.count; k++) {
-            if (!is_same(versions[i], versions[k])) continue;
+            if (!release_equal(versions[i], versions[k])) continue;
             bitset_add(nodes.bits, k);
             bitset_add(done.bits, k);
         }
-        note_profile(twin, versions[i], &nodes, twin->nodes.items[i].profile);
+        note_profile(twin, versions[i], &nodes);
     }
 }
 
@@ -191,14 +209,13 @@ static void check_replicas(Twin *twin, const Release *versions)
 
 static void use_guess(Twin *twin)
 {
-    twin->profile = guess_profile(twin);
-    for (uint32_t i = 0; i < twin->nodes.count; i++) twin->nodes.items[i].profile = twin->profile;
-    twin_note(
-        twin, TWIN_ASSUMED,
-        "the profile is %s%s; the input names no version, so add the output of INFO, above all "
-        "before you test an upgrade",
-        profile_name(twin->profile),
-        twin->profile == PROFILE_REDIS_7_0 ? "" : ", which fits the directives best");
+    twin->release = guess_release(twin);
+    twin->is_release_assumed = true;
+    for (uint32_t i = 0; i < twin->nodes.count; i++) twin->nodes.items[i].release = twin->release;
+    twin_note(twin, TWIN_ASSUMED,
+              "the profile is %s, the oldest that fits the input; add the output of INFO, because "
+              "failovers, reshards and upgrades depend on the release",
+              release_label(twin->release).chars);
 }
 
 void versions_settle(Twin *twin)
@@ -209,12 +226,11 @@ void versions_settle(Twin *twin)
     for (uint32_t i = 0; usual.major > 0 && i < twin->nodes.count; i++) {
         if (versions[i].major == 0) bitset_add(unknown.bits, i);
         if (versions[i].major == 0) versions[i] = usual;
-        Profile profile = twin->nodes.items[i].profile = profile_nearest(versions[i]);
-        Profile measured = profile_of_family(rules_family_of(profile));
-        twin->has_newer_server |= is_newer(versions[i], profile_row(measured)->release);
+        twin->nodes.items[i].release = release_nearest(versions[i]);
+        twin->has_newer_server |= is_newer(versions[i], twin->nodes.items[i].release);
     }
     if (usual.major > 0) {
-        twin->profile = profile_nearest(most_common(versions, twin->nodes.count));
+        twin->release = release_nearest(most_common(versions, twin->nodes.count));
         account_nodes(twin, TWIN_ASSUMED, "the version of another node for ", &unknown,
                       ", for which the input has no INFO");
         note_profiles(twin, versions);

@@ -1,5 +1,5 @@
 /* versions.h -- This module chooses the profile (the simulated server version) of each node, from the version in INFO
- * or else from the directives of the input. */
+ * or else from the directives and formats of the input. */
 #ifndef TWIN_VERSIONS_H
 #define TWIN_VERSIONS_H
 

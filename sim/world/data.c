@@ -68,7 +68,8 @@ static void drop_keys(const Sim *sim, Host *host, SlotsId slots, NodeEnv *env)
 static void follow(Sim *sim, Host *host, const Effect *effect, NodeEnv *env)
 {
     AddrId addr = routes_replication_addr(sim, host, effect->addr);
-    if (effect->u.anew) repl_follow_anew(host->repl, effect->node, addr, env);
+    if (effect->u.anew == FOLLOW_ANEW) repl_follow_anew(host->repl, effect->node, addr, env);
+    else if (effect->u.anew) repl_follow_unsynced(host->repl, effect->node, addr, env);
     else repl_follow(host->repl, effect->node, addr, env);
 }
 
@@ -88,6 +89,7 @@ void effects_for_data(Sim *sim, HostId number, const Effect *effect)
         slotmove_on_detach(host->server, &env);
         repl_flush(host->repl);
         if (rule_on(env.rules, RULE_RESET_SAVES_RDB)) persist_on_flushall(host->server, &env);
+        if (rule_on(env.rules, RULE_RESET_PROPAGATED)) server_propagate_flush(host->server, &env);
         break;
     case EFFECT_PAUSE_WRITES:
         repl_pause_writes(host->repl, effect->u.until_ms, &env);

@@ -113,7 +113,8 @@ bool flow_limit(Sim *sim, HostId number)
         const Flow *flow = flow_of(sim, replica.link);
         uint64_t waits =
             flow_beyond_sockets(flow->sent - flow->taken + left_unread(sim, replica.link));
-        if (!repl_is_over_limit(host->repl, i, waits, process_clock(host, sim->now))) continue;
+        if (!repl_is_over_limit(host->repl, &host->rules, i, waits, process_clock(host, sim->now)))
+            continue;
         NodeFacts facts;
         NodeEnv env = process_env(sim, host, &facts);
         note_dropped(sim, number, replica.addr);

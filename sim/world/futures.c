@@ -70,6 +70,7 @@ uint32_t command_set_rules(Sim *sim, const Command *command)
         if (command->host == HOST_NONE || host->server) rewrite_files(host);
         if (command->host == HOST_NONE && host->repl) repl_assume_version(host->repl, &rules);
     }
+    sim->has_own_rules |= command->host != HOST_NONE;
     if (command->host == HOST_NONE) {
         sim->config.rules = rules;
         net_set_syn_doubles(sim->net, rule_on(&rules, RULE_SYN_DOUBLES));

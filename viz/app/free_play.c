@@ -31,7 +31,7 @@ static const SetupRow rows[SETUP_ROWS] = {
     {"zones", "Zones", 0, {"1", "2", "3"}, {"None"}},
     {"profile",
      NULL,
-     0,
+     PROFILE_REDIS_8_12,
      {
 #define PROFILE(NAME, name, ...) name,
 #include "sim/config/profiles.def"
@@ -196,15 +196,16 @@ bool free_play_append_script(const App *app, Text *out)
     const char *end = rest ? strstr(rest, "\n\n") : NULL;
     if (!app->run.screen.setup[0] || !end) return false;
     rest += strlen(CLIENT_COMMENT);
-    text_append(out, "title \"My run\"\n");
-    if (choice_of(ROW_SERVER, value_of(app, ROW_SERVER)) != rows[ROW_SERVER].usual) {
-        text_append(out, "profile ");
-        quote_lua(out, slice_of(value_of(app, ROW_SERVER)));
-        text_append(out, "\n");
-    }
+    text_append(out, "title \"My run\"\nprofile ");
+    quote_lua(out, slice_of(value_of(app, ROW_SERVER)));
+    text_append(out, "\n");
     text_append(out, "local c = cluster { primaries = %s", value_of(app, ROW_SHARDS));
     if (!joins) text_append(out, ", replicas = %s", replicas);
     if (has_zones) text_append(out, ", zones = %s", value_of(app, ROW_ZONES));
+    for (uint32_t i = 0; i < app->source.options.setting_count; i++) {
+        const ScriptSetting *setting = &app->source.options.settings[i];
+        if (strcmp(setting->name, "atomic") == 0) text_append(out, ", atomic = %s", setting->value);
+    }
     text_append(out, ", node_timeout = ");
     quote_lua(out, slice_of(value_of(app, ROW_TIMEOUT)));
     text_append(out, ", repl_diskless_sync_delay = 0%s }\n",

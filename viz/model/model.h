@@ -65,8 +65,11 @@ typedef enum DeadlineKind {
 } DeadlineKind;
 
 typedef struct VersionName {
-    char chars[24]; /* "valkey-9.1" */
+    char chars[32]; /* "valkey-9.1", or "valkey-9.1.0" if that is not the latest patch */
 } VersionName;
+
+/* Returns the name of the release in a set of rules as traces write it. */
+VersionName version_name_of(Slice rules);
 typedef struct VersionModel { /* a server version that some nodes run or have run */
     VersionName name;
     uint32_t running; /* number of nodes that run it now */

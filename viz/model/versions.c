@@ -1,17 +1,26 @@
 /* versions.c -- which version each node runs: that of the run, or its own, as after an upgrade. */
 #include "sim/base/assert.h"
+#include "sim/base/text/scan.h"
+#include "sim/config/profile.h"
 #include "sim/trace/record.h"
 #include "viz/model/internal.h"
 
+#include <stdio.h>
 #include <string.h>
 
-/* "valkey-9.1 ~3f": a version with some rules switched is that version. */
-static uint8_t number_of(History *history, const char *rules, size_t size)
+VersionName version_name_of(Slice rules)
 {
-    VersionName name = {{0}};
-    const char *end = memchr(rules, ' ', size);
-    if (end) size = (size_t)(end - rules);
-    memcpy(name.chars, rules, size < sizeof(name.chars) ? size : sizeof(name.chars) - 1);
+    VersionName name;
+    Release release;
+    snprintf(name.chars, sizeof(name.chars), "%.*s", (int)scan_until(rules, 0, " "), rules.chars);
+    if (release_parse(name.chars, &release))
+        snprintf(name.chars, sizeof(name.chars), "%s", release_label(release).chars);
+    return name;
+}
+
+static uint8_t number_of(History *history, Slice rules)
+{
+    VersionName name = version_name_of(rules);
     for (uint32_t i = 0; i < history->version_names.count; i++) {
         if (strcmp(history->version_names.items[i].chars, name.chars) == 0) return (uint8_t)i;
     }
@@ -24,8 +33,9 @@ void history_version(History *history, const TraceRecord *record)
 {
     TraceText rules = record->u.RULES_SET.rules;
     const char *first = trace_header(history->trace)->profile;
-    if (history->version_names.count == 0) number_of(history, first, strlen(first));
-    VersionNews news = {record->seq, record->host, number_of(history, rules.chars, rules.size)};
+    if (history->version_names.count == 0) number_of(history, slice_of(first));
+    VersionNews news = {record->seq, record->host,
+                        number_of(history, (Slice){rules.chars, rules.size})};
     array_push(NULL, &history->versions, news);
 }
 

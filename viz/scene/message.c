@@ -215,6 +215,7 @@ void message_says(const Model *model, const MessageView *view, Text *out)
         text_append(out, "*%s* votes for *%s* in epoch %llu.", from, to,
                     (unsigned long long)view->epoch);
         return;
+    case MSG_AUTH_NACK: text_append(out, "*%s* refuses to vote for *%s*.", from, to); return;
     case MSG_UPDATE: say_update(model, view, out); return;
     case MSG_MFSTART:
         text_append(out, "*%s* starts a manual failover and asks *%s* to pause writes.", from, to);

@@ -93,7 +93,7 @@ static void add_entry(IndexEntries *entries, const TraceRecord *record)
 static void add_traffic(RunIndex *index, const TraceRecord *record)
 {
     uint64_t bin = record->time / TRAFFIC_BIN;
-    if (record->u.MSG_SENT.kind >= MSG_REPL) return; /* not the cluster bus */
+    if (!msg_is_of_bus(record->u.MSG_SENT.kind)) return;
     while (index->traffic.count <= bin) paged_push(index->pager, &index->traffic, (TrafficBin){0});
     paged_note_change(&index->traffic, bin);
     index->traffic.items[bin].messages++;

@@ -1,11 +1,13 @@
 /* summary.c -- see summary.h. */
 #include "viz/text/summary.h"
 
+#include "sim/config/rules.h"
 #include "sim/trace/narration/interruption.h"
 #include "sim/trace/record.h"
 
 #include <ctype.h>
 #include <inttypes.h>
+#include <stdio.h>
 
 static Text *value_of_report(Summary *summary, TraceText name)
 {
@@ -35,9 +37,62 @@ static void take_failure(Summary *summary, const TraceRecord *record)
     summary->failed++;
 }
 
+static Release release_in(TraceText text)
+{
+    char chars[RULES_TEXT_SIZE];
+    Rules rules = {0};
+    snprintf(chars, sizeof(chars), "%.*s", (int)text.size, text.chars);
+    return rules_of_text(chars, &rules, NULL) ? rules_release(&rules) : (Release){0};
+}
+
+static void list_releases(const SummaryReleases *releases, ReleaseList *list)
+{
+    for (uint32_t i = 0; i < releases->of_host.count; i++)
+        if (releases->of_host.items[i].product != PRODUCT_COUNT)
+            release_list_add(list, releases->of_host.items[i]);
+}
+
+static void take_release(SummaryReleases *releases, const TraceRecord *record)
+{
+    if (releases->is_changed && record->time > releases->changed_at) {
+        list_releases(releases, &releases->run);
+        releases->is_changed = false;
+    }
+    if (record->type == TRACE_HOST_ADDED) {
+        array_push(NULL, &releases->of_host, releases->of_new_hosts);
+    } else if (record->type == TRACE_CLIENT_ADDED) {
+        array_push(NULL, &releases->of_host, (Release){.product = PRODUCT_COUNT});
+    } else if (record->type == TRACE_RULES_SET) {
+        Release release = release_in(record->u.RULES_SET.rules);
+        if (record->host == HOST_NONE) releases->of_new_hosts = release;
+        for (uint32_t i = 0; i < releases->of_host.count; i++) {
+            Release *own = &releases->of_host.items[i];
+            if (own->product != PRODUCT_COUNT && (record->host == HOST_NONE || record->host == i))
+                *own = release;
+        }
+    } else {
+        return;
+    }
+    releases->is_changed = true;
+    releases->changed_at = record->time;
+}
+
+static void append_releases(const SummaryReleases *releases, const Trace *trace, Text *out)
+{
+    ReleaseList run = releases->run;
+    list_releases(releases, &run);
+    ReleaseList named = {.has_more = run.has_more};
+    Release first = release_in(trace_text(trace_header(trace)->profile));
+    for (uint32_t i = 0; i < run.count; i++)
+        release_list_add(&named, run.items[i].major ? run.items[i] : first);
+    release_list_text(&named, out);
+    if (named.count > 0) text_append(out, ", ");
+}
+
 void summary_take(Summary *summary, const TraceRecord *record)
 {
     summary->seq = record->seq;
+    take_release(&summary->releases, record);
     summary->is_lab |= record->type == TRACE_LAB;
     summary->is_lesson |= record->type == TRACE_BACKSTAGE || summary->is_lab;
     if (record->type == TRACE_REPORT) take_report(summary, &record->u.REPORT);
@@ -65,6 +120,7 @@ void summary_deinit(Summary *summary)
         text_deinit(&summary->reports.items[i].name);
         text_deinit(&summary->reports.items[i].value);
     }
+    array_deinit(NULL, &summary->releases.of_host);
     array_deinit(NULL, &summary->failures);
     array_deinit(NULL, &summary->reports);
 }
@@ -160,6 +216,7 @@ void summary_print(const Summary *summary, const VerdictSubject *run, Printer *p
     summary_failures(summary, printer);
     print_reports(summary, printer);
     text_clear(&text);
+    append_releases(&summary->releases, run->trace, &text);
     text_append_time(&text, summary->end);
     text_append(&text, " s of virtual time, seed %" PRIu64, summary->seed);
     if (summary->events > 0) { /* a trace does not store these two */

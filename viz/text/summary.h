@@ -4,6 +4,7 @@
 #define TEXT_SUMMARY_H
 
 #include "sim/base/array.h"
+#include "sim/config/release.h"
 #include "sim/trace/trace.h"
 #include "sim/world/workload/calls.h"
 #include "viz/text/metrics.h"
@@ -20,6 +21,15 @@ typedef struct SummaryReport {
     Text name, value;
 } SummaryReport;
 
+/* The releases that the nodes have run. A zeroed Release stands for that of the trace's header. */
+typedef struct SummaryReleases {
+    ARRAY_OF(Release) of_host; /* a client has PRODUCT_COUNT */
+    Release of_new_hosts;
+    bool is_changed; /* at `changed_at`; a release that is replaced at once was never run */
+    SimTime changed_at;
+    ReleaseList run;
+} SummaryReleases;
+
 /* A zeroed Summary is empty, and ready to use. */
 typedef struct Summary {
     uint64_t seq; /* the number of records read so far */
@@ -31,6 +41,7 @@ typedef struct Summary {
     bool chose_level; /* set by the caller: the default trace level omitted most bus messages */
     const char *idle_settings; /* set by the caller: the redis.conf directives that had no effect */
     RepeatedCalls repeated;    /* set by the caller */
+    SummaryReleases releases;
     ARRAY_OF(SummaryFailure) failures;
     ARRAY_OF(SummaryReport) reports; /* the last value that the script reported for each name */
 } Summary;

@@ -1,4 +1,4 @@
--- Atomic slot migration. Valkey starts it at the source (docs/protocol.md §13.6), Redis at the target (§13.4).
+-- Atomic slot migration, as the tools perform it. valkey-cli starts it at the source (docs/protocol.md §13.6), and redis-cli at the target (§13.10).
 local core = require "core"
 local duration, resp, tables = require "base.duration", require "base.resp", require "base.tables"
 local credentials, registry = require "hosts.credentials", require "hosts.registry"
@@ -6,11 +6,33 @@ local admin, causes, operation = require "admin.cli", require "admin.causes", re
 local format, put, try = string.format, operation.put, admin.try
 
 local atomic = {}
-local POLL_INTERVAL = 20000000 -- 20 ms
-local CLI_POLL_INTERVAL = 100000000 -- 100 ms, as in valkey-cli
+local VALKEY_POLL, REDIS_POLL = 100 * duration.MILLISECOND, duration.SECOND
+local FIRST_EDITION_POLL = 20 * duration.MILLISECOND -- of the operations in saved runs of that edition
+local REDIS_TIMEOUT = 3600 * duration.SECOND
+local PATIENCE = 60 * duration.SECOND -- a scenario cancels an import that keeps failing for so long, as an operator would
 local INQUIRY_TIMEOUT = 5 * duration.SECOND -- for asking the other node why a migration has failed
 local UNLISTED = "neither node reports the migration"
-local RETRIES_MAX = 10 -- before a migration is cancelled; a Redis target retries once per second
+
+---Returns whether the tool has a rule, which it does if any node has it: the tool is as new as the newest node.
+---@param state table
+---@param rule string
+---@return boolean
+function atomic.tool_has(state, rule)
+  return tables.find(state.members, function(member) return core.has_rule(registry.node_hosts[member.node], rule) end) ~= nil
+end
+
+---Returns whether an operation moves slots atomically: by its own option, by that of the cluster, or else as the tool of the release does.
+---@param state table
+---@param option boolean?
+---@return boolean
+function atomic.is_chosen(state, option)
+  if option == nil then option = registry.is_atomic end
+  if option ~= nil then return option end
+  local function lacks_import(member) return not core.has_rule(registry.node_hosts[member.node], "atomic-slot-import") end
+  return not state.is_valkey and atomic.tool_has(state, "tool-migrates-atomically") and not tables.find(state.members, lacks_import)
+end
+
+local function poll_interval(state, interval) return core.is_first_edition() and not state.console and FIRST_EDITION_POLL or interval end
 
 -- Groups the planned slot moves of one source node by target node. A group has the indices of its moves in the plan, and its slot ranges.
 local function groups_from(moves, first)
@@ -51,7 +73,7 @@ local function wait_for(state, from, to, name, progress)
     if not found then return "failed", UNLISTED end
     if over[found.state] then return found.state, found.message end
     if progress then put(state, progress) end
-    core.sleep(state.console and CLI_POLL_INTERVAL or POLL_INTERVAL)
+    core.sleep(poll_interval(state, VALKEY_POLL))
   end
 end
 
@@ -67,6 +89,8 @@ local function find_reply(node, peer, message)
   if refusal then return resp.describe_error(peer.name, refusal, "CLUSTER SYNCSLOTS" .. credentials.replication_advice(node, peer)) end
   local command, err = message:match "rror reply to ([%u ]+) from %l* ?source: %-(.*)"
   if command then return resp.describe_error(peer.name, err, command) end
+  command, err = message:match "has rejected the command '(%S+)' of the source: %-(.*)"
+  if command then return resp.describe_error(node.name, err, "the import") end
   if message:find "^Ran out of memory" then return resp.describe_error(node.name, "OOM", "the import") end
   return message:find "^Failed to process command" and causes.of_import(node) or nil
 end
@@ -110,84 +134,13 @@ end
 local function way_of(from, to)
   local way = core.atomic_way(registry.node_hosts[from.node], registry.node_hosts[to.node])
   if way then return way end
-  operation.stop(format("%s and %s have no atomic slot migration in common; remove atomic = true, or use a profile such as \"redis-8.6\"", from.node.name, to.node.name))
+  operation.stop(format("%s and %s have no atomic slot migration in common; remove atomic = true, or use a profile such as \"redis-8.12\"", from.node.name, to.node.name))
 end
 
--- Valkey: the source starts all of its migrations at once.
-local function begin_at_source(state, from, groups)
-  local words = { "CLUSTER MIGRATESLOTS" }
-  for _, group in ipairs(groups) do
-    words[#words + 1] = format("SLOTSRANGE %s NODE %s", ranges_text(group.ranges, "%d %d"), state.members[group.to].id)
-  end
-  try(state, from, table.concat(words, " "))
-  local begun = migrations(state, from)
-  for g, group in ipairs(groups) do group.name = begun[g].name end
-end
+-- The next two functions migrate one group of slots. If that fails, they return the error that the tool prints, and a function that ends the
+-- operation with its cause.
 
--- Returns the status of a Redis migration task. In Redis, the targets import their slots one after another, and retry on their own.
-local function task_at(state, member, id)
-  return migrations(state, member, "CLUSTER MIGRATION STATUS ID " .. id)[1] or { state = "canceled", last_error = "the node no longer reports the task" }
-end
-local function fetch(state, from, to, group)
-  way_of(from, to)
-  local id = try(state, to, "CLUSTER MIGRATION IMPORT " .. ranges_text(group.ranges, "%d %d"))
-  local task = task_at(state, to, id)
-  group.id = id
-  while task.state ~= "completed" and task.state ~= "canceled" do
-    if task.retries >= RETRIES_MAX then
-      try(state, to, "CLUSTER MIGRATION CANCEL ID " .. id)
-      return "failed", task.last_error
-    end
-    core.sleep(POLL_INTERVAL)
-    task = task_at(state, to, id)
-  end
-  if task.state == "canceled" then return "cancelled", task.last_error end
-  while task_at(state, from, id).state == "stream-eof" do core.sleep(POLL_INTERVAL) end -- in the state stream-eof, the source accepts no other migration
-  return "success"
-end
-
--- Atomically migrates the slots that one source node gives away in the plan `moves`, from index `first` on. Returns the number of keys, and
--- the index at which the plan continues with another source.
-local function move_from(state, moves, first, after)
-  local groups, next_one = groups_from(moves, first)
-  local from, keys = state.members[moves[first + 1]], 0
-  for _, group in ipairs(groups) do keys = keys + count_keys(state, moves, group) end
-  local at_source = way_of(from, state.members[groups[1].to]) == "source"
-  if at_source then begin_at_source(state, from, groups) end
-  for _, group in ipairs(groups) do
-    local to, slots = state.members[group.to], ranges_text(group.ranges, "%d-%d")
-    local how, why
-    operation.involve(state, { source = from.node, target = to.node })
-    put(state, "Migrating slots %s from %s to %s: ", slots, from.address, to.address)
-    if at_source then how, why = wait_for(state, from, to, group.name) else how, why = fetch(state, from, to, group) end
-    put(state, "%s\n", how)
-    if how ~= "success" then
-      put(state, "%s\n", why)
-      stop(state, from, to, group, how, why)
-    end
-    for k, i in ipairs(group.places) do
-      operation.record_move(state, moves[i], from, to, group.keys[k])
-      if after then after(i) end
-    end
-  end
-  return keys, next_one
-end
-
----@param state table
----@param moves integer[]
----@param after fun(index: integer)?
----@return integer keys
-function atomic.move(state, moves, after)
-  local i, all = 1, 0
-  while moves[i] do
-    local keys, following = move_from(state, moves, i, after)
-    i, all = following, all + keys
-  end
-  return all
-end
-
--- Migrates one group of slots. If that fails, returns the error that valkey-cli prints, and a function that ends the operation with its cause.
-local function migrate_as_cli(state, from, to, group, is_quiet)
+local function migrate_as_valkey(state, from, to, group, is_quiet)
   if not is_quiet then
     put(state, "Moving slot range %s from %s to %s via atomic slot migration", ranges_text(group.ranges, "%d-%d"), from.address, to.address)
   end
@@ -200,22 +153,69 @@ local function migrate_as_cli(state, from, to, group, is_quiet)
   return result == "cancelled" and "Slot migration was cancelled" or message, function() stop(state, from, to, group, result, message) end
 end
 
----Migrates as valkey-cli does: one source and target at a time, and it continues after a failure.
+-- Polls the target and the source until both have completed the task. Only a timeout cancels it, so it goes on after the tool has given up.
+local function await_import(state, from, to, group, is_quiet)
+  local start, failing_since = core.now(), nil
+  local limit = state.timeout_ms and state.timeout_ms * duration.MILLISECOND or REDIS_TIMEOUT
+  while true do
+    local tasks = {}
+    for i, member in ipairs { to, from } do
+      local list, err, is_unreachable = admin.ask(state, member, "CLUSTER MIGRATION STATUS ID " .. group.id)
+      if not list then return is_unreachable and "reply error" or err, function() admin.stop(member, err, "CLUSTER MIGRATION STATUS") end end
+      tasks[i] = parse_list(list)[1] or { last_error = "" }
+    end
+    if tasks[1].state == "completed" and tasks[2].state == "completed" then return nil end
+    local cancelled = tables.find(tasks, function(task) return task.state == "canceled" end)
+    if cancelled then return "atomic slot migration is canceled", function() stop(state, from, to, group, "cancelled", cancelled.last_error) end end
+    local is_failing = tasks[1].state == "failed" or tasks[1].state == nil or tasks[1].state == "completed"
+    failing_since = failing_since or is_failing and core.now() or nil
+    if limit > 0 and core.now() - start >= limit or not state.console and is_failing and core.now() - failing_since >= PATIENCE then
+      admin.ask(state, to, "CLUSTER MIGRATION CANCEL ID " .. group.id)
+      return format("timed out after %d ms, task %s cancelled", state.console and limit // duration.MILLISECOND or PATIENCE // duration.MILLISECOND, group.id),
+        function() stop(state, from, to, group, "failed", tasks[1].state == "failed" and tasks[1].last_error or UNLISTED) end
+    end
+    if not is_quiet then put(state, ".") end
+    core.sleep(poll_interval(state, REDIS_POLL))
+  end
+end
+
+local function migrate_as_redis(state, from, to, group, is_quiet)
+  if not is_quiet then put(state, "Moving %d slots from %s to %s\n", #group.places, from.address, to.address) end
+  local id, refusal = admin.ask(state, to, "CLUSTER MIGRATION IMPORT " .. ranges_text(group.ranges, "%d %d"))
+  if not id then return refusal, function() admin.stop(to, refusal, "CLUSTER MIGRATION IMPORT") end end
+  group.id = id
+  if not is_quiet then put(state, "Waiting for migration task %s to complete", id) end
+  local err, stop_here = await_import(state, from, to, group, is_quiet)
+  if not is_quiet then put(state, "\n") end
+  return err, stop_here
+end
+
+---Returns the time between two polls of the tool, for a migration between these members.
+---@param from table
+---@param to table
+---@return integer ns
+function atomic.poll_interval(from, to) return way_of(from, to) == "source" and VALKEY_POLL or REDIS_POLL end
+
+---Migrates the slots of a plan, for one source and target at a time. Before Valkey 9.1.4, the tool in the terminal continues after a failure.
 ---@param state table
 ---@param moves integer[]
 ---@param is_quiet boolean?
 ---@param after fun(index: integer, has_failed: boolean?)?
 ---@return integer keys
-function atomic.move_as_cli(state, moves, is_quiet, after)
+function atomic.move(state, moves, is_quiet, after)
   local first, keys, stop_at_first = 1, 0, nil
   while moves[first] do
     local from, groups, following = state.members[moves[first + 1]], groups_from(moves, first)
     for _, group in ipairs(groups) do
       local to = state.members[group.to]
+      local is_valkey = way_of(from, to) == "source"
       keys = keys + count_keys(state, moves, group)
       operation.involve(state, { source = from.node, target = to.node })
-      local err, stop_here = migrate_as_cli(state, from, to, group, is_quiet)
-      if err then operation.problem(state, "Atomic slot migration failed: %s", err) end
+      if state.pace then core.sleep(state.pace) end
+      local err, stop_here = (is_valkey and migrate_as_valkey or migrate_as_redis)(state, from, to, group, is_quiet)
+      local prefix = is_valkey and "Atomic slot migration failed" or (is_quiet and "*** " or "") .. "clusterManagerAtomicMoveSlots"
+      if err then operation.problem(state, "%s: %s", prefix, err) end
+      if stop_here and not (state.console and state.console.ignores_failure) then stop_here() end
       stop_at_first = stop_at_first or stop_here
       for k, i in ipairs(group.places) do
         if not err then operation.record_move(state, moves[i], from, to, group.keys[k]) end

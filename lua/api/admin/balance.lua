@@ -117,7 +117,6 @@ end
 ---@return string? output
 function balance.rebalance(self, options)
   if not weigh[options.by] then fail("rebalance: by must be \"slots\", \"keys\", \"bytes\" or \"operations\", not %s", shown(options.by)) end
-  if options.atomic then fail("rebalance: atomic = true requires by = \"slots\"; remove by = %s", shown(options.by)) end
   if options.plan then fail("rebalance: plan = true requires by = \"slots\"; remove by = %s", shown(options.by)) end
   local last = options.last and duration.to_ns(options.last, "rebalance: last") or 60 * duration.SECOND
   return executor.run(self, "rebalance_by_" .. options.by, options, function(state)

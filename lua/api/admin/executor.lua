@@ -134,7 +134,7 @@ end
 ---@return string? output
 function executor.run(self, name, options, work, only_reads)
   return operation.run(name, options, function(state)
-    state.cluster, state.nodes, state.talks = self, registry.members[self].nodes, {}
+    state.cluster, state.nodes, state.talks, state.atomic = self, registry.members[self].nodes, {}, options.atomic
     state.began, state.moved = core.now(), { slots = 0, keys = 0 }
     return work(state)
   end, only_reads)

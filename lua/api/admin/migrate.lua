@@ -160,6 +160,7 @@ function migration.move(state, from, to, slot, how)
   if not how.cold then
     local line, members = setslot .. " NODE " .. to.id, state.members
     paced(state, to, line)
+    if state.on_handover then state.on_handover(to.node) end
     assign_at_source(state, from, line)
     for i = 1, #members do
       local member = members[i]

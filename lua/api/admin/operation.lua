@@ -1,6 +1,6 @@
 -- This module runs an administrative operation, such as a reshard, in the foreground or the background, and keeps its output, errors and trace
 -- records. An operation that was typed in the terminal has `state.console` (lua/api/terminal/tool_console.lua). One that a drill observes has the
--- callbacks `state.on_step` and `state.on_end` (lua/api/drills/during.lua).
+-- callbacks `state.on_step`, `state.on_handover` and `state.on_end` (lua/api/drills/during.lua).
 local core = require "core"
 local check, duration, errors = require "base.check", require "base.duration", require "base.errors"
 local object, scheduler = require "base.object", require "base.scheduler"

@@ -6,7 +6,7 @@ local clusters, machines, servers = require "hosts.clusters", require "hosts.mac
 local processes, registry = require "hosts.processes", require "hosts.registry"
 local admin, executor, migration = require "admin.cli", require "admin.executor", require "admin.migrate"
 local operation, restart, session = require "admin.operation", require "admin.restart", require "admin.session"
-local causes, topology = require "admin.causes", require "admin.topology"
+local atomic, causes, topology = require "admin.atomic", require "admin.causes", require "admin.topology"
 local format, put, cluster_methods = string.format, operation.put, operation.methods
 
 local replace = {}
@@ -133,6 +133,14 @@ local function adopt(state, step)
   if err then operation.abort(state, "%s", resp.describe_error(step.other.name, err, "CLUSTER BUMPEPOCH")) end
 end
 
+local function move_atomically(state, from, to, slots)
+  local moves, source, target = {}, tables.index_of(state.members, from), tables.index_of(state.members, to)
+  for _, slot in ipairs(slots) do moves[#moves + 1], moves[#moves + 2], moves[#moves + 3] = slot, source, target end
+  state.moved.keys = state.moved.keys + atomic.move(state, moves, true)
+  state.moved.slots = state.moved.slots + #slots
+  executor.notes(state.cluster).handed_over_at = core.now()
+end
+
 local function record_moves(state)
   if state.planned then return end
   local moves, places = {}, {}
@@ -160,6 +168,7 @@ function executor.actions.move(state, step, view)
   for _, node in ipairs { step[2], step.other } do
     if not ends[node] then operation.abort(state, "%s", causes.of_nodes(state, { node }) or format("%s is marked FAIL.", node)) end
   end
+  if atomic.is_chosen(state, state.atomic) then return move_atomically(state, ends[step[2]], ends[step.other], step.slots) end
   for _, slot in ipairs(step.slots) do
     state.moved.slots = state.moved.slots + 1
     state.moved.keys = state.moved.keys + migration.move(state, ends[step[2]], ends[step.other], slot, { pipeline = 10, quiet = true })

@@ -16,7 +16,6 @@ local move_options = { pipeline = "number", pace = "any", replace = "boolean", p
 local function read_move_options(options, allowed, method)
   for name, kind in pairs(move_options) do allowed[name] = kind end
   operation.check_options(options, allowed, method)
-  if options.atomic and options.plan then fail("%s: plan = true cannot forecast an atomic migration; remove atomic", method) end
   return { pipeline = check.integer(options.pipeline or 10, 1, 100000, method .. ": pipeline"), replace = options.replace, plan = options.plan,
     atomic = options.atomic,
     pace = options.pace and duration.to_ns(options.pace, method .. ": pace") }
@@ -35,6 +34,20 @@ local function measure(state)
     end
   end
   return spans
+end
+
+-- Prints for how long each node is blocked, and returns the forecast.
+local function forecast_result(state, moves, sum, takes, blocked)
+  for _, member in ipairs(state.members) do
+    local busy = blocked[member.node]
+    if busy then
+      put(state, "  %s is blocked for %s in total, and for at most %s at a time\n", member.node.name, core.span_text(busy.total),
+        core.span_text(busy.longest))
+      blocked[member.node] = { total = duration.from_ns(busy.total), longest = duration.from_ns(busy.longest) }
+    end
+  end
+  return object.strict({ slots = #moves // 3, keys = sum.keys, bytes = sum.bytes, takes = duration.from_ns(takes), blocked = blocked,
+    moves = operation.plan_text(state, moves, function(member) return member.node.name end) }, "a forecast")
 end
 
 -- Estimates how long the planned slot migrations take, as the sum of commands, network round trips, work on keys and new epochs. Nothing is moved.
@@ -70,16 +83,25 @@ local function forecast(state, moves, how)
   put(state, "  = %s for %d commands + %s of network time for %d MIGRATE + %s of work on keys + %s for %d new epochs", core.span_text(commands),
     sum.commands, core.span_text(ways), sum.migrates, core.span_text(work), core.span_text(sum.epochs * FSYNC), sum.epochs)
   put(state, how.pace and " + %s of pauses\n" or "\n", how.pace and core.span_text(pauses) or nil)
-  for _, member in ipairs(state.members) do
-    local busy = blocked[member.node]
-    if busy then
-      put(state, "  %s is blocked for %s in total, and for at most %s at a time\n", member.node.name, core.span_text(busy.total),
-        core.span_text(busy.longest))
-      blocked[member.node] = { total = duration.from_ns(busy.total), longest = duration.from_ns(busy.longest) }
+  return forecast_result(state, moves, sum, takes, blocked)
+end
+
+-- Estimates the same for atomic migrations. Only the target works on keys in its main thread, and the tool notices the end at its next poll.
+local function forecast_atomic(state, moves)
+  local keys, bytes, takes, work, blocked = 0, 0, 0, 0, {}
+  for i = 1, #moves, 3 do
+    local from, to = state.members[moves[i + 1]], state.members[moves[i + 2]]
+    local count, _, size, _, arriving = core.slot_cost(registry.node_hosts[from.node], registry.node_hosts[to.node], moves[i], 1)
+    local busy = blocked[to.node] or { total = 0, longest = 0 }
+    keys, bytes, work = keys + count, bytes + size, work + arriving
+    blocked[to.node] = { total = busy.total + arriving, longest = math.max(busy.longest, arriving // math.max(count, 1)) }
+    if moves[i + 4] ~= moves[i + 1] or moves[i + 5] ~= moves[i + 2] then
+      local poll = atomic.poll_interval(from, to)
+      takes, work = takes + (work // poll + 1) * poll, 0
     end
   end
-  return object.strict({ slots = #moves // 3, keys = sum.keys, bytes = sum.bytes, takes = duration.from_ns(takes), blocked = blocked,
-    moves = operation.plan_text(state, moves, function(member) return member.node.name end) }, "a forecast")
+  put(state, "\nForecast: %d slots with %d keys (%d bytes) will take %s by atomic migration\n", #moves // 3, keys, bytes, core.span_text(takes))
+  return forecast_result(state, moves, { keys = keys, bytes = bytes }, takes, blocked)
 end
 
 ---@param state table
@@ -88,11 +110,12 @@ end
 ---@param after fun(index: integer, has_failed: boolean?)? called after each move
 ---@return table result
 function resharding.execute(state, moves, how, after)
-  if how.plan then return forecast(state, moves, how) end
+  local is_atomic = atomic.is_chosen(state, how.atomic)
+  if how.plan then return (is_atomic and forecast_atomic or forecast)(state, moves, how) end
   local start, keys = core.now(), 0
   operation.record_plan(state, moves)
-  if how.atomic then keys = state.console and atomic.move_as_cli(state, moves, how.quiet, after) or atomic.move(state, moves, after) end
-  for i = 1, how.atomic and 0 or #moves, 3 do
+  if is_atomic then keys = atomic.move(state, moves, how.quiet, after) end
+  for i = 1, is_atomic and 0 or #moves, 3 do
     keys = keys + migration.move(state, state.members[moves[i + 1]], state.members[moves[i + 2]], moves[i], how)
     if after then after(i) end
   end

@@ -233,7 +233,7 @@ end
 function cluster_methods.scale(self, options)
   local nodes = registry.nodes_of(self, "scale")
   check.table(options, "scale", "c:scale { primaries = 6, replicas = 1 }")
-  operation.check_options(options, { primaries = "number", replicas = "number", together = "boolean", pace = "any" }, "scale")
+  operation.check_options(options, { primaries = "number", replicas = "number", together = "boolean", pace = "any", atomic = "boolean" }, "scale")
   if not options.primaries and not options.replicas then fail "scale expects primaries or replicas, as in c:scale { primaries = 6, replicas = 1 }" end
   local primaries = options.primaries and check.integer(options.primaries, 1, 1000, "scale: primaries")
   local replicas = options.replicas and check.integer(options.replicas, 0, 20, "scale: replicas")

@@ -46,12 +46,13 @@ end
 ---@param first integer
 ---@param last integer
 ---@param to Node
----@param pace integer? ns before each command
+---@param pace integer? ns before each command; with it, the slots move key by key
 function operations.reshard(first, last, to, pace)
   in_progress("reshard", function()
     local cluster = object.new(registry.Cluster) -- a temporary object for calling reshard; the scenario has none if redis-cli formed the cluster
     registry.members[cluster] = { nodes = { to }, names = {} }
     local options = { slots = first .. "-" .. last, to = to, pace = pace and duration.from_ns(pace) }
+    if pace then options.atomic = false end
     local result, err = cluster:reshard(options)
     registry.members[cluster] = nil
     if not result then fail("the reshard has failed: %s", err) end
@@ -72,7 +73,7 @@ function operations.move_open_slot(slot, from, to, while_open)
       admin.try(state, state.members[target], ("CLUSTER SETSLOT %d IMPORTING %s"):format(slot, from:id()))
       admin.try(state, state.members[source], ("CLUSTER SETSLOT %d MIGRATING %s"):format(slot, to:id()))
       if from:migrate_keys(to, slot) then while_open() end -- after an error, the next line moves the keys or says why it cannot
-      return resharding.execute(state, { slot, source, target }, {})
+      return resharding.execute(state, { slot, source, target }, { atomic = false })
     end)
     if not result then fail("the reshard has failed: %s", err) end
   end)

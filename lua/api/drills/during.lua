@@ -83,7 +83,7 @@ function during.attach(state, fault, seed)
   running[#running + 1] = state
   if is_observed then
     moments.enter(state, {})
-    state.on_step = moments.enter
+    state.on_step, state.on_handover = moments.enter, moments.note_handover
   end
   function state.on_end()
     tables.remove(running, state)

@@ -9,6 +9,7 @@ local PARTS = { "source", "target", "replica", "changed", "primary", "bystander"
 local TOOL = { { name = "tool" } }
 -- 2^64 divided by the golden ratio. Its multiples spread any range of consecutive seeds evenly.
 local GOLDEN = 0x9E3779B97F4A7C15
+local AIMED_SHARE = 10 -- one crash of a target in so many is aimed at a handover
 
 ---@class OperationPhase
 ---@field first integer the first whole microsecond of the phase
@@ -17,6 +18,7 @@ local GOLDEN = 0x9E3779B97F4A7C15
 ---@field nodes table<string, { name: string }[]> the nodes of each part
 
 local phases = {} ---@type OperationPhase[]
+local handovers = {} ---@type { target: Node, time: integer }[]
 local present = {} ---@type table<table, OperationPhase>
 
 local function last_microsecond() return (core.now() - 1) // 1000 end
@@ -53,7 +55,22 @@ function moments.enter(operation, step)
   phases[#phases + 1], present[operation] = phase, phase
 end
 
+---Notes that the target of a migration has replied to SETSLOT NODE just now, ahead of the broadcast of its claim.
+---@param target Node
+function moments.note_handover(target)
+  local time = core.replied_before_bus(registry.node_hosts[target])
+  if time > 0 then handovers[#handovers + 1] = { target = target, time = time } end
+end
+
+-- A crash of the target just after that reply leaves the slot with the dead node. The gap is so short that even spacing would miss it.
+local function choose_handover(seed)
+  local handover = handovers[(seed * GOLDEN >> 32) * #handovers // (1 << 32) + 1]
+  local time = handover.time // 1000 + 1
+  return string.format("%s at %d.%06ds", handover.target.name, time // 1000000, time % 1000000)
+end
+
 local function choose(part, seed)
+  if part == "target" and #handovers > 0 and seed % AIMED_SHARE == 0 then return choose_handover(seed) end
   local function length(phase) return #phase.nodes[part] > 0 and math.max((phase.last or last_microsecond()) - phase.first + 1, 0) or 0 end
   local total = 0
   for _, phase in ipairs(phases) do total = total + length(phase) end

@@ -32,7 +32,7 @@ end
 
 local cluster_options = { primaries = "number", replicas = "number", zones = "any", link = "table", zone_link = "table",
   name = "string", prefix = "string", conf = "string", files = "table", nodes = "table", formed = "boolean", machine = "table", ip = "string", profile = "string",
-  keys = "any" }
+  keys = "any", atomic = "boolean" }
 -- Converts the option `zones` to a list of names. Names may repeat only if the list has one entry for each node.
 local function zones_of(zones, count)
   local list = {}

@@ -56,6 +56,15 @@ function redis_conf.with_real_name(text)
   return name and format("%s\ncluster-announce-ip %s\n", text, name) or text
 end
 
+---Returns a redis.conf with which a release that protects the bus port starts. Only a file that has `cluster-enabled` needs a line for that.
+---@param text string
+---@return string
+function redis_conf.with_open_bus(text)
+  local function has(name) return ("\n" .. text:lower()):find("\n%s*" .. name:gsub("%-", "%%-") .. "%s") end
+  if not has "cluster-enabled" or has "cluster-bus-port-protected-mode" then return text end
+  return text .. "\ncluster-bus-port-protected-mode no\n"
+end
+
 ---Replaces `include` and `aclfile` with the lines of the named files.
 ---@param text string
 ---@param files table<string, string>?

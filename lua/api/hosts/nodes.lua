@@ -59,6 +59,7 @@ function servers.add(name, zone, conf, coming, what, start, machine, place, rule
   local number = registry.node_count + 1
   place = real_place(number, place and place.real_port, what) or place and place.ip and place
   local ip = place and place.ip or registry.take_ip(0x0A000000 + (number // 250) * 256 + number % 250 + (number >= 250 and 1 or 0))
+  if core.has_rule(rules, "bus-port-protected") then conf = redis_conf.with_open_bus(conf) end
   local host, port = core.host_add(name, zone, ip, place and place.port, redis_conf.with_real_name(conf), coming,
     place and place.bus_port, rules)
   if not host then fail("%s: %s", what, redis_conf.locate_error(port, conf)) end

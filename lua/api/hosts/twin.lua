@@ -9,7 +9,7 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 local twin = {}
 local like_options = { like = "string", zones = "table", keys = "any", link = "table", zone_link = "table",
   name = "string", prefix = "string", conf = "string", files = "table", machine = "table", profile = "string",
-  node_options = "table" }
+  node_options = "table", atomic = "boolean" }
 local said_by_text = { "primaries", "replicas", "nodes", "formed" }
 
 local function check_like(options)
@@ -127,7 +127,9 @@ end
 ---@param options ClusterOptions
 ---@return Cluster
 function twin.cluster(options)
-  if type(options) == "table" and not core.meta(options) and options.like ~= nil then return make_like(options) end
+  local is_table = type(options) == "table" and not core.meta(options)
+  if is_table and options.atomic ~= nil then registry.is_atomic = options.atomic end
+  if is_table and options.like ~= nil then return make_like(options) end
   return clusters.create(options)
 end
 

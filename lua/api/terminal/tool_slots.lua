@@ -1,12 +1,14 @@
 -- This module runs redis-cli --cluster reshard, rebalance and fix. Each function returns whether the exit status is 0.
 local tables = require "base.tables"
 local admin, fix = require "admin.cli", require "admin.fix"
-local operation, resharding = require "admin.operation", require "admin.reshard"
+local atomic, operation, resharding = require "admin.atomic", require "admin.operation", require "admin.reshard"
 local tool_options = require "terminal.tool_options"
 local format, put = string.format, operation.put
 
 local tool_slots = {}
 local MOVE_ERROR = "clusterManagerMoveSlot failed: %s"
+
+local function ignores_failure(state) return state.is_valkey and not atomic.tool_has(state, "tool-reports-failure") end
 
 -- Reads the answer to a prompt. Like redis-cli, it asks again after Ctrl-D.
 local function answer(state, question)
@@ -60,7 +62,7 @@ function tool_slots.reshard(state, arguments)
   local moves = resharding.plan(state, slots, sources, target)
   if not arguments.yes and not console.accepts "Do you want to proceed with the proposed reshard plan (yes/no)? " then return false end
   if #moves == 0 then return true end
-  state.move_error, console.ignores_failure = MOVE_ERROR, state.is_valkey
+  state.move_error, console.ignores_failure = MOVE_ERROR, ignores_failure(state)
   console.section "moves"
   resharding.execute(state, moves, { pipeline = arguments.pipeline, replace = arguments.replace, atomic = arguments.atomic },
     state.is_valkey and function(_, has_failed) put(state, has_failed and "" or "#") end or nil)
@@ -95,7 +97,7 @@ function tool_slots.rebalance(state, arguments)
     return true
   end
   state.move_error = state.is_valkey and MOVE_ERROR or "*** clusterManagerMoveSlot: %s"
-  state.console.ignores_failure = state.is_valkey
+  state.console.ignores_failure = ignores_failure(state)
   resharding.execute(state, moves, { pipeline = arguments.pipeline, replace = arguments.replace, atomic = arguments.atomic, quiet = true }, print_progress)
   return true
 end

@@ -7,7 +7,7 @@
 -- exam.c puts the local `plan` before this text: the result of faults_1.lua or faults_2.lua, depending on the rules.
 title "3 a.m."
 -- A record is graded by playing it again, and a shift of microseconds changes the random course of the night.
-profile { name = "redis-7.0", rules = { ["reports-take-time"] = false } }
+profile { name = "redis-7.0", rules = { ["reports-take-time"] = false, ["bus-after-replies"] = false } }
 
 local T = duration "5s"
 local c = cluster { primaries = 3, replicas = 1, node_timeout = T, appendonly = true, formed = true, link = { latency = "200us", jitter = "100us" } }

@@ -13,11 +13,33 @@ bool assigned_play(Assigned *scenario, const char *path, Slice source, ScriptOpt
     bytes_put_raw(&scenario->source, source.chars, source.size);
     work_init(&scenario->blank, path, source, options.seed, options.settings,
               options.setting_count);
+    scenario->options = options;
+    scenario->goal = goal;
     scenario->script = runner_open(text_chars(&scenario->path), source, RUN_MEASURED, options, err);
     if (!scenario->script) return false;
     if (!script_has_end_card(scenario->script)) return true;
     return work_questions_play(&scenario->questions, scenario->script, goal, err) &&
            script_check_solvable(scenario->script, err);
+}
+
+Script *assigned_play_first_edition(const Assigned *scenario, bool uses_default,
+                                    WorkRecord *settings)
+{
+    ScriptOptions options = scenario->options;
+    Slice source = {(const char *)scenario->source.bytes, (uint32_t)scenario->source.size};
+    WorkQuestions questions = {0};
+    Error ignored;
+    if (uses_default) work_set(settings, (RunSetting){"profile", PROFILE_DEFAULT});
+    for (uint32_t i = 0; i < options.setting_count; i++) work_set(settings, options.settings[i]);
+    options.settings = settings->settings.items;
+    options.setting_count = settings->settings.count;
+    options.edition = RULES_EDITION_FIRST;
+    Script *script =
+        runner_open(text_chars(&scenario->path), source, RUN_MEASURED, options, &ignored);
+    bool is_played = script && work_questions_play(&questions, script, scenario->goal, &ignored);
+    work_questions_deinit(&questions);
+    if (!is_played) script_destroy(script);
+    return is_played ? script : NULL;
 }
 
 void assigned_deinit(AssignedList *scenarios)

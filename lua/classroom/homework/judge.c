@@ -2,7 +2,8 @@
  *
  * Each distinct answer or try of the class, and each student's lab, is one check in a process of its own. Checking a
  * try costs a run of the lesson, so a lost try is checked only if it could win now: the student had another version of
- * the scenario or program, and has no confirmed win. */
+ * the scenario or program, and has no confirmed win. Points that the present rules do not confirm can have been earned
+ * by their first edition, so they are checked by that too. */
 #include "lua/classroom/homework/homework.h"
 #include "lua/host/judge.h"
 #include "lua/host/try.h"
@@ -19,6 +20,7 @@ typedef struct Check {
     WorkRecord *record;
     /* The lab goals confirmed so far; in shared memory, so that they survive if the child process exceeds a limit. */
     GoalSet *confirmed;
+    uint32_t claimed; /* the points of the answer */
 } Check;
 
 /* A student's answer, try or met goal whose points have yet to be verified. */
@@ -42,13 +44,20 @@ typedef struct Judge {
 
 /* --- in another process --- */
 
-static void check_goals(const Check *check, GradeReport *result)
+/* Both kinds of check return whether they confirm all that is claimed. */
+static bool check_goals(const Check *check, Script *script, GradeReport *result)
 {
     Error why;
     bool is_same = work_same_edition(check->record, &check->scenario->blank);
-    if (!work_replay_goals(check->record, check->scenario->script,
-                           is_same ? REPLAY_EXACT : REPLAY_TOLERANT, check->confirmed, &why))
+    if (!work_replay_goals(check->record, script, is_same ? REPLAY_EXACT : REPLAY_TOLERANT,
+                           check->confirmed, &why))
         grade_report_add_error(result, "the replay failed: %s", why.text);
+    for (uint32_t i = 0; i < check->record->entries.count; i++) {
+        const WorkEntry *entry = &check->record->entries.items[i];
+        if (entry->kind == WORK_GOAL && !(*check->confirmed & goal_set_of(entry->number)))
+            return false;
+    }
+    return true;
 }
 
 static bool is_complete_try(const WorkQuestion *question, const char *text)
@@ -58,29 +67,52 @@ static bool is_complete_try(const WorkQuestion *question, const char *text)
     return size > 2 && size <= TRY_TEXT_MAX + 2 && text[size - 2] == '@';
 }
 
-static void check_answer(const Check *check, GradeReport *result)
+static bool check_answer(const Check *check, Script *script, GradeReport *result)
 {
     AnswerGrade grade = {0};
     Error why = {"the try is too long, or lacks its forecast"};
     if ((check->question->kind != WORK_ASKS_TRY || is_complete_try(check->question, check->text)) &&
-        script_judge(check->scenario->script, check->question->index, check->text, &grade, &why))
+        script_judge(script, check->question->index, check->text, &grade, &why))
         array_push(NULL, &result->marks, (QuestionGrade){.points = grade.points});
     else grade_report_add_error(result, "%s", why.text);
+    bool is_confirmed = grade.points >= check->claimed;
     answer_grade_deinit(&grade);
+    return is_confirmed;
+}
+
+static bool check_on(const Check *check, Script *script, GradeReport *result)
+{
+    return (check->question ? check_answer : check_goals)(check, script, result);
+}
+
+/* Replaces *result only if the claim is confirmed. */
+static bool check_by_first_edition(const Check *check, bool uses_default, GradeReport *result)
+{
+    WorkRecord settings = {0};
+    GradeReport report = {0};
+    Script *script = assigned_play_first_edition(check->scenario, uses_default, &settings);
+    bool is_confirmed = script && check_on(check, script, &report);
+    grade_report_deinit(is_confirmed ? result : &report);
+    if (is_confirmed) *result = report;
+    script_destroy(script);
+    work_deinit(&settings);
+    return is_confirmed;
 }
 
 static bool run_check(void *checks, uint32_t number, GradeReport *result, Error *err)
 {
     const Check *check = (Check *)checks + number;
     (void)err;
-    (check->question ? check_answer : check_goals)(check, result);
+    if (!check_on(check, check->scenario->script, result) &&
+        !check_by_first_edition(check, true, result))
+        check_by_first_edition(check, false, result);
     return true;
 }
 
 static uint32_t cpu_seconds(void *checks, uint32_t number)
 {
     const Check *check = (Check *)checks + number;
-    return check->scenario->cpu_seconds *
+    return 3 * check->scenario->cpu_seconds *
            (1 + (check->question ? 1 : check->scenario->questions.list.count));
 }
 
@@ -91,7 +123,7 @@ static uint32_t find_check(Judge *judge, Check wanted)
     for (uint32_t i = 0; i < judge->checks.count; i++) {
         const Check *check = &judge->checks.items[i];
         if (check->question == wanted.question && check->record == wanted.record &&
-            strcmp(check->text, wanted.text) == 0)
+            check->claimed == wanted.claimed && strcmp(check->text, wanted.text) == 0)
             return i;
     }
     if (!wanted.question) wanted.confirmed = judge->unused_sets++;
@@ -105,9 +137,9 @@ static void add_claim(Judge *judge, const Assigned *scenario, Claim claim, WorkE
     bool is_goal = entry->kind == WORK_GOAL;
     claim.entry = entry;
     claim.points = entry->points;
-    claim.check =
-        find_check(judge, is_goal ? (Check){scenario, NULL, "", claim.work->record, NULL}
-                                  : (Check){scenario, claim.question, entry->text, NULL, NULL});
+    claim.check = find_check(
+        judge, is_goal ? (Check){scenario, NULL, "", claim.work->record, NULL, 0}
+                       : (Check){scenario, claim.question, entry->text, NULL, NULL, claim.points});
     array_push(NULL, &judge->claims, claim);
 }
 

@@ -17,25 +17,33 @@ static void append_options(const WorkRecord *record, Text *out)
         quote_shell_setting(out, record->settings.items[i].name, record->settings.items[i].value);
 }
 
-/* Returns a copy of the seed and settings of a student's work, with the default server version if none is set. */
-static WorkRecord explicit_options(const WorkRecord *record)
+/* Returns a copy of the seed and settings of a student's work, with this release if none is set. */
+static WorkRecord explicit_options(const WorkRecord *record, const char *release)
 {
     WorkRecord options = {.seed = record->seed};
-    work_set(&options, (RunSetting){"profile", PROFILE_DEFAULT});
+    work_set(&options, (RunSetting){"profile", release});
     for (uint32_t i = 0; i < record->settings.count; i++)
         work_set(&options, record->settings.items[i]);
     return options;
 }
 
+/* To name the release on which the scenario runs anyway is not another option. */
 static bool has_same_options(const Assigned *scenario, const WorkRecord *record)
 {
-    if (strcmp(trace_header(sim_trace(script_sim(scenario->script)))->profile, PROFILE_DEFAULT) !=
-        0)
-        return work_same_options(record, &scenario->blank);
-    WorkRecord given = explicit_options(record), expected = explicit_options(&scenario->blank);
-    bool is_same = work_same_options(&given, &expected);
-    work_deinit(&given);
-    work_deinit(&expected);
+    Rules rules;
+    const char *text = trace_header(sim_trace(script_sim(scenario->script)))->profile;
+    if (!rules_of_text(text, &rules, NULL)) return work_same_options(record, &scenario->blank);
+    bool is_same = false;
+    for (int i = 0; i < 2 && !is_same; i++) {
+        ReleaseText own = release_label(rules.release);
+        const char *release =
+            i == 0 ? own.chars : PROFILE_DEFAULT; /* on which the course used to run */
+        WorkRecord given = explicit_options(record, release),
+                   expected = explicit_options(&scenario->blank, release);
+        is_same = work_same_options(&given, &expected);
+        work_deinit(&given);
+        work_deinit(&expected);
+    }
     return is_same;
 }
 

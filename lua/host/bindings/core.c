@@ -262,19 +262,37 @@ static int l_version(lua_State *L)
 {
     const Sim *sim = host_of(L)->sim;
     HostId host = host_check_host(L, 1);
-    lua_pushstring(L, profile_name(rules_release(sim_host_rules(sim, host))));
+    lua_pushstring(L, profile_name(profile_nearest(rules_release(sim_host_rules(sim, host)))));
     return 1;
 }
 
-/* core.has_rule(host, name) -> whether that rule of rules.def is on for the node */
+/* core.is_first_edition() -> whether the run repeats one that was stored with the first edition of the rules */
+static int l_is_first_edition(lua_State *L)
+{
+    lua_pushboolean(L, host_of(L)->edition == RULES_EDITION_FIRST);
+    return 1;
+}
+
+/* core.replied_before_bus(host) -> see sim_host_replied_before_bus */
+static int l_replied_before_bus(lua_State *L)
+{
+    SimTime time = sim_host_replied_before_bus(host_of(L)->sim, host_check_host(L, 1));
+    lua_pushinteger(L, (lua_Integer)time);
+    return 1;
+}
+
+/* core.has_rule(host or profile or nil, name) -> whether that rule of rules.def is on for the node, or for a new one */
 static int l_has_rule(lua_State *L)
 {
-    const Rules *rules = sim_host_rules(host_of(L)->sim, host_check_host(L, 1));
+    const Script *script = host_of(L);
+    Rules rules = sim_rules(script->sim);
+    if (lua_isinteger(L, 1)) rules = *sim_host_rules(script->sim, host_check_host(L, 1));
+    else if (lua_isstring(L, 1)) rules_of_name(lua_tostring(L, 1), script->edition, &rules, NULL);
     const char *name = luaL_checkstring(L, 2);
     Rule rule = 0;
     while (rule < RULE_COUNT && strcmp(rule_name(rule), name) != 0) rule++;
     luaL_argcheck(L, rule < RULE_COUNT, 2, "no such rule");
-    lua_pushboolean(L, rule_on(rules, rule));
+    lua_pushboolean(L, rule_on(&rules, rule));
     return 1;
 }
 
@@ -358,7 +376,7 @@ static bool set_rules(Script *script, HostId host, const Rules *rules, Error *er
 {
     if (sim_host_count(script->sim) == 0) return sim_set_rules(script->sim, rules, err);
     char text[RULES_TEXT_SIZE];
-    rules_text((Profile)rules->profile, rules, text);
+    rules_text(rules->release, rules, text);
     Command command = {.kind = CMD_RULES, .host = host, .text = slice_of(text)};
     return sim_submit(script->sim, &command, NULL, err);
 }
@@ -372,7 +390,7 @@ static int l_rules(lua_State *L)
     Error err = {{0}};
     const char *profile = luaL_optstring(L, 1, script->profile);
     HostId host = lua_isnoneornil(L, 3) ? HOST_NONE : host_check_host(L, 3);
-    bool ok = rules_profile(profile, &rules, &err);
+    bool ok = rules_of_name(profile, script->edition, &rules, &err);
     if (ok && lua_istable(L, 2)) {
         lua_pushnil(L);
         while (ok && lua_next(L, 2) != 0) {
@@ -589,6 +607,8 @@ const luaL_Reg core_functions[] = {
     {"atomic_way", l_atomic_way},
     {"version", l_version},
     {"has_rule", l_has_rule},
+    {"replied_before_bus", l_replied_before_bus},
+    {"is_first_edition", l_is_first_edition},
     {"way", l_way},
     {"setting", l_setting},
     {"reseed", l_reseed},

@@ -30,16 +30,17 @@ static void check_name(lua_State *L, int arg, char *name, size_t capacity, const
     memcpy(name, chars, strlen(chars) + 1);
 }
 
-/* The version of the profile that argument `arg` names; without one, that of the run. */
-static bool find_version(lua_State *L, int arg, Family *version, Error *err)
+/* The release whose directives apply under the profile that argument `arg` names; without one, that of the run. */
+static bool find_release(lua_State *L, int arg, Release *release, Error *err)
 {
     Rules rules = sim_rules(host_of(L)->sim);
     Error unknown = {{0}};
-    if (!lua_isnoneornil(L, arg) && !rules_profile(luaL_checkstring(L, arg), &rules, &unknown)) {
+    if (!lua_isnoneornil(L, arg) &&
+        !rules_of_name(luaL_checkstring(L, arg), host_of(L)->edition, &rules, &unknown)) {
         error_set(err, "profile: %s", unknown.text);
         return false;
     }
-    *version = rules_family(&rules);
+    *release = rules_commands(&rules);
     return true;
 }
 
@@ -47,9 +48,9 @@ static bool find_version(lua_State *L, int arg, Family *version, Error *err)
 static int l_directive(lua_State *L)
 {
     Error err = {{0}};
-    Family version;
-    if (find_version(L, 3, &version, &err) &&
-        config_check(version, luaL_checkstring(L, 1), luaL_checkstring(L, 2), &err))
+    Release release;
+    if (find_release(L, 3, &release, &err) &&
+        config_check(release, luaL_checkstring(L, 1), luaL_checkstring(L, 2), &err))
         return 0;
     lua_pushstring(L, err.text);
     return 1;
@@ -152,12 +153,12 @@ static int l_conf_ports(lua_State *L)
 /* Reads the configuration file as the host's version does. */
 static bool read_config(lua_State *L, Command *command, Error *err)
 {
-    Family version;
-    if (!find_version(L, 8, &version, err)) return false;
-    command->u.add.config = config_default_of(version);
+    Release release;
+    if (!find_release(L, 8, &release, err)) return false;
+    command->u.add.config = config_default_of(release);
     if (!config_read(&command->u.add.config, lua_tostring(L, 5), err)) return false;
-    conf_change_version(&command->u.add.config, FAMILY_REDIS_7, command->text);
-    return server_check_conf(command->text, version, err);
+    conf_change_version(&command->u.add.config, release_of_family(FAMILY_REDIS_7), command->text);
+    return server_check_conf(command->text, release_family(release), err);
 }
 
 /* core.host_add(name, zone, ip, port or nil, conf text, how many hosts are coming, bus port or nil,

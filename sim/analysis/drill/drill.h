@@ -98,6 +98,10 @@ typedef struct DrillCluster {
     uint64_t runs; /* the runs planned, if equivalent failures are played only once; else 0 */
     /* The failures are injected during the scenario's operations, and the fields above describe the cluster before. */
     bool is_during;
+    char releases[112];      /* "Redis 8.12.2"; empty in older folders */
+    bool is_release_assumed; /* the twin's input named none */
+    char method
+        [32]; /* how the operation moves slots, such as "key by key"; empty if it moves none */
 } DrillCluster;
 
 void cluster_write(const DrillCluster *cluster, Text *out); /* as JSON */

@@ -66,6 +66,9 @@ void cluster_add_scope(const DrillCluster *cluster, cJSON *root)
 {
     cJSON_AddStringToObject(root, "state", state_words[cluster->state]);
     if (cluster->is_during) cJSON_AddTrueToObject(root, "during");
+    if (cluster->releases[0]) cJSON_AddStringToObject(root, "releases", cluster->releases);
+    if (cluster->is_release_assumed) cJSON_AddTrueToObject(root, "release_assumed");
+    if (cluster->method[0]) cJSON_AddStringToObject(root, "method", cluster->method);
     write_notes(root, "findings", &cluster->findings);
     write_notes(root, "not_tried", &cluster->untried);
 }
@@ -144,6 +147,10 @@ static void read_scope(const cJSON *root, DrillCluster *cluster)
         if (strcmp(word, drill_state_word((DrillState)state)) == 0)
             cluster->state = (DrillState)state;
     cluster->is_during = cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(root, "during"));
+    copy_text(root, "releases", cluster->releases, sizeof(cluster->releases));
+    cluster->is_release_assumed =
+        cJSON_IsTrue(cJSON_GetObjectItemCaseSensitive(root, "release_assumed"));
+    copy_text(root, "method", cluster->method, sizeof(cluster->method));
     read_notes(root, "findings", &cluster->findings);
     read_notes(root, "not_tried", &cluster->untried);
     read_count(root, "other_primaries", 0, &cluster->other_primaries);

@@ -250,6 +250,7 @@ void drill_undisturbed_text(const Drill *drill, Text *out)
                 harmful ? harmful : fault->runs, fault->runs);
     if (stopped == 0) text_append(out, ", and takes at most %.1f s", fault->took);
     text_append(out, ".");
+    if (drill->cluster->method[0]) text_append(out, " It moves slots %s.", drill->cluster->method);
     append_clients(fault, out);
     if (stopped == 0 && fault->memory_percent > 0)
         text_append(out, " The fullest primary then uses %.0f%% of its memory limit.",

@@ -20,6 +20,7 @@ struct DrillRun {
     Metrics *metrics;
     uint64_t seq; /* the last record that was read */
     RunNumbers reports;
+    bool moves_atomically, moves_key_by_key;
 
     VerdictStart start;
     DrillSetting setting;
@@ -93,8 +94,18 @@ void drill_run_read(DrillRun *self)
         trace_get(trace, ++self->seq, &record);
         metrics_take(self->metrics, trace, &record);
         if (record.type == TRACE_REPORT) numbers_add_report(&self->reports, &record);
+        self->moves_atomically |= record.type == TRACE_ATOMIC_MIGRATION;
+        self->moves_key_by_key |= record.type == TRACE_SLOT_OPENED;
     }
     metrics_settle(self->metrics, trace);
+}
+
+const char *drill_run_method(DrillRun *self)
+{
+    drill_run_read(self);
+    if (self->moves_atomically)
+        return self->moves_key_by_key ? "by both methods" : "by atomic migration";
+    return self->moves_key_by_key ? "key by key" : "";
 }
 
 static void judge(DrillRun *self, uint32_t parts)

@@ -31,6 +31,8 @@ bool drill_run_conclude(DrillRun *self, Text *harm);
 
 /* Returns when an operation that began by the time `begun_by` has last made progress, or 0. */
 SimTime drill_run_progress(DrillRun *self, SimTime begun_by);
+/* Returns how the run has moved slots so far, as in DrillCluster.method. */
+const char *drill_run_method(DrillRun *self);
 /* Appends the JSON result line of a run that has ended. If `self` is nullptr or was not concluded, it has no result. */
 void drill_run_write(DrillRun *self, const SweepGroup *group, uint64_t seed, Text *line);
 

@@ -49,6 +49,9 @@ void drill_verdict_text(const Drill *drill, Text *out)
     else if (drill->verdict == VERDICT_INCOMPLETE)
         text_append(out, "Incomplete: the scenario has another cluster, which was not tested.");
     else text_append(out, "The cluster survives the failures that were tried.");
+    if (drill->cluster->is_release_assumed)
+        text_append(out, " This assumes %s; add the output of INFO to be sure.",
+                    drill->cluster->releases);
 }
 
 static bool is_of_machine(const Drill *drill, const WeakPlace *place)

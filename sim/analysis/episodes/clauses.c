@@ -228,10 +228,11 @@ static Profile version_at(const Episodes *self, HostId host, uint64_t seq)
     Rules initial;
     for (uint32_t i = array_until(&self->rule_changes, seq); i-- > 0;) {
         const RuleChange *change = &self->rule_changes.items[i];
-        if (change->host == host || change->host == HOST_NONE) return rules_release(&change->rules);
+        if (change->host == host || change->host == HOST_NONE)
+            return profile_nearest(rules_release(&change->rules));
     }
     return rules_of_text(trace_header(self->trace)->profile, &initial, NULL)
-               ? rules_release(&initial)
+               ? profile_nearest(rules_release(&initial))
                : PROFILE_COUNT;
 }
 

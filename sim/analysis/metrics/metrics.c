@@ -253,7 +253,7 @@ static void take_process(Metrics *measure, const TraceRecord *record)
 static void take_message(Metrics *measure, const TraceRecord *record)
 {
     const TraceMSG_SENT *sent = &record->u.MSG_SENT;
-    if (sent->kind == MSG_REPL || sent->kind == MSG_CALL || sent->kind == MSG_REPLY) return;
+    if (!msg_is_of_bus(sent->kind)) return;
     count_machine(measure, record->time, record->host, WHAT_bus_bytes, sent->bytes);
 }
 

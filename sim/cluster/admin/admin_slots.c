@@ -2,6 +2,7 @@
 #include "sim/base/keyslot.h"
 #include "sim/cluster/admin/admin_call.h"
 #include "sim/cluster/slots.h"
+#include "sim/config/rule.h"
 
 typedef struct ChosenSlots {
     uint64_t words[BITSET_WORDS(SLOT_COUNT)];
@@ -48,10 +49,19 @@ static void apply(AdminCall *call, SlotsVerb verb, const ChosenSlots *chosen)
     admin_ok(call);
 }
 
+static bool refuses_as_replica(AdminCall *call, const char *commands)
+{
+    if (node_is_primary(call->self) || !rule_on(call->env->rules, RULE_REPLICAS_REFUSE_SLOTS))
+        return false;
+    admin_error(call, "Please use %s only with primaries.", commands);
+    return true;
+}
+
 static void change_slots(AdminCall *call, SlotsVerb verb)
 {
     ChosenSlots chosen = {{0}};
     uint32_t slot;
+    if (refuses_as_replica(call, "ADDSLOTS/DELSLOTS")) return;
     for (uint32_t i = 2; i < call->argc; i++) {
         if (!admin_read_slot(call, call->argv[i], &slot)) return;
     }
@@ -69,6 +79,7 @@ static void change_ranges(AdminCall *call, SlotsVerb verb)
         admin_arity(call);
         return;
     }
+    if (refuses_as_replica(call, "ADDSLOTSRANGE/DELSLOTSRANGE")) return;
     for (uint32_t i = 2; i < call->argc; i += 2) {
         uint32_t start, end;
         if (!admin_read_slot(call, call->argv[i], &start)) return;
@@ -106,6 +117,7 @@ void admin_delslotsrange(AdminCall *call)
 void admin_flushslots(AdminCall *call)
 {
     Node *self = call->self;
+    if (refuses_as_replica(call, "FLUSHSLOTS")) return;
     if (call->env->facts->has_keys) {
         admin_error(call, "DB must be empty to perform CLUSTER FLUSHSLOTS.");
         return;

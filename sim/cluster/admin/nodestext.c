@@ -173,7 +173,7 @@ static SlotCounts count_slots(const Node *self)
 static void append_messages(const uint64_t *counts, const char *direction, Text *out)
 {
     uint64_t total = 0;
-    for (uint32_t i = 0; i <= MSG_PUBLISHSHARD; i++) {
+    for (uint32_t i = 0; i < MSG_COUNT; i++) {
         if (counts[i] == 0) continue;
         total += counts[i];
         text_append(out, "cluster_stats_messages_%s_%s:%" PRIu64 "\r\n", msg_kind_word((MsgKind)i),

@@ -22,8 +22,10 @@ static NodeMs next_look_pinged(const Node *self, const Peer *peer)
 {
     NodeMs timeout_ms = self->cfg.node_timeout_ms;
     NodeMs heard_ms = cron_later(peer->ping_sent_ms, peer->data_ms);
-    NodeMs reconnect_ms =
-        cron_later(peer->link_since_ms + timeout_ms, heard_ms + timeout_ms / 2) + 1;
+    /* RULE_UNANSWERED_RECONNECT does not wait for silence. Without it, the look finds nothing to do. */
+    NodeMs due_ms = heard_ms + timeout_ms / 2, unanswered_ms = peer->ping_sent_ms + timeout_ms;
+    if (unanswered_ms < due_ms) due_ms = unanswered_ms;
+    NodeMs reconnect_ms = cron_later(peer->link_since_ms + timeout_ms, due_ms) + 1;
     NodeMs suspect_ms = suspicion_ms(self, peer);
     if (peer->flags & (FLAG_PFAIL | FLAG_FAIL)) return reconnect_ms;
     return reconnect_ms < suspect_ms ? reconnect_ms : suspect_ms;

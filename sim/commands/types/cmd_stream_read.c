@@ -136,7 +136,7 @@ static bool read_after(Cmd *cmd, const ReadOptions *options, uint32_t i, StreamI
     if (options->for_group && !group_of(cmd, options, key))
         return reply_no_group(cmd, name, cmd->argv[options->group]);
     bool is_last = slice_is(word, "$"), is_new = slice_is(word, ">");
-    bool is_latest = slice_is(word, "+") && rule_on(cmd->rules, RULE_NEWER_STREAMS);
+    bool is_latest = slice_is(word, "+") && rules_have_option(cmd->rules, "7.4", "8.0");
     if (is_latest && !options->for_group) {
         *after = before_latest(cmd, key);
     } else if (is_last && !options->for_group) {

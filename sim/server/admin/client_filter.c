@@ -17,7 +17,7 @@ static const struct {
     [FIELD_ID] = {"id", "not-id", ALWAYS},
     [FIELD_TYPE] = {"type", "not-type", ALWAYS},
     [FIELD_DB] = {"db", "not-db", RULE_CLIENT_FILTERS},
-    [FIELD_AGE] = {"maxage", NULL, RULE_CLIENT_SETINFO},
+    [FIELD_AGE] = {"maxage", NULL, ALWAYS},
     [FIELD_IDLE] = {"idle", NULL, RULE_CLIENT_FILTERS},
     [FIELD_ADDR] = {"addr", "not-addr", ALWAYS},
     [FIELD_LADDR] = {"laddr", "not-laddr", ALWAYS},
@@ -137,6 +137,7 @@ static ClientField find_field(const Rules *rules, Slice word, bool *is_negated)
 {
     for (uint32_t i = 0; i < FIELD_COUNT; i++) {
         if (rows[i].rule != ALWAYS && !rule_on(rules, rows[i].rule)) continue;
+        if (i == FIELD_AGE && !rules_have_option(rules, "7.4", "8.0")) continue;
         *is_negated = rows[i].negation && rule_on(rules, RULE_CLIENT_FILTERS) &&
                       slice_is(word, rows[i].negation);
         if (*is_negated || slice_is(word, rows[i].word)) return (ClientField)i;

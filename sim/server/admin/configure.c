@@ -20,10 +20,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#define WORD_MAX_SIZE 256
-#define BACKLOG_MIN   16384 /* CONFIG_REPL_BACKLOG_MIN_SIZE */
-#define KEPT_FILE     'f'   /* redis.conf has it */
-#define KEPT_SET      's'   /* CONFIG SET */
+#define WORD_MAX_SIZE   256
+#define BACKLOG_MIN     16384 /* CONFIG_REPL_BACKLOG_MIN_SIZE */
+#define PRICED_SETTINGS 273   /* the comparisons that a pattern of CONFIG GET is charged for */
+#define KEPT_FILE       'f'   /* redis.conf has it */
+#define KEPT_SET        's'   /* CONFIG SET */
 
 /* --- values --- */
 
@@ -40,7 +41,7 @@ static bool obeyed(const char *name, uint32_t *index)
 static Slice kept_value(const Server *server, uint32_t setting)
 {
     if (setting >= server->settings.count || !server->settings.items[setting].chars)
-        return slice_of(setting_nearest(setting, server->parts.node->cfg.version)->value);
+        return slice_of(setting_nearest(setting, server->parts.node->cfg.release)->value);
     Slice kept = blob_slice(server->settings.items[setting]);
     return (Slice){kept.chars + 1, kept.size - 1};
 }
@@ -127,7 +128,7 @@ void config_get(Request *request)
     reply_map_at(reply, mark, count);
     for (uint32_t i = 2; i < request->argc; i++) {
         if (has_pattern(request->argv[i]))
-            price_add(request, PRICE_SETTING_MATCHED, setting_count());
+            price_add(request, PRICE_SETTING_MATCHED, PRICED_SETTINGS);
     }
     price_add(request, PRICE_SETTING_VALUE, count);
 }
@@ -247,7 +248,7 @@ static void keep_value(Server *server, uint32_t setting, Slice word, char mark)
 {
     Text marked = {.mem = server->mem};
     text_append(&marked, "%c", mark);
-    append_told(setting_nearest(setting, server->parts.node->cfg.version), word, &marked);
+    append_told(setting_nearest(setting, server->parts.node->cfg.release), word, &marked);
     while (server->settings.count < setting_count())
         array_push(server->mem, &server->settings, (Blob){0});
     blob_free(server->mem, &server->settings.items[setting]);
@@ -261,7 +262,7 @@ static bool is_set_in_vain(const Server *server, uint32_t setting)
 {
     AddrState ip = {0};
     Slice value = kept_value(server, setting);
-    const Setting *row = setting_in_file(setting, server->parts.node->cfg.version);
+    const Setting *row = setting_in_file(setting, server->parts.node->cfg.release);
     if (!row || slice_equal(value, slice_of(row->value))) return false;
     if (strcmp(row->name, "cluster-announce-ip") == 0) return !announce_ip(value, &ip);
     if (strcmp(row->name, "replica-announce-ip") == 0) return addr_set_ip(&ip, value) == IP_INVALID;
@@ -352,7 +353,7 @@ Slice configure_kept(const Server *server, const char *name)
 bool configure_has(const Server *server, const char *name, const char *word)
 {
     uint32_t setting = setting_index(name);
-    if (!setting_in_file(setting, server->parts.node->cfg.version)) return false;
+    if (!setting_in_file(setting, server->parts.node->cfg.release)) return false;
     Slice rest = kept_value(server, setting);
     while (rest.size > 0) {
         const char *end = memchr(rest.chars, ' ', rest.size);

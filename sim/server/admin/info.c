@@ -22,11 +22,13 @@ static void info_server(const Request *request, Text *out)
     Slice hz = configure_kept(server, "hz");
     uint64_t uptime_s = (request->now_ms - server->started_ms) / 1000;
     uint64_t now_us = server->parts.unix_base_ms * 1000 + request->env->now / SIM_US;
+    text_append(out, "# Server\r\n");
+    version_append_info(request->env->rules, out);
     text_append(out,
-                "# Server\r\n%sredis_git_sha1:00000000\r\nredis_git_dirty:0"
+                "redis_git_sha1:00000000\r\nredis_git_dirty:0"
                 "\r\n%s:%s\r\nos:Linux\r\narch_bits:64\r\nprocess_id:%u\r\n"
                 "process_supervised:no\r\nrun_id:%.40s\r\n",
-                version.info, version.mode, server_in_cluster(server) ? "cluster" : "standalone",
+                version.mode, server_in_cluster(server) ? "cluster" : "standalone",
                 server->parts.pid,
                 request->env->directory->nodes.items[server->parts.node->self].id);
     text_append(out,
@@ -381,9 +383,9 @@ void do_time(Request *request)
 void do_lolwut(Request *request)
 {
     int64_t version;
-    char text[40];
+    char text[64];
     ServerVersion own = version_of(request->env->rules);
-    snprintf(text, sizeof(text), "%s ver. %s\n", own.title, own.number);
+    snprintf(text, sizeof(text), "%s ver. %s\n", own.title, own.number.chars);
     Reply *reply = &request->client->reply;
     bool asks = request->argc > 2 && slice_is(request->argv[1], "version");
     if (asks && !slice_integer(request->argv[2], &version))

@@ -1,21 +1,8 @@
 /* version.c -- see version.h. */
 #include "sim/server/admin/version.h"
 
-#include <stddef.h>
-
-#define INFO_OF_REDIS(number) "redis_version:" number "\r\n"
-#define INFO_OF_VALKEY(number)                                                                     \
-    "redis_version:" VERSION_REDIS_OF_VALKEY "\r\nserver_name:valkey\r\nvalkey_version:" number    \
-    "\r\nvalkey_release_stage:ga\r\n"
-
 ServerVersion version_of(const Rules *rules)
 {
-    static const char *const infos[PROFILE_COUNT] = {
-#define PROFILE(NAME, name, PRODUCT, major, minor, patch, ...)                                     \
-    INFO_OF_##PRODUCT(#major "." #minor "." #patch),
-#include "sim/config/profiles.def"
-#undef PROFILE
-    };
     static const ServerVersion families[FAMILY_COUNT] = {
         [FAMILY_REDIS_7] = {.mode = "redis_mode"},
         [FAMILY_REDIS_8] = {.mode = "redis_mode",
@@ -27,12 +14,21 @@ ServerVersion version_of(const Rules *rules)
                            .module_path = "lua",
                            .module_options =
                                "handle-repl-async-load|handle-atomic-slot-migration"}};
-    Profile profile = rules_release(rules);
-    const ProfileRow *row = profile_row(profile);
+    Release release = rules_release(rules);
     ServerVersion version = families[rules_family(rules)];
-    version.name = row->release.product == PRODUCT_VALKEY ? "valkey" : "redis";
-    version.title = product_title(row->release.product);
-    version.number = row->number;
-    version.info = infos[profile];
+    version.name = release.product == PRODUCT_VALKEY ? "valkey" : "redis";
+    version.title = product_title(release.product);
+    version.number = release_number(release);
     return version;
+}
+
+void version_append_info(const Rules *rules, Text *out)
+{
+    Release release = rules_release(rules);
+    text_append(out,
+                release.product == PRODUCT_REDIS
+                    ? "redis_version:%s\r\n"
+                    : "redis_version:" VERSION_REDIS_OF_VALKEY "\r\nserver_name:valkey\r\n"
+                      "valkey_version:%s\r\nvalkey_release_stage:ga\r\n",
+                release_number(release).chars);
 }

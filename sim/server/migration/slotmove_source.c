@@ -231,7 +231,7 @@ static bool is_paused(const SlotMove *move)
  * meanwhile (Valkey: clusterSlotFailoverGranted). That is the meaning of the not-claiming bit (§6.10). */
 static void accept_any_claim(Node *node, SlotMove *move, bool accepts)
 {
-    move->export.is_granted = accepts;
+    move->export.is_granted = node->peers[move->target].is_granted = accepts;
     for (uint32_t i = 0; i < BITSET_WORDS(SLOT_COUNT); i++) {
         if (accepts) node->not_claiming[i] |= move->slots[i];
         else node->not_claiming[i] &= ~move->slots[i];

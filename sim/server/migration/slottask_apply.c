@@ -4,15 +4,17 @@
  * It applies that buffer in batches of loading-process-events-interval-bytes. After each, it acknowledges its offset
  * and serves other clients. Simplified: timers also run between two batches. */
 #include "sim/cluster/log/serverlog.h"
+#include "sim/config/rule.h"
 #include "sim/repl/stop_points.h"
 #include "sim/server/server_internal.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #define BLOCK_BYTES ((uint64_t)1 << 20) /* the block size of the destination's buffer of writes */
 
 /* Executes a command from the migration's source as a hidden client. Its CPU time is charged at the end of the turn. */
-static void run_command(Server *server, const Slices *words, NodeEnv *env)
+static void run_command(Server *server, SlotTask *task, const Slices *words, NodeEnv *env)
 {
     Client *client = server_importer(server);
     Request request = {.server = server,
@@ -26,6 +28,11 @@ static void run_command(Server *server, const Slices *words, NodeEnv *env)
     request_answer(&request);
     server->cron_cost += server->extra_cost;
     server->extra_cost = before;
+    const char *reply = text_chars(&client->reply.out);
+    if (reply[0] == '-' && rule_on(env->rules, RULE_REJECTION_FAILS_IMPORT))
+        slottask_fail(
+            server, task, env, "The target has rejected the command '%s' of the source: %.*s",
+            request.row ? request.row->name : "<unknown>", (int)strcspn(reply, "\r"), reply);
     text_clear(&client->reply.out);
 }
 
@@ -46,7 +53,7 @@ static void apply_some(Server *server, SlotTask *task, TaskChannel *channel, uin
         if (resp_take_request(left, &words, &scratch, &used, &err, server->mem) != RESP_DONE) break;
         bool is_word = words.count == 3 && slice_is(words.items[0], "cluster");
         if (is_word) slottask_on_word(server, task, words.items[2], env);
-        else run_command(server, &words, env);
+        else run_command(server, task, &words, env);
         if (channel == &task->main && !is_word) task->applied += used;
         at += used;
     }

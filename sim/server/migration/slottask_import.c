@@ -5,6 +5,7 @@
  * keys are there. */
 #include "sim/base/assert.h"
 #include "sim/cluster/log/serverlog.h"
+#include "sim/config/rule.h"
 #include "sim/server/server_internal.h"
 
 #include <inttypes.h>
@@ -332,7 +333,9 @@ void slottask_cron_import(Server *server, SlotTask *task, NodeEnv *env)
     bool is_late = slottask_has_timed_out(server, task);
     bool may_retry = server->slottasks.ticks % 10 == 0; /* once a second */
     task->is_batch_due = true;                          /* also if the server is never idle */
-    if (task->state == TASK_FAILED && may_retry) {
+    bool would_fail =
+        rule_on(env->rules, RULE_REJECTION_FAILS_IMPORT) && repl_lacks_replicas(server->parts.repl);
+    if (task->state == TASK_FAILED && may_retry && !would_fail) {
         task->state = TASK_NONE;
         task->rdb.state = TASK_NONE;
         task->applied = 0;

@@ -121,6 +121,7 @@ bool line_read_address(Slice word, TwinNode *node, Error *err)
         bool has_name = value.size > 0 && memchr(value.chars, '=', value.size);
         Slice name = has_name ? cut(&value, '=') : (Slice){0};
         if (is_first && !has_name && value.size > 0) take_name(value, node->host_name);
+        else if (slice_is(name, "shard-id")) node->has_shard_id = true;
         else if (slice_is(name, "availability-zone")) take_name(value, node->place);
         else if (slice_is(name, "tcp-port") && read_number(value, UINT16_MAX, &port))
             plain_port = (int32_t)port;

@@ -12,7 +12,8 @@ bool allow_message_fault(Sim *sim, const Command *command, Error *err)
         return error_set(err, "the receiver of the message must be a node");
     if (fault->to == command->host)
         return error_set(err, "the sender and the receiver must be different nodes");
-    if (fault->kind > MSG_REPL) return error_set(err, "nodes send no messages of this kind");
+    if (fault->kind != MSG_REPL && !msg_is_of_bus((MsgKind)fault->kind))
+        return error_set(err, "nodes send no messages of this kind");
     if (fault->delay > DELAY_MAX) return error_set(err, "the delay must be at most 1 hour");
     if (sim->message_faults.count >= PENDING_MAX)
         return error_set(err, "%u faults are already waiting for their messages", PENDING_MAX);

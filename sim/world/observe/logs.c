@@ -40,7 +40,7 @@ static void log_start(const Host *host, const NodeEnv *env)
     SERVER_LOG(env, level, "oO0OoO0OoO0Oo %s is starting oO0OoO0OoO0Oo", version.title);
     SERVER_LOG(env, level,
                "%s version=%s, bits=64, commit=00000000, modified=0, pid=%u, just started",
-               version.title, version.number, host->pid);
+               version.title, version.number.chars, host->pid);
     SERVER_LOG(env, level, "Configuration loaded");
     host->log->is_child = false;
     if (!is_oldest) log_mode(host, env);

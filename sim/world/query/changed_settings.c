@@ -49,9 +49,9 @@ static void add_config(Rows *rows, HostId host, const NodeConfig *config,
 
 /* Adds a directive that differs from its default. A free-text value is omitted: it may be a password, or differ for
  * each node. */
-static void add_directive(Rows *rows, HostId host, uint32_t number, Family version, Slice value)
+static void add_directive(Rows *rows, HostId host, uint32_t number, Release release, Slice value)
 {
-    const Setting *setting = setting_nearest(number, version), *original = setting_at(number);
+    const Setting *setting = setting_nearest(number, release), *original = setting_at(number);
     uint32_t index;
     if (original->status != SETTING_SIMULATED || slice_is(value, setting->value) ||
         is_routine(setting->name) || config_find(original->name, &index))
@@ -63,16 +63,16 @@ static void add_directive(Rows *rows, HostId host, uint32_t number, Family versi
 static void add_other_directives(Rows *rows, HostId number, const Host *host)
 {
     Slice changed[SETTINGS_MAX] = {{0}}, conf = {text_chars(&host->conf), host->conf.size};
-    Family version = host->config.version;
+    Release release = host->config.release;
     ConfLine line;
     if (host->server) server_changed_settings(host->server, changed);
     while (conf_next(&conf, &line)) {
         uint32_t index;
         if (setting_find(slice_of(line.name), &index) && !changed[index].chars)
-            add_directive(rows, number, index, version, slice_of(line.value));
+            add_directive(rows, number, index, release, slice_of(line.value));
     }
     for (uint32_t i = 0; i < SETTINGS_MAX; i++) {
-        if (changed[i].chars) add_directive(rows, number, i, version, changed[i]);
+        if (changed[i].chars) add_directive(rows, number, i, release, changed[i]);
     }
 }
 
@@ -80,13 +80,17 @@ void sim_changed_settings(const Sim *sim, Text *rows)
 {
     Rows found = {0};
     NodeConfig defaults = config_default();
-    char version[RULES_TEXT_SIZE];
+    char rules[RULES_TEXT_SIZE], version[RELEASE_TEXT_SIZE + RULES_TEXT_SIZE];
     for (uint32_t i = 0; i < sim->hosts.count; i++) {
         const Host *host = &sim->hosts.items[i];
         if (host->is_client) continue;
         const NodeConfig *config = host->node ? &host->node->cfg : &host->config;
-        if (defaults.version != config->version) defaults = config_default_of(config->version);
-        rules_text(rules_release(&host->rules), &host->rules, version);
+        if (!release_equal(defaults.release, config->release))
+            defaults = config_default_of(config->release);
+        Release release = rules_release(&host->rules);
+        rules_text(release, &host->rules, rules);
+        snprintf(version, sizeof(version), "%s%s", release_label(release).chars,
+                 rules + strcspn(rules, " "));
         add(&found, (HostId)i, "version", slice_of(version));
         add_config(&found, (HostId)i, config, &defaults);
         add_other_directives(&found, (HostId)i, host);

@@ -171,6 +171,25 @@ const HostState *sim_self(Sim *sim, HostId number)
     return self;
 }
 
+SimTime sim_host_replied_before_bus(const Sim *sim, HostId host)
+{
+    return sim->hosts.items[host].replied_before_bus;
+}
+
+bool sim_find_clash(const Sim *sim, Error *why)
+{
+    if (!sim->has_clash) return false;
+    const Host *redis = &sim->hosts.items[sim->clash[0]],
+               *valkey = &sim->hosts.items[sim->clash[1]];
+    error_set(why,
+              "%s (%s) and %s (%s) cannot be in one cluster, because Valkey takes the internal "
+              "secret of Redis 8 for an address, and redirects clients to it; copy the keys to a "
+              "separate cluster instead",
+              redis->name, release_label(redis->rules.release).chars, valkey->name,
+              release_label(valkey->rules.release).chars);
+    return true;
+}
+
 const Rules *sim_host_rules(const Sim *sim, HostId host)
 {
     return &host_at(sim, host)->rules;

@@ -203,6 +203,9 @@ static bool plan_during(Drilling *drilling, const CommandLine *line, Error *err)
               drill_operation_plan(runs, script_first_operation(drilling->script)->time,
                                    text_chars(&result), line->values[OPTION_FAULTS].text,
                                    &drilling->cluster, err);
+    if (ok)
+        snprintf(drilling->cluster.method, sizeof(drilling->cluster.method), "%s",
+                 drill_run_method(script_drill_run(drilling->script)));
     if (ok) drill_scope_restore(&drilling->scope, &drilling->cluster, &runs->plan);
     script_destroy(drilling->script);
     drilling->script = NULL;
@@ -258,6 +261,7 @@ static bool play_all(Drilling *drilling, bool resume, Error *err)
 {
     Runs *runs = &drilling->runs;
     text_append(&runs->twin, "%s", text_chars(&drilling->subject.account));
+    drilling->cluster.is_release_assumed = drilling->subject.is_release_assumed;
     if (!runs_open(runs, resume, err)) return false;
     results_remove(&runs->results, is_provisional);
     if (!drilling->outputs.is_quiet) {

@@ -26,6 +26,7 @@ void drill_print_subject(const DrillSubject *subject, const DrillCluster *cluste
     }
     printf("%u nodes running, %u shards", running, cluster->shards);
     if (zones > 0) printf(", %u zone%s", zones, zones == 1 ? "" : "s");
+    if (cluster->releases[0]) printf(", %s", cluster->releases);
     printf("\nBefore the %s: %s\n", cluster->is_during ? "operation" : "first failure",
            drill_state_word(cluster->state));
     for (uint32_t i = 0; i < cluster->findings.count; i++)

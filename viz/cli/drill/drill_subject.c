@@ -40,6 +40,7 @@ static bool make_twin(DrillSubject *subject, const CommandLine *line, const Twin
     Text script = {0};
     twin_script(twin, &script);
     twin_account(twin, &subject->account);
+    subject->is_release_assumed = twin->is_release_assumed;
     twin_destroy(twin);
     source->size = 0;
     bytes_put_raw(source, text_chars(&script), script.size + 1);

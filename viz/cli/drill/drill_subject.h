@@ -12,6 +12,7 @@ typedef struct DrillSubject {
     Text path; /* the scenario's path in suggested commands; "-" if it comes from a pipe */
     Text pipe; /* for an unsaved twin, the prefix of suggested commands: "slotscope twin FILE | " */
     Text account; /* for a twin: which input was used, what was assumed, and what was ignored */
+    bool is_release_assumed;
 } DrillSubject;
 
 /* Reads or generates the scenario into `source`, or prints an error. Call drill_subject_deinit even after a failure. */

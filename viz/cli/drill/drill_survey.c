@@ -62,6 +62,8 @@ void drill_survey(Script *script, DrillCluster *cluster)
     uint64_t members[BITSET_WORDS_HOSTS];
     TraceState state;
     uint32_t places[HOSTS_MAX];
+    ReleaseList releases = {0};
+    Text text = {0};
     Service *service = mem_alloc(NULL, sizeof(*service));
     state_init(&state, NULL);
     sim_truth(sim, &state);
@@ -76,7 +78,11 @@ void drill_survey(Script *script, DrillCluster *cluster)
         }
         places[i] = cluster->nodes.count;
         add_node(&state, sim, i, cluster);
+        release_list_add(&releases, rules_release(sim_host_rules(sim, (HostId)i)));
     }
+    release_list_text(&releases, &text);
+    snprintf(cluster->releases, sizeof(cluster->releases), "%s", text_chars(&text));
+    text_deinit(&text);
     for (uint32_t i = 0; i < state.hosts.count;
          i++) { /* replicas join the shard of their primary */
         const Belief *belief = places[i] == DRILL_NONE ? NULL : belief_of(&state, i);

@@ -211,7 +211,7 @@ static void warn_of_patch(const SweepGroup *group)
     Error note;
     for (uint32_t i = 0; i < group->count; i++) {
         if (strcmp(group->items[i].name, "profile") == 0 &&
-            profile_is_other_patch(group->items[i].value, &note))
+            release_is_unknown_patch(group->items[i].value, &note))
             report_warning(note.text);
     }
 }

@@ -36,12 +36,12 @@ static Remark version_note(const Cluster *self, const NodeBox *node)
     uint8_t index =
         model->versions.count > 0 ? cluster_host_model(self, node->look.host)->version : 0;
     if (!figure_lists(self->input, "show", "versions")) return (Remark){0};
-    const char *name =
-        index > 0 ? model->versions.items[index].name.chars : trace_header(model->trace)->profile;
-    name += strcspn(name, "0123456789");
+    VersionName version = index > 0
+                              ? model->versions.items[index].name
+                              : version_name_of(slice_of(trace_header(model->trace)->profile));
+    const char *name = version.chars + strcspn(version.chars, "0123456789");
     if (!name[0]) return (Remark){0};
-    return (Remark){index > 0 ? TONE_NOTICE : TONE_PLAIN,
-                    {bands_text("v%.*s", (int)strcspn(name, " "), name)}};
+    return (Remark){index > 0 ? TONE_NOTICE : TONE_PLAIN, {bands_text("v%s", name)}};
 }
 
 static bool is_one_of_two_owners(const Model *model, HostId host)

@@ -3,28 +3,16 @@
 
 #include "sim/analysis/diagnosis/causes/defect_scan.h"
 #include "sim/analysis/facts/slot_request.h"
+#include "sim/config/release_ranges.h"
 #include "sim/config/rule.h"
 
 #include <inttypes.h>
-
-#define ANY_PATCH UINT32_MAX
-
-/* The releases of one product that have a defect. There are none if first.major is 0. */
-typedef struct ReleaseRange {
-    Release first, last;
-} ReleaseRange;
 
 static const struct {
     const char *id, *subject;
     ReleaseRange ranges[PRODUCT_COUNT];
 } defects[DEFECT_KIND_COUNT] = {
-/* clang-format off */
-#define MINOR(a, b)        {.major = (a), .minor = (b), .patch = ANY_PATCH}
-#define PATCH(a, b, c)     {.major = (a), .minor = (b), .patch = (c)}
-#define RANGE(first, last) {first, last}
-#define NO_RELEASE         {.first.major = 0}
 #define DEFECT(NAME, id, redis, valkey, subject) [DEFECT_##NAME] = {id, subject, {redis, valkey}},
-/* clang-format on */
 #include "sim/analysis/diagnosis/causes/defects.def"
 #undef DEFECT
 };
@@ -35,29 +23,32 @@ const char *defect_id(DefectKind defect)
     return defects[defect].id;
 }
 
-/* Compares the numbers of two releases, as strcmp does. ANY_PATCH in `bound` equals every patch number. */
-static int compare_releases(Release release, Release bound)
-{
-    if (release.major != bound.major) return release.major < bound.major ? -1 : 1;
-    if (release.minor != bound.minor) return release.minor < bound.minor ? -1 : 1;
-    if (bound.patch == ANY_PATCH || release.patch == bound.patch) return 0;
-    return release.patch < bound.patch ? -1 : 1;
-}
-
 bool defect_affects(DefectKind defect, Release release)
 {
-    const ReleaseRange *range = &defects[defect].ranges[release.product];
-    Release nearest = profile_row(profile_nearest(release))->release;
-    if (compare_releases(release, (Release)MINOR(nearest.major, nearest.minor)) > 0)
-        release = nearest;
-    return range->first.major > 0 && compare_releases(release, range->first) >= 0 &&
-           compare_releases(release, range->last) <= 0;
+    return release_is_in(release, defects[defect].ranges);
 }
 
-static void append_release(const char *before, Release release, Text *out)
+/* Appends "Redis 7.2.8 to 8.10" or "Valkey 8.0 or later", after `before`. Returns false if no release has the defect. */
+static bool append_releases(DefectKind defect, Product product, const char *before, Text *out)
 {
-    text_append(out, "%s %u.%u", before, release.major, release.minor);
-    if (release.patch != ANY_PATCH) text_append(out, ".%u", release.patch);
+    Release first = {0}, last = {0};
+    bool is_current = false;
+    for (Profile profile = 0; profile < PROFILE_COUNT; profile++) {
+        Release latest = profile_row(profile)->release, each = latest;
+        for (each.patch = 0; latest.product == product && each.patch <= latest.patch;
+             each.patch++) {
+            is_current = defect_affects(defect, each);
+            if (is_current && first.major == 0) first = each;
+            if (is_current) last = each;
+        }
+        if (release_equal(last, latest)) last.patch = RELEASE_ANY_PATCH;
+    }
+    if (first.major == 0) return false;
+    if (first.patch == 0) first.patch = RELEASE_ANY_PATCH;
+    text_append(out, "%s%s%s", before, release_title(first).chars, is_current ? " or later" : "");
+    if (!is_current && !release_equal(first, last))
+        text_append(out, " to %s", release_number(last).chars);
+    return true;
 }
 
 void defect_append_name(DefectKind defect, Text *out)
@@ -65,13 +56,7 @@ void defect_append_name(DefectKind defect, Text *out)
     const char *subject = defects[defect].subject, *separator = "";
     text_append(out, "the known defect `%s` of %s", defect_id(defect), subject ? subject : "");
     for (Product product = 0; !subject && product < PRODUCT_COUNT; product++) {
-        const ReleaseRange *range = &defects[defect].ranges[product];
-        if (range->first.major == 0) continue;
-        text_append(out, "%s", separator);
-        append_release(product_title(product), range->first, out);
-        if (compare_releases(range->last, range->first) != 0)
-            append_release(" to", range->last, out);
-        separator = " and ";
+        if (append_releases(defect, product, separator, out)) separator = " and ";
     }
 }
 

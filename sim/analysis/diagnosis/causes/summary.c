@@ -352,7 +352,7 @@ static bool may_fail_over_by_chance(const Survey *survey, NodeId primary)
         return false;
     for (EACH_REPLICA(replica, survey, primary)) {
         if (survey_is_on_main_side(survey, replica) && !survey_is_stale(survey, replica, 0) &&
-            !survey_details(survey, replica)->config.replica_no_failover)
+            survey_details(survey, replica)->config.replica_no_failover != NO_FAILOVER_YES)
             return true;
     }
     return false;

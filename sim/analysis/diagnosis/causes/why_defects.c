@@ -144,8 +144,8 @@ static bool find_unsafe_fix(const Survey *survey, Cause *cause)
     return true;
 }
 
-/* Returns whether the input shows a release, and only ones that are known to keep the keys. A release that was never
- * run does not count. Nor does Redis 7.2.4, because every Valkey reports that as its redis_version. */
+/* Returns whether the input shows a release, and only ones that are known to keep the keys. Redis 7.2.4 does not
+ * count, because every Valkey reports that as its redis_version. */
 static bool has_only_safe_versions(const Twin *twin)
 {
     bool has_version = false;
@@ -154,9 +154,7 @@ static bool has_only_safe_versions(const Twin *twin)
         if (release.major == 0) continue;
         bool may_be_valkey = release.product == PRODUCT_REDIS && release.major == 7 &&
                              release.minor == 2 && release.patch == 4;
-        if (may_be_valkey || defect_affects(DEFECT_FIX_DELETES_KEYS, release) ||
-            profile_row(profile_nearest(release))->checked == CHECKED_FROM_SOURCE)
-            return false;
+        if (may_be_valkey || defect_affects(DEFECT_FIX_DELETES_KEYS, release)) return false;
         has_version = true;
     }
     return has_version;

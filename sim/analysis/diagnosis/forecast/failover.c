@@ -236,7 +236,8 @@ static SimSpan judge_replica(Survey *survey, NodeId replica, NodeId primary)
     const NodeFacts *link = &details->replication;
     SimSpan failed_in = survey->nodes[primary].failed_in;
     SimSpan wins_in = failed_in == SPAN_NEVER ? 0 : asks_in(survey, replica, failed_in);
-    member->bars = details->config.replica_no_failover ? BAR_NO_FAILOVER : 0;
+    member->bars =
+        config_forbids_failover(&details->config, link->repl_offset) ? BAR_NO_FAILOVER : 0;
     if (link->repl_link_up && failed_in != SPAN_NEVER &&
         survey_is_stale(survey, replica, wins_in)) {
         uint64_t timed_out_s = link->repl_last_io_s + details->config.repl_timeout_s + 1;

@@ -68,8 +68,7 @@ static inline bool input_has_process(const DiagnosisInput *input, HostId host)
 
 static inline bool input_is_valkey(const DiagnosisInput *input, HostId host)
 {
-    return profile_row(rules_release(&input->details[host].rules))->release.product ==
-           PRODUCT_VALKEY;
+    return rules_release(&input->details[host].rules).product == PRODUCT_VALKEY;
 }
 
 NodeMs input_clock_at(SimTime time, int32_t offset_ms); /* what a clock with this offset shows */

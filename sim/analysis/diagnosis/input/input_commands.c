@@ -67,15 +67,16 @@ static void set_directive(Settings *settings, Slice name, Slice value)
     }
 }
 
-/* Reads a redis.conf as `version` would, or else as any version that accepts it, since the host might be upgraded. */
-static void read_file(Settings *settings, Slice text, Family version)
+/* Reads a redis.conf as `release` would, or else as any version that accepts it, since the host might be upgraded. */
+static void read_file(Settings *settings, Slice text, Release release)
 {
     ConfProblem problem;
     ConfLine line;
     Settings read = {0};
     bool is_read = false;
-    for (uint32_t i = 0; i < FAMILY_COUNT && !is_read; i++) {
-        read.config = config_default_of((version + i) % FAMILY_COUNT);
+    for (uint32_t i = 0; i <= FAMILY_COUNT && !is_read; i++) {
+        read.config = config_default_of(
+            i == 0 ? release : profile_row(profile_of_family((Family)(i - 1)))->release);
         is_read = conf_read(&read.config, text, &problem);
     }
     if (!is_read) return;
@@ -158,7 +159,7 @@ static void take_command(CommandReader *reader, const Command *command)
     if (kind == CMD_CALL) take_call(reader, host, command);
     if (kind == CMD_WRITE_CONF) host->is_tls = ports_read(command->text).is_tls;
     if (kind == CMD_WRITE_CONF && reader->reads_settings) {
-        read_file(&host->file, command->text, rules_family(&host->rules));
+        read_file(&host->file, command->text, rules_commands(&host->rules));
         host->live = host->file;
     }
     if (kind != CMD_START && kind != CMD_KILL) return;

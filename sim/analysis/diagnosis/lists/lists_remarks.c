@@ -210,29 +210,21 @@ static void note_causes(const Diagnosis *diagnosis, Remarks *limits)
                     "a removed node at that address, and needs `CLUSTER FORGET`.");
 }
 
-static bool is_same_minor(Release a, Release b)
-{
-    return a.product == b.product && a.major == b.major && a.minor == b.minor;
-}
-
-/* Adds one remark for each minor release in the input that has no profile, or whose real server was never run. */
+/* Adds one remark for each release line in the input that has no profile. */
 static void note_releases(const Twin *twin, Remarks *limits)
 {
     for (EACH_VIEW(view, twin)) {
         Release release = twin_view_release(view);
         const ProfileRow *row = profile_row(profile_nearest(release));
-        bool has_profile = is_same_minor(release, row->release),
-             was_run = row->checked != CHECKED_FROM_SOURCE;
-        bool is_settled = release.major == 0 || (has_profile && was_run);
+        bool is_settled = release.major == 0 || release_same_line(release, row->release);
         for (const TwinView *earlier = twin->views.items; earlier < view && !is_settled; earlier++)
-            is_settled = is_same_minor(twin_view_release(earlier), release);
+            is_settled = release_same_line(twin_view_release(earlier), release);
         if (is_settled) continue;
-        Text *text = remarks_add(limits, "release", "%s %u.%u ", product_title(release.product),
-                                 release.major, release.minor);
-        if (has_profile) text_append(text, "has the profile %s", row->name);
-        else text_append(text, "has no profile. The nearest is %s", row->name);
-        text_append(text, "%s, so its behaviour and its known defects may differ.",
-                    was_run ? "" : ", which was never compared with a real server");
+        release.patch = RELEASE_ANY_PATCH;
+        remarks_add(limits, "release",
+                    "%s has no profile. The nearest is %s, so its behaviour and its known defects "
+                    "may differ.",
+                    release_title(release).chars, row->name);
     }
 }
 
@@ -243,7 +235,7 @@ static void note_settings(const Survey *survey, Remarks *limits)
     remarks_add(limits, "settings",
                 "The diagnosis uses the rules of %s, a node timeout of %s and "
                 "`cluster-require-full-coverage %s`.%s",
-                profile_name(rules_release(&details->rules)),
+                release_title(rules_release(&details->rules)).chars,
                 duration_text(survey_timeout(survey, 0), DURATION_EXACT).chars,
                 details->config.require_full_coverage ? "yes" : "no",
                 lists->knows_timeout ? ""

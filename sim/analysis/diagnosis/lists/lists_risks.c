@@ -20,7 +20,7 @@ static Exposure exposure_of(const Survey *survey, NodeId primary)
     for (EACH_REPLICA(replica, survey, primary)) {
         if (!survey_is_on_main_side(survey, replica)) continue;
         Exposure exposure = EXPOSURE_NONE;
-        if (survey_details(survey, replica)->config.replica_no_failover)
+        if (survey_details(survey, replica)->config.replica_no_failover == NO_FAILOVER_YES)
             exposure = EXPOSURE_NO_FAILOVER;
         else if (ip_of(survey, replica) == ip_of(survey, primary)) exposure = EXPOSURE_ONE_MACHINE;
         if (exposure > least) least = exposure;

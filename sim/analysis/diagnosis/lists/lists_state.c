@@ -120,7 +120,7 @@ static void find_process(Lists *lists, NodeId node, bool has_tolerance)
     HostDetails *details = &input->details[node];
     HostState *host = lists_host(lists, node);
     details->config = twin_node_config(lists->twin, node);
-    details->rules = rules_of_profile(lists->twin->nodes.items[node].profile);
+    details->rules = rules_of_release(lists->twin->nodes.items[node].release);
     if (has_tolerance) details->config.require_full_coverage = false;
     host->node_timeout_ms =
         details->config.node_timeout_ms > 0 ? details->config.node_timeout_ms : 1;
@@ -135,7 +135,9 @@ static void find_process(Lists *lists, NodeId node, bool has_tolerance)
         state_set_belief(&input->state, node, other, &belief);
     }
     Belief self = lists_own_belief(lists, node);
-    details->config.replica_no_failover = (self.flags & FLAG_NOFAILOVER) != 0;
+    if (self.flags & FLAG_NOFAILOVER) details->config.replica_no_failover = NO_FAILOVER_YES;
+    else if (details->config.replica_no_failover == NO_FAILOVER_YES)
+        details->config.replica_no_failover = NO_FAILOVER_NO;
     if (self.primary != NODE_NONE) find_replication(lists, node, self.primary);
     find_state(lists, node);
     find_good_replicas(lists, node);
