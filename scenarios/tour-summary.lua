@@ -1,5 +1,6 @@
 -- The end of the tour (tour.txt). It sums up, and shows the cluster that free play then offers.
 title "The end of the tour"
+profile(setting("profile", "redis-8.12"))
 
 local c = cluster { primaries = 3, formed = true, node_timeout = "5s" }
 c:scale { replicas = 1, together = false }
