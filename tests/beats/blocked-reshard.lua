@@ -5,7 +5,7 @@ local c = cluster { primaries = 4, replicas = 1, node_timeout = "3s", keys = 400
 c:client { name = "api", rate = 200, keys = "key:{1..40000}", mix = { set = 1, get = 1 } }
 wait "2s"
 c:reshard { slots = 1500, from = c.n1, to = c.n3, background = true }
-wait "700ms"
+wait "703ms"
 c.n3:power_off()
 wait "12s"
 c.n3:restart()

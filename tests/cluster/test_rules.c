@@ -256,11 +256,14 @@ static uint64_t play_step(Fixture *fixture, uint32_t *connections, const char *s
     } else if (step[1] == '|') {
         uint64_t others = strtoull(rest, NULL, 8);
         fixture_fault(fixture, 1u << host, others, (NetRule){.cut = true});
-    } else if (step[1] == '-') {
+    } else if (step[1] == '-' || step[1] == '=') {
         Rules rules = *sim_host_rules(fixture->sim, host);
-        char text[RULES_TEXT_SIZE];
-        CU_ASSERT_TRUE(rules_set(&rules, rest, false, NULL));
-        rules_text((Profile)rules.profile, &rules, text);
+        char own[RULES_TEXT_SIZE], text[RULES_TEXT_SIZE + RELEASE_TEXT_SIZE];
+        if (step[1] == '-') CU_ASSERT_TRUE(rules_set(&rules, rest, false, NULL));
+        rules_text(rules.release, &rules, own);
+        Release release = rules.release;
+        if (step[1] == '=') CU_ASSERT_TRUE(release_find(rest, &release, NULL));
+        snprintf(text, sizeof(text), "%s%s", release_name(release).chars, own + strcspn(own, " "));
         fixture_submit(fixture,
                        &(Command){.kind = CMD_RULES, .host = host, .text = slice_of(text)});
     } else if (step[1] == '!') {
@@ -294,20 +297,21 @@ static uint64_t play(const char *const *steps, const Rules *rules)
     return hash_u64(hash, close_with_hash(&fixture));
 }
 
-/* Some rules depend on others, so this returns a profile that has the rule, preferably that of a family. It returns
+/* Some rules depend on others, so this returns a release that has the rule, preferably that of a family. It returns
  * Redis 7.0 if none has it. */
 static Rules rules_around(Rule rule)
 {
     Rules rules;
-    for (Family profile = 0; profile < FAMILY_COUNT; profile++) {
-        rules_profile(profile_name(profile_of_family(profile)), &rules, NULL);
+    for (Family family = 0; family < FAMILY_COUNT; family++) {
+        rules = rules_of_release(release_of_family(family));
         if (rule_on(&rules, rule)) return rules;
     }
-    for (Profile profile = 0; profile < PROFILE_COUNT; profile++) {
-        rules = rules_of_profile(profile);
+    for (Profile profile = PROFILE_COUNT; profile-- > 0;) {
+        rules = rules_of_release(profile_row(profile)->release);
         if (rule_on(&rules, rule)) return rules;
     }
-    rules_profile(PROFILE_DEFAULT, &rules, NULL);
+    rules_profile("valkey-8.0.1", &rules, NULL);
+    if (!rule_on(&rules, rule)) rules_profile(PROFILE_DEFAULT, &rules, NULL);
     return rules;
 }
 
@@ -353,6 +357,9 @@ static void every_rule_makes_a_difference(void)
     for (size_t i = 0; i < ARRAY_LENGTH(LIVES); i++) hashes[i] = LIVES[i](&standard);
 
     for (Rule rule = 0; rule < RULE_COUNT; rule++) {
+        /* The tools and the start from a file belong to the scenario: tests/scenarios/scripts/good/releases.lua. */
+        if (rule == RULE_TOOL_IS_ATOMIC || rule == RULE_TOOL_FAILS || rule == RULE_BUS_PROTECTED)
+            continue;
         size_t row = 0;
         while (row < ARRAY_LENGTH(HISTORIES) && HISTORIES[row].rule != rule) row++;
         bool differs = row < ARRAY_LENGTH(HISTORIES)

@@ -119,8 +119,8 @@ static void compare_with_recording(const char *profile)
 
 static void virtual_nodes_log_the_lines_of_real_servers(void)
 {
-    for (Family profile = 0; profile < FAMILY_COUNT; profile++)
-        compare_with_recording(profile_name(profile_of_family(profile)));
+    for (Family family = 0; family < FAMILY_COUNT; family++)
+        compare_with_recording(release_name(release_of_family(family)).chars);
 }
 
 /* --- cost and bounds --- */

@@ -127,9 +127,11 @@ VERB_HOLDS(ROLL)
             if (i + 1 < changes.samples.count) return false;
             continue;
         }
-        if (!text_is(claim->text.state, "%s", profile_name(rules_release(&start->rules))))
+        if (!text_is(claim->text.state, "%s",
+                     profile_name(profile_nearest(rules_release(&start->rules)))))
             return false;
-        upgraded += rules_release(&start->rules) != rules_release(&stop->before->rules);
+        upgraded +=
+            !release_same_line(rules_release(&start->rules), rules_release(&stop->before->rules));
     }
     return claim_has_steps(claim) && who_is(claim, changes.hosts) &&
            count_is(claim->text.n, changes.samples.count) &&

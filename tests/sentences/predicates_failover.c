@@ -133,7 +133,8 @@ SENTENCE_HOLDS(COVERAGE_PLAIN)
 SENTENCE_HOLDS(RULE_COVERAGE)
 {
     for (uint32_t version = 0; version < FAMILY_COUNT; version++)
-        if (!config_default_of((Family)version).require_full_coverage) return false;
+        if (!config_default_of(release_of_family((Family)version)).require_full_coverage)
+            return false;
     return claim_find(claim, is_refusal_for_coverage).hosts != 0;
 }
 

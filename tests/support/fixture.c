@@ -74,7 +74,7 @@ void fixture_choose_profile(FixtureConfig *config, const char *profile)
 {
     bool exists = rules_profile(profile, &config->sim.rules, NULL);
     SIM_ASSERT(exists);
-    snprintf(config->sim.profile, sizeof(config->sim.profile), "%s", profile);
+    rules_text(config->sim.rules.release, &config->sim.rules, config->sim.profile);
 }
 
 Fixture fixture_open(const FixtureConfig *config)

@@ -147,7 +147,7 @@ bool operator_replace(Fixture *fixture, HostId host, NodeId lost)
 static bool is_unelected(Fixture *fixture, HostId host)
 {
     Belief self;
-    Release release = profile_row(rules_release(sim_host_rules(fixture->sim, host)))->release;
+    Release release = rules_release(sim_host_rules(fixture->sim, host));
     return defect_affects(DEFECT_UNELECTED_PRIMARY, release) &&
            sim_belief(fixture->sim, host, sim_host_node(fixture->sim, host), &self) &&
            self.flags & FLAG_PRIMARY && self.slots == SLOTS_EMPTY &&

@@ -82,7 +82,7 @@ typedef struct Sweep {
     const char *profile; /* as in SWEEP_PROFILE */
     Rng version_rng;
     bool is_mixed;
-    Profile older, newer; /* real servers of Redis 8 and of Valkey cannot form one cluster */
+    Release older, newer; /* real servers of Redis 8 and of Valkey cannot form one cluster */
     uint64_t are_older;   /* hosts as bits */
     bool is_ending;       /* the upgrade */
     uint64_t *counts;     /* COUNT_KINDS of them, over all seeds */
@@ -133,9 +133,9 @@ static void draw_version(Sweep *sweep, HostId host)
 {
     if (!sweep->is_mixed) return;
     bool is_older = !sweep->is_ending && rng_below(&sweep->version_rng, 2);
-    const char *name = profile_name(is_older ? sweep->older : sweep->newer);
+    ReleaseText name = release_name(is_older ? sweep->older : sweep->newer);
     fixture_submit(&sweep->fixture,
-                   &(Command){.kind = CMD_RULES, .host = host, .text = slice_of(name)});
+                   &(Command){.kind = CMD_RULES, .host = host, .text = slice_of(name.chars)});
     sweep->are_older &= ~(UINT64_C(1) << host);
     sweep->are_older |= (uint64_t)is_older << host;
 }
@@ -364,13 +364,13 @@ static void keep_trace(const Trace *trace)
 
 static void read_profiles(Sweep *sweep)
 {
-    char older[PROFILE_NAME_SIZE];
+    char older[RELEASE_TEXT_SIZE];
     const char *plus = strchr(sweep->profile, '+');
     sweep->is_mixed = plus || strcmp(sweep->profile, MIXED) == 0;
     if (sweep->is_mixed && !plus) return;
     snprintf(older, sizeof(older), "%.*s", (int)strcspn(sweep->profile, "+"), sweep->profile);
-    CU_ASSERT_TRUE_FATAL(profile_find(older, &sweep->older, NULL));
-    if (plus) CU_ASSERT_TRUE_FATAL(profile_find(plus + 1, &sweep->newer, NULL));
+    CU_ASSERT_TRUE_FATAL(release_find(older, &sweep->older, NULL));
+    if (plus) CU_ASSERT_TRUE_FATAL(release_find(plus + 1, &sweep->newer, NULL));
 }
 
 /* One seed: create, break, heal, converge; the checkers watch the whole trace. */
@@ -379,7 +379,9 @@ static bool run_seed(const char *profile, uint64_t seed, uint64_t *counts)
     Sweep sweep = {.seed = seed,
                    .profile = profile,
                    .version_rng = rng_derive(seed, "versions", 0),
-                   .newer = seed % 2 ? PROFILE_VALKEY_9_1 : PROFILE_REDIS_8_6,
+                   .older = release_of_family(FAMILY_REDIS_7),
+                   .newer =
+                       profile_row(seed % 2 ? PROFILE_VALKEY_9_2 : PROFILE_REDIS_8_12)->release,
                    .counts = counts,
                    .wiped = HOST_NONE,
                    .lost = NODE_NONE};
@@ -390,7 +392,7 @@ static bool run_seed(const char *profile, uint64_t seed, uint64_t *counts)
     FixtureConfig config = fixture_config(seed, primaries, replicas, timeout_ms);
     config.start = rng_below64(&sweep.rng, SIM_SEC);
     read_profiles(&sweep);
-    config.sim.rules = rules_of_profile(sweep.older);
+    config.sim.rules = rules_of_release(sweep.older);
     sweep.fixture = fixture_open(&config);
     bool is_mixed = sweep.is_mixed;
     if (is_mixed) sweep.are_older = (UINT64_C(1) << sweep.fixture.hosts) - 1;
@@ -470,7 +472,7 @@ static void so_do_all_releases_and_their_neighbours(void)
     uint64_t counts[COUNT_KINDS] = {0},
              seeds = (setting("SWEEP_SEEDS", test_depth(20, 200)) + 9) / 10;
     for (Profile profile = PROFILE_REDIS_7_0 + 1; profile < PROFILE_COUNT; profile++) {
-        char pair[2 * PROFILE_NAME_SIZE];
+        char pair[2 * RELEASE_TEXT_SIZE];
         Profile before = profile == PROFILE_VALKEY_7_2 ? PROFILE_REDIS_7_2 : profile - 1;
         snprintf(pair, sizeof(pair), "%s+%s", profile_name(before), profile_name(profile));
         for (uint64_t seed = profile * seeds; seed < (profile + 1) * seeds; seed++) {

@@ -144,7 +144,7 @@ wait "8s" c.n3:restart() wait "8s"
 LUA
 wants 0 run "$work/partial.lua" --story
 tr -s '\n ' ' ' <"$work/out" >"$work/joined"
-prints "clients do not see 99 keys" "$work/joined"
+prints "clients do not see 100 keys" "$work/joined"
 wants 1 explain "$work/partial.lua"
 prints "is not healthy" "$work/out"
 prints "Cause: stranded-keys (n4)" "$work/out"

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from math import inf
 from typing import NamedTuple
 
-PROFILES = ["redis-7.0", "redis-8.6", "valkey-9.1"]
+PROFILES = ["redis-7.0", "redis-8.6.2", "valkey-9.1.0"]
 # The methods of a node that start and end each of its faults.
 NODE_FAULTS = {
     "kill": ("kill()", "restart()"),

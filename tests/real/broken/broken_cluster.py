@@ -5,6 +5,7 @@ import signal
 import socket
 import ssl
 import subprocess
+import sys
 import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
@@ -12,6 +13,10 @@ from contextlib import suppress
 from dataclasses import dataclass
 from io import BufferedReader
 from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "bin"))
+
+from real_release import bus_directives
 
 SLOTS = 16384
 TIMEOUT_S = 1.0
@@ -145,6 +150,7 @@ class Node:
             "protected-mode no",
             "logfile log",
             *CLUSTER_DIRECTIVES,
+            *bus_directives(self.program),
         ]
         if self.cluster.has_relays:
             lines += [

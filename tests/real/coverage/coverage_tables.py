@@ -19,7 +19,7 @@ from coverage_nodes import run_virtual
 from coverage_page import ABSENT, NO_EFFECT, SIMULATED, Row, Table, page_text
 from coverage_survey import HERE, KINDS, NOT_SIMULATED, Entry, Survey, read_rows, survey_real, survey_virtual, try_commands
 
-PROFILES = ["redis-7.0", "redis-8.6", "valkey-9.1"]
+PROFILES = ["redis-7.0", "redis-8.6.2", "valkey-9.1.0"]
 ROOT = HERE.parents[2]
 PAGE = ROOT / "docs/reference/coverage.md"
 STATUSES = {"SIMULATED": SIMULATED, "NO_EFFECT": NO_EFFECT, "HARMLESS": NO_EFFECT, "REFUSED": ABSENT}

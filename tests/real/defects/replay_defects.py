@@ -9,7 +9,6 @@ The servers run in a network namespace of their own. Redis 7.0 is that of Debian
 import argparse
 import json
 import queue
-import re
 import shutil
 import subprocess
 import sys
@@ -18,10 +17,11 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "bin"))
+
+from real_release import SYSTEM_SERVER, release_of
 from real_trial import Outcome, Trial, enter_namespace
 
-PROFILES = ("redis-7.0", "redis-8.6", "valkey-9.1")
-SYSTEM_SERVER = Path(__file__).resolve().parent.parent / "bin" / "redis-server"
 
 
 def run_virtual(scenario: Path, profile: str, options: argparse.Namespace) -> list[Outcome]:
@@ -44,18 +44,19 @@ def programs_of(profile: str, options: argparse.Namespace) -> tuple[str, str]:
     return str(options.redis), str(options.redis.with_name("redis-cli"))
 
 
-def check_programs(profile: str, options: argparse.Namespace) -> None:
-    """Exits if a program is missing, or if a profile that has no default server would be compared with another release."""
-    server, cli = programs_of(profile, options)
-    variable = "VALKEY" if profile.startswith("valkey") else "REDIS"
-    advice = f"name the server of {profile}, as in make compare-defects PROFILE={profile} {variable}=PROGRAM"
-    for program in (server, cli):
-        if not shutil.which(program):
-            sys.exit(f"there is no program {program}; {advice}")
-    banner = subprocess.run([server, "--version"], capture_output=True, text=True, check=False).stdout
-    found = re.search(r" v=(\d+\.\d+)\.", banner)
-    if profile not in PROFILES and (not found or found[1].split(".") != profile.partition("-")[2].split(".")[:2]):
-        sys.exit(f"{server} is {f'release {found[1]}' if found else 'not a server'}; {advice}")
+def chosen_releases(options: argparse.Namespace) -> list[str]:
+    """Returns the releases of the three servers, or of those that --profile selects. Exits if one is of another line."""
+    releases = []
+    for profile in options.profile or ("redis-7.0", "redis", "valkey"):
+        server, cli = programs_of(profile, options)
+        advice = f"name the server of {profile} with {'VALKEY' if profile.startswith('valkey') else 'REDIS'}=PROGRAM"
+        for program in (server, cli):
+            if not shutil.which(program):
+                sys.exit(f"there is no program {program}; {advice}")
+        releases.append(release_of(server))
+        if options.profile and not f"{releases[-1]}.".startswith(f"{profile}."):
+            sys.exit(f"{server} is {releases[-1]}; {advice}")
+    return releases
 
 
 def run_real(scenario: Path, profile: str, options: argparse.Namespace) -> list[Outcome]:
@@ -88,7 +89,7 @@ def rate(outcomes: list[Outcome], name: str) -> str:
 def compare(scenario: Path, profile: str, options: argparse.Namespace) -> bool:
     virtual, real = run_virtual(scenario, profile, options), run_real(scenario, profile, options)
     for name in dict.fromkeys(name for outcome in virtual + real for name in outcome.reports):
-        print(f"{scenario.stem:20} {profile:11} {name:16} simulated {rate(virtual, name):>10}   real {rate(real, name):>10}", flush=True)
+        print(f"{scenario.stem:20} {profile:13} {name:16} simulated {rate(virtual, name):>10}   real {rate(real, name):>10}", flush=True)
     for side, outcomes in (("simulated", virtual), ("real", real)):
         for text, count in Counter(outcome.failures[0] for outcome in outcomes if outcome.failures).items():
             print(f"FAILED {scenario.stem} {profile}, in {count} of {len(outcomes)} {side} runs: {text}", flush=True)
@@ -100,7 +101,7 @@ def main() -> int:
     parser.add_argument("--seeds", type=int, default=200, help="simulated runs of each scenario and version")
     parser.add_argument("--trials", type=int, default=20, help="real runs of each scenario and version")
     parser.add_argument("--jobs", type=int, default=10, help="real clusters at once")
-    parser.add_argument("--profile", action="append", help=f"any profile, instead of {', '.join(PROFILES)}; can be repeated")
+    parser.add_argument("--profile", action="append", help="only the server of this profile; can be repeated")
     parser.add_argument("--set", action="append", default=[], metavar="NAME=VALUE", help="a setting of the scenarios")
     parser.add_argument("--keep", type=Path, help="a folder for the servers' files after a defect or a failure")
     for operand in ("slotscope", "redis", "valkey"):
@@ -112,9 +113,7 @@ def main() -> int:
     for path in (options.slotscope, *options.scenarios):
         if not path.is_file():
             parser.error(f"there is no file {path}")
-    profiles = options.profile or PROFILES
-    for profile in profiles:
-        check_programs(profile, options)
+    profiles = chosen_releases(options)
     enter_namespace()
     results = [compare(scenario, profile, options) for scenario in options.scenarios for profile in profiles]
     return 0 if all(results) else 1

@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """Kills the source or the target of a real reshard, and compares the outcomes with those of `drill --during`.
 
-The killed node is not restarted. A run can have any combination of these outcomes:
+Each release is tried by the methods that a tool has for it. Debian's redis-cli moves the keys of Redis 8.10 and later one
+by one, because their own tool cannot. The killed node is not restarted.
+A run can have any combination of these outcomes:
 
   down    A slot has no running owner, its owner answers CLUSTERDOWN, or it redirects new keys to no working node.
   open    A running node has a slot marked as migrating or importing.
@@ -32,8 +34,9 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "broken"))
 
 from broken_cluster import SLOTS, Cluster, Node, wait_until
+from real_release import is_since, release_of
 from real_trial import Trial, enter_namespace
-from replay_defects import PROFILES, programs_of
+from replay_defects import chosen_releases, programs_of
 from state_client import REDIRECTIONS, slot_of
 
 PARTS = ("source", "target")
@@ -51,7 +54,7 @@ SCENARIO = f"""\
 local c = cluster {{ primaries = 3, replicas = 1, keys = {len(KEYS)}, node_timeout = "{NODE_TIMEOUT_MS}ms" }}
 c:client {{ name = "shop", rate = {WRITES_PER_S}, keys = "key:{{1..{len(KEYS)}}}" }}
 wait "2s"
-c:reshard {{ slots = {MOVED_SLOTS}, from = c.n1, to = c.n2 }}
+c:reshard {{ slots = {MOVED_SLOTS}, from = c.n1, to = c.n2, atomic = setting("atomic", false) }}
 """
 
 Counts = Counter[str]  # the number of "runs", and of the runs with each outcome
@@ -152,16 +155,20 @@ def filled_cluster(programs: tuple[str, str], network: int) -> Iterator[Trial]:
 
 
 @contextmanager
-def running_reshard(trial: Trial) -> Iterator["subprocess.Popen[bytes]"]:
+def running_reshard(trial: Trial, atomic_s: float | None) -> Iterator["subprocess.Popen[bytes]"]:
     """Enters the block at a random moment of the reshard, or rarely after it.
 
     The duration of a reshard depends on the machine's load, and is not known in advance. So a slot is drawn uniformly,
     and a random delay of several slots then makes the moment independent of the steps within a slot. The tool writes
     to a file, because a pipe would wake this process at always the same step.
+
+    An atomic reshard has no such steps, so its moment is drawn from `atomic_s`, the duration of an undisturbed one.
     """
     source, target = trial.cluster.nodes[:2]
     command = [trial.cli, "--cluster", "reshard", source.address, "--cluster-slots", str(MOVED_SLOTS), "--cluster-yes"]
     command += ["--cluster-from", source.id(), "--cluster-to", target.id()]
+    if atomic_s is not None and release_of(trial.cluster.program).startswith("valkey"):
+        command.append("--cluster-use-atomic-slot-migration")
     path = trial.cluster.folder / "reshard.log"
     with (
         RESHARD_LOCK,
@@ -175,10 +182,12 @@ def running_reshard(trial: Trial) -> Iterator["subprocess.Popen[bytes]"]:
             return time.monotonic()
 
         try:
-            slots = random.randint(2, MOVED_SLOTS)
             start = await_slots(1)
-            slot_duration = (await_slots(slots) - start) / (slots - 1)
-            time.sleep(random.uniform(0, DELAY_SLOTS_MAX * slot_duration))
+            if atomic_s is None:
+                slots = random.randint(2, MOVED_SLOTS)
+                time.sleep(random.uniform(0, DELAY_SLOTS_MAX * (await_slots(slots) - start) / (slots - 1)))
+            else:
+                time.sleep(random.uniform(0, atomic_s))
             if tool.poll():
                 raise RuntimeError(f"the reshard failed before the crash:\n{path.read_text()}")
             yield tool
@@ -187,23 +196,25 @@ def running_reshard(trial: Trial) -> Iterator["subprocess.Popen[bytes]"]:
             tool.kill()
 
 
-def check_undisturbed(programs: tuple[str, str]) -> None:
-    """Without a crash, the slots must move, and the run must have none of the outcomes."""
+def time_undisturbed(programs: tuple[str, str], is_atomic: bool) -> float:
+    """Returns the duration of a reshard without a crash. Its slots must move, and it must have none of the outcomes."""
     with filled_cluster(programs, 1) as trial:
-        with running_reshard(trial):
-            pass
+        with running_reshard(trial, 0 if is_atomic else None):
+            start = time.monotonic()
+        duration = time.monotonic() - start
         outcomes = classify(trial.cluster)
         if outcomes or serving_owners(trial.cluster)[MOVED_SLOTS - 1] is not trial.cluster.nodes[1]:
             raise RuntimeError(f"an undisturbed reshard failed, with the outcomes {sorted(outcomes)}")
+        return duration
 
 
-def crash_once(programs: tuple[str, str], network: int, part: str) -> set[str]:
+def crash_once(programs: tuple[str, str], network: int, part: str, atomic_s: float | None) -> set[str]:
     """Returns the outcomes of one run. A run whose reshard ends before the crash is repeated."""
     while True:
         with filled_cluster(programs, network) as trial:
             victim = trial.cluster.nodes[PARTS.index(part)]
             (replica,) = (node for node in trial.cluster.nodes if node.call("ROLE").split()[:2] == ["slave", victim.ip])
-            with running_reshard(trial) as tool:
+            with running_reshard(trial, atomic_s) as tool:
                 if tool.poll() is not None:
                     continue
                 victim.kill()
@@ -213,13 +224,14 @@ def crash_once(programs: tuple[str, str], network: int, part: str) -> set[str]:
             return classify(trial.cluster)
 
 
-def run_real(profile: str, options: argparse.Namespace) -> dict[str, Counts]:
-    programs = programs_of(profile, options)
-    check_undisturbed(programs)
+def run_real(profile: str, is_atomic: bool, options: argparse.Namespace) -> dict[str, Counts]:
+    server, cli = programs_of(profile, options)
+    programs = server, "redis-cli" if is_since(profile, "redis-8.10") and not is_atomic else cli
+    duration = time_undisturbed(programs, is_atomic)
     parts = [part for part in PARTS for _ in range(options.trials)]
 
     def run_share(job: int) -> list[tuple[str, set[str]]]:
-        return [(part, crash_once(programs, 1 + job, part)) for part in parts[job :: options.jobs]]
+        return [(part, crash_once(programs, 1 + job, part, duration if is_atomic else None)) for part in parts[job :: options.jobs]]
 
     counts = {part: Counts() for part in PARTS}
     with ThreadPoolExecutor(options.jobs) as pool:
@@ -229,11 +241,12 @@ def run_real(profile: str, options: argparse.Namespace) -> dict[str, Counts]:
     return counts
 
 
-def run_simulated(profile: str, options: argparse.Namespace) -> dict[str, Counts]:
+def run_simulated(profile: str, is_atomic: bool, options: argparse.Namespace) -> dict[str, Counts]:
     with tempfile.TemporaryDirectory() as folder:
         scenario = Path(folder, "reshard.lua")
         scenario.write_text(SCENARIO)
         command = [options.slotscope, "drill", scenario, "--during", "--faults", ",".join(PARTS), "--profile", profile]
+        command += ["--set", f"atomic={str(is_atomic).lower()}"]
         done = subprocess.run(
             [*command, "--seeds", f"1..{options.seeds}", "--json", "-"], capture_output=True, text=True, check=False
         )
@@ -254,13 +267,12 @@ def fisher_p_value(hits_a: int, runs_a: int, hits_b: int, runs_b: int) -> float:
     return sum(each for each in ways if each <= ways[hits_a]) / sum(ways)
 
 
-def compare(profile: str, options: argparse.Namespace) -> bool:
-    simulated = {} if options.real_only else run_simulated(profile, options)
-    threshold = SIGNIFICANCE / (len(options.profile) * len(PARTS) * len(COMPARED_OUTCOMES))
+def compare(profile: str, is_atomic: bool, threshold: float, options: argparse.Namespace) -> bool:
+    simulated = {} if options.real_only else run_simulated(profile, is_atomic, options)
     agrees = True
-    for part, real in run_real(profile, options).items():
+    for part, real in run_real(profile, is_atomic, options).items():
         for name in ("down", "open", "hidden", "lost"):
-            row = f"{profile:11} {part:7} {name:6} real {real[name]:3} of {real['runs']}"
+            row = f"{profile:13} {'atomic' if is_atomic else 'key by key':10} {part:7} {name:6} real {real[name]:3} of {real['runs']}"
             if simulated and name in COMPARED_OUTCOMES:
                 hits, runs = simulated[part][name], simulated[part]["runs"]
                 p_value = fisher_p_value(real[name], real["runs"], hits, runs)
@@ -276,19 +288,22 @@ def main() -> int:
     parser.add_argument("--seeds", type=int, default=200, help="seeds of the drill")
     parser.add_argument("--trials", type=int, default=20, help="real runs of each part and version")
     parser.add_argument("--jobs", type=int, default=8, help="real clusters at once")
-    parser.add_argument("--profile", action="append", choices=PROFILES, help="only this version; can be repeated")
+    parser.add_argument("--profile", action="append", help="only the server of this profile; can be repeated")
     parser.add_argument("--real-only", action="store_true", help="print the real counts, and compare nothing")
     for operand in ("slotscope", "redis", "valkey"):
         parser.add_argument(operand, type=lambda path: Path(path).absolute())
     options = parser.parse_args()
-    options.profile = options.profile or PROFILES
     if min(options.seeds, options.trials, options.jobs) < 1 or options.jobs > 255:
         parser.error("--seeds, --trials and --jobs must be at least 1, and --jobs at most 255")
     for path in (options.slotscope, options.redis, options.valkey):
         if not path.is_file():
             parser.error(f"there is no file {path}")
+    releases = chosen_releases(options)
+    cases = [(release, False) for release in releases]
+    cases += [(release, True) for release in releases if is_since(release, "redis-8.10") or is_since(release, "valkey-9.1")]
+    threshold = SIGNIFICANCE / (len(cases) * len(PARTS) * len(COMPARED_OUTCOMES))
     enter_namespace()
-    results = [compare(profile, options) for profile in options.profile]
+    results = [compare(release, is_atomic, threshold, options) for release, is_atomic in cases]
     return 0 if all(results) else 1
 
 

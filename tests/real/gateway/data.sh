@@ -24,7 +24,7 @@ server() { # server NUMBER: a redis-server whose folder is real$1, on port $real
 serves() { # serves PORT ARGUMENTS...: virtual nodes
     port=$1
     shift
-    "$program" serve "$@" --profile "$(installed-profile)" --port "$port" >"serve$port.log" 2>&1 &
+    "$program" serve "$@" --profile "$(real_release.py)" --port "$port" >"serve$port.log" 2>&1 &
     started="$started $!"
 }
 awaits() { # awaits WANTED COMMAND...: for up to 10 s

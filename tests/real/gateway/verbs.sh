@@ -2,16 +2,21 @@
 # Every verb of redis-cli --cluster, against virtual nodes behind real ports and against redis-servers: the same text, up to IDs, ports and
 # times, and which replica belongs to whom.
 #   [PORT=17400] tests/real/gateway/verbs.sh BUILD     (a multiple of 10)
-# PROFILE=redis-8.6 or valkey-9.1 takes the server in REDIS or VALKEY, and the command line tool beside it.
+# A PROFILE other than redis-7.0 takes the server in REDIS or VALKEY, and the command line tool beside it.
 set -u
 PATH=$PWD/tests/real/bin:$PATH
-profile=${PROFILE:-$(installed-profile)} primaries=masters
-case ${PROFILE:-} in
-redis-8.6) server=$REDIS ;;
-valkey-9.1) server=$VALKEY ;;
-*) server=redis-server ;;
+primaries=masters
+case ${PROFILE:-redis-7.0} in
+redis-7.0*) server=redis-server ;;
+redis-*) server=$REDIS ;;
+*) server=$VALKEY ;;
 esac
-[ "$profile" != valkey-9.1 ] || primaries=primaries
+profile=$(real_release.py "$server") bus=
+case $profile in
+valkey-7.*) ;;
+valkey-*) primaries=primaries ;;
+redis-8.1[2-9].*) bus="cluster-bus-port-protected-mode no" ;;
+esac
 cli=${server%-server}-cli
 program=$PWD/$1/slotscope
 work=$(mktemp -d)
@@ -39,6 +44,7 @@ for i in 0 1 2 3 4 5 6; do
     mkdir "real$i"
     echo "port $((real + i))
 cluster-enabled yes
+$bus
 cluster-node-timeout 2000
 repl-diskless-sync-delay 0
 dir $work/real$i

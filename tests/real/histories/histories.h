@@ -50,7 +50,7 @@ typedef struct Step {
 typedef struct Story {
     uint64_t seed;
     char name[64]; /* of the story's file; if empty, the seed names the story */
-    char profile[PROFILE_NAME_SIZE];
+    char profile[RELEASE_TEXT_SIZE];
     uint32_t primaries, replicas, empty, grain, slowness;
     Text about;
     Text conf; /* lines of redis.conf */

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Prints the kinds of lines that four real servers log in a synchronization, a failover, two restarts and a manual failover.
 # tests/cluster/test_server_log.c plays the same history on virtual nodes, and masks IDs, numbers and clients in the same way.
-#   tests/real/logs/record.sh SERVER [PORT] >tests/real/logs/PROFILE.txt
+#   tests/real/logs/record.sh SERVER [PORT] >tests/real/logs/RELEASE.txt
 # Then put a minus sign before the kinds that virtual nodes do not log. Of Redis 8.6, delete them instead.
 # Put a question mark before those that only some runs or configurations have.
 set -u

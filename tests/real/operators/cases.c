@@ -100,8 +100,8 @@ void case_deinit(Case *story)
 /* --- names --- */
 
 /* The name of what stands at `at`, and how long it is there: an ID, its first digits in
- * "(237103cf...)", or an address with a colon or a blank in it. */
-static size_t name_at(const CaseNames *names, const char *at, char name[16])
+ * "(237103cf...)", an address with a colon or a blank in it, or the random ID of a migration task. */
+static size_t name_at(const CaseNames *names, const char *at, bool is_task, char name[16])
 {
     for (uint32_t i = 0; i < names->nodes; i++) {
         char address[40];
@@ -115,14 +115,16 @@ static size_t name_at(const CaseNames *names, const char *at, char name[16])
             if (starts(at, address) && !isdigit((unsigned char)at[size])) return size;
         }
     }
-    return 0;
+    snprintf(name, 16, "@task");
+    return strspn(at, "0123456789abcdefABCDEF") == 40 && is_task ? 40 : 0;
 }
 
 static void put_names(const CaseNames *names, const char *text, Text *out)
 {
+    bool has_task = strstr(text, "MIGRATION STATUS") || strstr(text, "migration task");
     while (*text) {
         char name[16];
-        size_t size = name_at(names, text, name);
+        size_t size = name_at(names, text, has_task, name);
         if (size > 0) text_append(out, "%s", name);
         else text_append_bytes(out, text, 1);
         text += size > 0 ? size : 1;

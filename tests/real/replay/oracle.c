@@ -49,5 +49,7 @@ const char *oracle_profile(const cJSON *file)
     const char *version =
         cJSON_GetStringValue(cJSON_GetObjectItem(cJSON_GetObjectItem(file, "meta"), "version"));
     if (!version || version[0] == '7') return PROFILE_DEFAULT;
-    return profile_name(version[0] == '8' ? PROFILE_REDIS_8_6 : PROFILE_VALKEY_9_1);
+    static char name[RELEASE_TEXT_SIZE];
+    snprintf(name, sizeof(name), "%s-%s", version[0] == '8' ? "redis" : "valkey", version);
+    return name;
 }

@@ -27,7 +27,7 @@ static Fixture open_cluster(uint64_t seed)
 {
     FixtureConfig config = fixture_config(seed, 3, 1, 2000);
     config.node.repl_timeout_s = 10;
-    fixture_choose_profile(&config, "valkey-9.1");
+    fixture_choose_profile(&config, "valkey-9.1.0");
     Fixture fixture = fixture_open(&config);
     bool created = fixture_create(&fixture, 60 * SIM_SEC);
     SIM_ASSERT(created);

@@ -58,7 +58,7 @@ static void before_row(Replay *replay, uint32_t row, const char *new_context)
 ReplayResult slotmove_replay_replies(void)
 {
     cJSON *oracle = oracle_read("valkey9/atomic_replies");
-    Replay replay = replay_open_profile("valkey-9.1");
+    Replay replay = replay_open_profile("valkey-9.1.0");
     for (HostId i = 0; i < 6; i++)
         replay_tell(&replay, i, "CONFIG SET cluster-slot-migration-log-max-len 1");
     ReplayResult result = replay_rows(&replay, oracle, before_row);

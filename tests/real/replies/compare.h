@@ -46,7 +46,7 @@ typedef struct Grammar {
  *   @A @B the ID of that node  @u an unknown ID  @C @D "ip port" of the nodes
  *   @a a key of slot 3300 (node A's)  @c a key of slot 7365 (node A's), @e of slot 12182 (B's)
  *   @L a script in Lua  @X a key of a stream  @E ID of an entry  @G end of an interval of them
- * A line "profiles redis-8.6 valkey-9.1" limits the patterns below it to these versions, so a
+ * A line "profiles redis-8 valkey-9" limits the patterns below it to these versions, so a
  * grammar can be empty for `profile`. */
 bool grammar_read(Grammar *grammar, const char *path, const char *profile);
 void grammar_free(Grammar *grammar);

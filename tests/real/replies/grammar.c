@@ -42,11 +42,13 @@ bool grammar_read(Grammar *grammar, const char *path, const char *profile)
         text_append_bytes(&source, piece, (uint32_t)size);
     fclose(file);
     grammar->source = source.chars;
+    char major[32];
+    snprintf(major, sizeof(major), "%.*s", (int)strcspn(profile, "."), profile);
     bool applies = true, has_profiles = false;
     for (char *line = strtok(source.chars, "\n"); line; line = strtok(NULL, "\n")) {
         if (strncmp(line, "profiles ", 9) == 0) {
             has_profiles = true;
-            applies = strstr(line, profile) != NULL;
+            applies = strstr(line, major) != NULL;
         } else if (applies) {
             add_line(grammar, line);
         }

@@ -2,6 +2,8 @@
  * its own, ended by its process number. */
 #include "tests/real/replies/compare.h"
 
+#include "sim/config/rule.h"
+
 #include <arpa/inet.h>
 #include <errno.h>
 #include <glob.h>
@@ -40,24 +42,25 @@ void real_choose_ports(uint16_t first)
 #define DEBIAN_PROGRAM "redis-check-rdb"
 
 static const char *program = DEBIAN_PROGRAM;
+static bool protects_bus;
 
 bool real_choose_profile(const char *profile)
 {
-    Profile chosen;
+    Release chosen;
     Error err = {{0}};
-    if (!profile_find(profile, &chosen, &err)) {
+    if (!release_find(profile, &chosen, &err)) {
         fprintf(stderr, "compare: %s\n", err.text);
         return false;
     }
-    bool is_debian = chosen == PROFILE_REDIS_7_0;
-    const char *variable =
-        profile_row(chosen)->release.product == PRODUCT_VALKEY ? "VALKEY" : "REDIS";
+    bool is_debian = profile_nearest(chosen) == PROFILE_REDIS_7_0;
+    const char *variable = chosen.product == PRODUCT_VALKEY ? "VALKEY" : "REDIS";
+    protects_bus = rule_is_standard(RULE_BUS_PROTECTED, chosen);
     program = is_debian ? DEBIAN_PROGRAM : getenv(variable);
     if (is_debian || (program && program[0] == '/' && access(program, X_OK) == 0)) return true;
     fprintf(stderr,
             "compare: %s needs the absolute path of its server in %s; `make servers PROFILE=%s` "
             "installs one\n",
-            profile, variable, profile_name(chosen));
+            profile, variable, profile);
     return false;
 }
 
@@ -156,6 +159,7 @@ static bool write_conf(const Real *real, const char *conf)
     snprintf(path, sizeof(path), "%s/redis.conf", real->directory);
     FILE *file = fopen(path, "w");
     if (!file) return false;
+    if (protects_bus) fputs("cluster-bus-port-protected-mode no\n", file);
     fprintf(file, "cluster-enabled yes\nsave \"\"\nappendonly no\nenable-debug-command yes\n%s",
             conf);
     return fclose(file) == 0;

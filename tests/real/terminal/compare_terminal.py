@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares the simulated terminal with the real command line tool: output, prompts and exit statuses.
 
-Without --server, it compares with the recordings of all profiles. terminal_case.py describes the cases.
+Without --server, it compares with the recordings of all releases. terminal_case.py describes the cases.
 """
 
 import argparse
@@ -10,12 +10,15 @@ import sys
 import tempfile
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "bin"))
+
+from real_release import release_of
 from terminal_case import read_case, transcript
 from terminal_real import play_real
 from terminal_virtual import play_virtual
 
 HERE = Path(__file__).parent
-PROFILES = ["redis-7.0", "redis-8.6", "valkey-9.1"]
+RECORDED = sorted(path.stem.partition(".")[2] for path in HERE.glob("recorded/tutorial.*.txt"))
 
 
 def compare(case: Path, profile: str, options: argparse.Namespace) -> bool:
@@ -35,13 +38,13 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=Path)
     parser.add_argument("--case", choices=sorted(path.stem for path in HERE.glob("cases/*.txt")))
-    parser.add_argument("--profile", choices=PROFILES)
-    parser.add_argument("--server", type=Path, help="the real server of that profile; its tool is beside it, or on the PATH")
+    parser.add_argument("--server", type=Path, help="a real server; its tool is beside it, or on the PATH")
     parser.add_argument("--record", action="store_true", help="keep the output of the real tool")
     options = parser.parse_args()
-    if options.server and not options.profile or options.record and not options.server:
-        parser.error("--record requires --server, which requires --profile")
-    cases, profiles = sorted(HERE.glob(f"cases/{options.case or '*'}.txt")), [options.profile] if options.profile else PROFILES
+    if options.record and not options.server:
+        parser.error("--record requires --server")
+    cases = sorted(HERE.glob(f"cases/{options.case or '*'}.txt"))
+    profiles = [release_of(options.server.absolute())] if options.server else RECORDED
     results = [compare(case, profile, options) for case in cases for profile in profiles]
     print(f"terminal: {sum(results)} passed, {results.count(False)} failed")
     return 0 if all(results) else 1

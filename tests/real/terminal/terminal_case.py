@@ -75,6 +75,8 @@ def normalize(output: str) -> str:
     output = re.sub(r"(?m)^(<\d+> \S+ \S+ \S+) \d+ \d+ ", r"\1 PING PONG ", output)
     output = re.sub(r"(Waiting for the cluster to join\n)\.+", r"\1", output)
     output = re.sub(r"(via atomic slot migration)\.+", r"\1", output)  # one dot for each poll
+    output = re.sub(r"(?<=migration task )[0-9a-f]{40}", "ID", output)
+    output = output.replace("timeout <ms>", "timeout <arg>").replace(" or [::1]:7000", "")  # the simulated help has the older wording
     if re.search("anti-affinity|Nodes configuration updated", output):  # create pairs the nodes of one host at random
         output = re.sub(r"replicates <\d+>", "replicates <any>", output)
     for entry in UNORDERED:

@@ -16,6 +16,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).parent.parent / "broken"))
 
 from broken_cluster import BUS_OFFSET, encode, read_reply, wait_until
+from real_release import bus_directives
 from terminal_case import CLOSED_PORT, DIRECTIVES, PORTS, SHELL_PROMPT, Exchange, name_ids
 
 HOST = "127.0.0.1"
@@ -48,7 +49,8 @@ class Servers:
     def start(self, port: int) -> None:
         folder = self.folder / str(port)
         folder.mkdir(exist_ok=True)
-        (folder / "redis.conf").write_text("\n".join([f"bind {HOST}", f"port {port + self.shift}", "logfile log", *DIRECTIVES, ""]))
+        lines = [f"bind {HOST}", f"port {port + self.shift}", "logfile log", *DIRECTIVES, *bus_directives(self.program), ""]
+        (folder / "redis.conf").write_text("\n".join(lines))
         process = self.processes[port] = self.stack.enter_context(subprocess.Popen([self.program, "redis.conf"], cwd=folder))
         self.stack.callback(process.kill)
         wait_until(f"{port} starts", lambda: f"process_id:{process.pid}\r" in self.call(port, "INFO", "server"))

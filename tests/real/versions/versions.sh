@@ -14,7 +14,7 @@ for story in "$here"/cases/*.txt; do
     [ "$status" = 0 ] || cat out
 done
 
-# The files are dump.rdb of Redis 8.6.2 and Valkey 9.1.0. Those servers gave these replies.
+# The files are dump.rdb of Redis 8.6.2 and 8.12.2, and of Valkey 9.1.0 and 9.2.2. Those servers gave these replies.
 cat >data.lua <<'END'
 local c = cluster { primaries = 3, formed = true }
 wait "1s"
@@ -38,6 +38,10 @@ for version in redis-8.6 valkey-9.1; do
     wants 0 run data.lua --rdb "$here/files/$version.rdb"
     wants 0 run data.lua --rdb "$here/files/$version-hexpire.rdb"
     holds "$version: no warning that Redis 7.0 drops the expiry of fields" grep -q 'the fields of 1 hash lost their expiry' err
+done
+
+for version in redis-8.12 valkey-9.2; do
+    wants 0 run data.lua --profile $version --rdb "$here/files/$version.rdb"
 done
 
 # The file of Redis 8.8.0 also has two arrays, a vector set, an entry released by XNACK, and a field with 60 s to live.

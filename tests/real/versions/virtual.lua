@@ -25,8 +25,13 @@ end)
 
 local steps = {}
 
+-- The stories name lines, and were recorded on these patches.
+local RECORDED = { ["redis-7.2"] = 11, ["redis-7.4"] = 7, ["redis-8.0"] = 2, ["redis-8.6"] = 2, ["redis-8.8"] = 0,
+                   ["valkey-7.2"] = 7, ["valkey-8.0"] = 1, ["valkey-8.1"] = 1, ["valkey-9.0"] = 3, ["valkey-9.1"] = 0 }
+local function release(version) return RECORDED[version] and version .. "." .. RECORDED[version] or version end
+
 function steps.create(version, ...)
-  local options = { primaries = 3, replicas = 1, node_timeout = "2s", repl_diskless_sync_delay = 0, profile = version }
+  local options = { primaries = 3, replicas = 1, node_timeout = "2s", repl_diskless_sync_delay = 0, profile = release(version) }
   local conf = table.concat({ ... }, " "):gsub("(%S+ %S+) ?", "%1\n")
   options.conf = conf
   c = cluster(options)
@@ -58,7 +63,7 @@ function steps.stop(name)
 end
 
 function steps.start(name, version)
-  c[name]:restart { profile = version }
+  c[name]:restart { profile = release(version) }
   wait "30ms"
 end
 

@@ -28,7 +28,7 @@ claim("The quorum grows", function() return find "n1":info().cluster_size == 4 e
 claim("The last slot goes to *%s*.", function(node)
   return node == the_cluster:owner(12287) and find "n7":primary() == node and find "n8":primary() == node
 end)
-claim("Since Redis 7.2", function() return lists_with "n8" == 5 and find "n1":version() == "redis-8.6" end)
+claim("Since Redis 7.2", function() return lists_with "n8" == 5 and find "n1":version() == "redis-8.12" end)
 claim("again we send FORGET", function() return lists_with "n7" >= 5 and lists_with "n8" == 0 end)
 claim("that may return must be running", came_back)
 claim("a new *%s* must go", function(node) return find "n1":owner(slot_of "cart:mia") == node and lists_with "n7" == 5 end)

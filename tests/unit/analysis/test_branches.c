@@ -77,12 +77,12 @@ static void a_setting_chooses_the_version(void)
         const ScriptSetting *setting;
         const char *source, *profile, *unused;
     } rows[] = {
-        {&valkey, "cluster {} wait '1s'", "valkey-9.1", NULL},
+        {&valkey, "cluster {} wait '1s'", "valkey-9.1.5", NULL},
         {&valkey, "profile { rules = { ['vote-spacing'] = true } } cluster {}",
-         "valkey-9.1 +vote-spacing", NULL},
-        {&valkey, "profile 'redis-8.6' cluster {}", "redis-8.6", NULL},
-        {&own, "expect(setting('profile', 'slow') == 'fast', 'own')", "redis-7.0", NULL},
-        {&own, "wait '1s'", "redis-7.0", "profile"},
+         "valkey-9.1.5 +vote-spacing", NULL},
+        {&valkey, "profile 'redis-8.6' cluster {}", "redis-8.6.10", NULL},
+        {&own, "expect(setting('profile', 'slow') == 'fast', 'own')", "redis-7.0.15", NULL},
+        {&own, "wait '1s'", "redis-7.0.15", "profile"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Error err = {{0}};

@@ -40,7 +40,7 @@ static const State states[] = {
 static ScriptRun reach(const State *state, Family profile)
 {
     Text source = {0};
-    text_append(&source, "profile '%s'\n", profile_name(profile_of_family(profile)));
+    text_append(&source, "profile '%s'\n", release_name(release_of_family(profile)).chars);
     if (state->options) {
         text_append(
             &source,
@@ -87,7 +87,7 @@ static void check(const State *state, Family profile, const char *source,
     if (!is_right) {
         printf(
             "\n%s, %s: %s\n  got  %s (impact %d, outlook %d)\n  want %s (impact %d, outlook %d)\n",
-            profile_name(profile_of_family(profile)), source, state->lua, text_chars(&causes),
+            release_name(release_of_family(profile)).chars, source, state->lua, text_chars(&causes),
             diagnosis->impact, diagnosis->outlook, state->causes, state->impact, state->outlook);
     }
     CU_ASSERT(is_right);
@@ -124,7 +124,7 @@ static void check_state(const State *state, Family profile)
     check(state, profile, "simulator", &diagnosis, sim);
 
     if (getenv("DIAGNOSIS_SHOW"))
-        printf("%s: %s\n", profile_name(profile_of_family(profile)), state->lua);
+        printf("%s: %s\n", release_name(release_of_family(profile)).chars, state->lua);
     check_sentence(&diagnosis.clients);
     for (uint32_t i = 0; i < diagnosis.causes.count; i++)
         check_sentence(&diagnosis.causes.items[i].text);

@@ -78,7 +78,9 @@ static void config_obeys_directives_that_exist(void)
         if (setting->status != SETTING_VARIANT)
             EXPECT_EQ_IN(setting->name, setting_index(setting->name), i); /* sorted */
         EXPECT_EQ_IN(setting->name, setting_check(setting, setting->value, &err), true);
-        EXPECT_EQ_IN(setting->name, config_set(&config, setting->name, setting->value, &err), true);
+        if (setting->status != SETTING_VARIANT)
+            EXPECT_EQ_IN(setting->name, config_set(&config, setting->name, setting->value, &err),
+                         true);
         if (setting->old_name[0])
             EXPECT_EQ_IN(setting->old_name, setting_find(slice_of(setting->old_name), &at), true);
     }
@@ -178,20 +180,20 @@ static void switched_rules_are_written_by_name(void)
     static char text[RULES_TEXT_SIZE];
     Rules rules, read;
     rules_profile("redis-7.0", &rules, NULL);
-    rules_text(PROFILE_REDIS_7_0, &rules, text);
-    CU_ASSERT_STRING_EQUAL(text, "redis-7.0");
+    rules_text(rules.release, &rules, text);
+    CU_ASSERT_STRING_EQUAL(text, "redis-7.0.15");
 
     rule_toggle(&rules, RULE_LIGHT_PUBLISH);
     rule_toggle(&rules, RULE_RANK_DELAY);
-    rules_text(PROFILE_REDIS_7_0, &rules, text);
-    CU_ASSERT_STRING_EQUAL(text, "redis-7.0 -rank-delay +light-publish");
+    rules_text(rules.release, &rules, text);
+    CU_ASSERT_STRING_EQUAL(text, "redis-7.0.15 -rank-delay +light-publish");
     CU_ASSERT_TRUE(rules_of_text(text, &read, NULL) && rules_equal(&read, &rules));
-    CU_ASSERT_TRUE(rules_of_text("redis-7.0 ~100000080", &read, NULL) &&
+    CU_ASSERT_TRUE(rules_of_text("redis-7.0.15 ~100000080", &read, NULL) &&
                    rules_equal(&read, &rules));
 
     rules_profile("valkey-9.1", &rules, NULL);
     for (Rule rule = 0; rule < RULE_COUNT; rule++) rule_toggle(&rules, rule);
-    rules_text(PROFILE_VALKEY_9_1, &rules, text);
+    rules_text(rules.release, &rules, text);
     CU_ASSERT_TRUE(rules_of_text(text, &read, NULL) && rules_equal(&read, &rules));
 }
 

@@ -42,7 +42,9 @@ typedef struct Talk {
 static Talk open_talk(const char *profile)
 {
     FixtureConfig config = fixture_config(1, 1, 0, 5000);
-    fixture_choose_profile(&config, profile);
+    Rules latest;
+    CU_ASSERT_TRUE_FATAL(rules_profile(profile, &latest, NULL));
+    fixture_choose_profile(&config, release_name(release_of_family(rules_family(&latest))).chars);
     Talk talk = {.fixture = fixture_open(&config), .profile = profile};
     sim_gate_listen(talk.fixture.sim, true);
     fixture_call(&talk.fixture, 0, "CLUSTER ADDSLOTSRANGE 0 16383");
@@ -176,7 +178,7 @@ static void select_replies(const char *text, const char *profile, Text *out)
     for (const char *line = text; *line; line += strcspn(line, "\n") + 1) {
         const char *kept = line;
         for (Family other = 0; other < FAMILY_COUNT; other++) {
-            const char *name = profile_name(profile_of_family(other));
+            const char *name = profile_name(profile_nearest(release_of_family(other)));
             if (strncmp(line, name, strlen(name)) != 0) continue;
             kept = strcmp(name, profile) == 0 ? line + strlen(name) + 1 : NULL;
         }

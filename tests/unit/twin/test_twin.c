@@ -404,18 +404,16 @@ static void a_twin_has_the_version_of_the_cluster(void)
 {
     static const struct {
         const char *info, *profile;
-    } rows[] = {{"redis_version:7.0.15", NULL},
-                {"redis_version:8.6.2", "profile = setting(\"profile\", \"redis-8.6\")"},
+    } rows[] = {{"redis_version:7.0.15", "profile = setting(\"profile\", \"redis-7.0.15\")"},
+                {"redis_version:8.6.2", "profile = setting(\"profile\", \"redis-8.6.2\")"},
                 {"redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.1.3",
-                 "profile = setting(\"profile\", \"valkey-8.1\")"},
-                {"redis_version:7.2.5", "profile = setting(\"profile\", \"redis-7.2\")"},
-                {"redis_version:7.2.5", "with the profile redis-7.2, which simulates 7.2.11"},
-                {"redis_version:7.1.0", "like the profile redis-7.0, which is the nearest"},
-                {"redis_version:6.2.6", NULL},
-                {"redis_version:8.2.1", "never compared"},
-                {"redis_version:7.4.1", "profile = setting(\"profile\", \"redis-7.4\")"},
+                 "profile = setting(\"profile\", \"valkey-8.1.3\")"},
+                {"redis_version:7.1.0", "like Redis 7.0.15, which is the nearest"},
+                {"redis_version:6.2.6", "profile = setting(\"profile\", \"redis-7.0.15\")"},
+                {"redis_version:8.12.2", "profile = setting(\"profile\", \"redis-8.12.2\")"},
+                {"", "\"redis-7.0\"), -- assumed"},
                 {"redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:9.1.0",
-                 "profile = setting(\"profile\", \"valkey-9.1\")"}};
+                 "profile = setting(\"profile\", \"valkey-9.1.0\")"}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Error err = {{0}};
         Twin *twin = new_twin();
@@ -427,8 +425,7 @@ static void a_twin_has_the_version_of_the_cluster(void)
         CU_ASSERT_TRUE_FATAL(twin_read(twin, "x", (Slice){text_chars(&text), text.size}, &err));
         CU_ASSERT_TRUE_FATAL(twin_finish(twin, &err));
         twin_script(twin, &script);
-        if (rows[i].profile) expect_part(&script, rows[i].profile);
-        else CU_ASSERT_PTR_NULL(strstr(text_chars(&script), "profile ="));
+        expect_part(&script, rows[i].profile);
         text_deinit(&script);
         text_deinit(&text);
         free_twin(twin);

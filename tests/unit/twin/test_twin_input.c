@@ -256,10 +256,6 @@ static void wrong_node_options_are_refused(void)
 static void unused_lines_are_named(void)
 {
     static const char *const rows[][2] = {
-        {"cluster-replica-priority 5\ncluster-replica-no-failover if-empty\n",
-         "not simulated: cluster-replica-priority, cluster-replica-no-failover if-empty"},
-        {"cluster-bus-port-protected-mode\nno\n",
-         "newer servers, which are not simulated: cluster-bus"},
         {"valkey_version:9.4.0\nappendfsync sometimes\n",
          "newer servers, which are not simulated: appendfsync"},
         {"valkey_version:9.1.4\nappendfsync sometimes\n", "an invalid line"},
@@ -317,7 +313,7 @@ static void secrets_and_hidden_names_appear_nowhere(void)
 static void an_upgrade_works_only_where_the_real_one_does(void)
 {
     Twin *twin = read_with_nodes("redis_version:7.4.2\n");
-    expect_note(twin, TWIN_TAKEN, "Redis 7.4.2 on n1-n4, with the profile redis-7.4");
+    expect_note(twin, TWIN_TAKEN, "Redis 7.4.2 on n1-n4");
     expect_run(twin, UPGRADE "expect(not done, 'Valkey refuses the files')");
     expect_run(read_with_nodes("redis_version:7.2.7\n"),
                UPGRADE "expect(done ~= nil, 'it reads them')");
@@ -333,7 +329,7 @@ static void versions_may_be_mixed(void)
         "expect(c.n1:version() == 'redis-7.4' and c.n3:version() == 'valkey-8.0', 'profiles')\n"
         "expect(c.n1:call 'DBSIZE' == 9 and c.n3:call 'DBSIZE' == 0, 'n3 cannot load the keys')");
     Twin *twin = read_with_nodes("dual-channel-replication-enabled yes\n");
-    expect_note(twin, TWIN_ASSUMED, "the profile is valkey-9.1, which fits the directives best");
+    expect_note(twin, TWIN_ASSUMED, "the profile is valkey-9.1, the oldest that fits");
     twin_destroy(twin);
 }
 

@@ -17,7 +17,7 @@ void test_split_brain_suite(void);
 
 #define LESSON "scenarios/lessons/11-split-brain.lua"
 #define SLOT   4675u /* of the key that the lesson writes */
-#define SEEDS  12u   /* in about one run of four, with T = 15 s, both sides accept writes */
+#define SEEDS  20u   /* in about one run of eight, with T = 15 s, both sides accept writes */
 
 typedef struct Accepting {
     uint32_t now;  /* processes that take a write for the slot */

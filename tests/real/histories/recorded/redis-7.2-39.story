@@ -1,6 +1,6 @@
 story 39
 nodes 2 2
-profile redis-7.2
+profile redis-7.2.11
 begin
   took 2152 +10
   A sees A primary 1 0-8191, B primary 2 8192-16383, C follows A, D follows B

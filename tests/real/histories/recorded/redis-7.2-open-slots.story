@@ -1,7 +1,7 @@
 about requests in open slots, a full transaction, stray keys, and subscribers of replicas
 story 2
 nodes 3 3
-profile redis-7.2
+profile redis-7.2.11
 begin
   took 2164 +22
   A sees A primary 1 0-5460, B primary 2 5461-10921, C primary 3 10922-16383, D follows A, E follows B, F follows C

@@ -1,7 +1,7 @@
 about B is down during a failover, and then hears only the old primary
 story 1
 nodes 3 1
-profile redis-8.0
+profile redis-8.0.2
 conf cluster-replica-no-failover yes
 begin
   took 2153 +13

@@ -1,6 +1,6 @@
 story 5
 nodes 2 2
-profile redis-8.6
+profile redis-8.6.2
 conf appendonly yes
 begin
   took 2052

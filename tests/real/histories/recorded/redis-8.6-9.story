@@ -1,6 +1,6 @@
 story 9
 nodes 1 3
-profile redis-8.6
+profile redis-8.6.2
 begin
   took 2052
   A sees A primary 1 0-16383, B follows A, C follows A, D follows A

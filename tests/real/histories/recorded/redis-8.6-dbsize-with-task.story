@@ -1,7 +1,7 @@
 about DBSIZE skips foreign keys while an import task exists
 story 2524
 nodes 2 2
-profile redis-8.6
+profile redis-8.6.2
 begin
   took 2152
   A sees A primary 1 0-8191, B primary 2 8192-16383, C follows A, D follows B

@@ -1,6 +1,6 @@
 story 600451
 nodes 3 3
-profile redis-8.6
+profile redis-8.6.2
 conf cluster-allow-replica-migration no
 begin
   took 2153 +11

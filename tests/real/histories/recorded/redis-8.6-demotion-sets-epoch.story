@@ -1,6 +1,6 @@
 story 800052
 nodes 3 3
-profile redis-8.6
+profile redis-8.6.2
 empty 1
 conf save 3600 1
 conf cluster-allow-replica-migration no

@@ -1,6 +1,6 @@
 story 400065
 nodes 3 3
-profile redis-8.6
+profile redis-8.6.2
 conf cluster-require-full-coverage no
 begin
   took 2164 +440

@@ -1,7 +1,7 @@
 about keys in a slot without an owner are not evicted
 story 2903
 nodes 3 2
-profile redis-8.6
+profile redis-8.6.2
 conf cluster-require-full-coverage no
 begin
   took 2172 +90

@@ -1,7 +1,7 @@
 about a node that all have forgotten does not learn whom else they forgot
 story 2072
 nodes 3 3
-profile redis-8.6
+profile redis-8.6.2
 begin
   took 2180
   A sees A primary 1 0-5460, B primary 2 5461-10921, C primary 3 10922-16383, D follows A, E follows B, F follows C

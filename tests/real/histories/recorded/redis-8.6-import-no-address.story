@@ -1,7 +1,7 @@
 about an import from a node without an address fails at once
 story 2384
 nodes 3 1
-profile redis-8.6
+profile redis-8.6.2
 conf appendonly yes
 conf save 3600 1
 begin

@@ -1,7 +1,7 @@
 about a primary without slots marks the only voter FAIL
 story 2606
 nodes 3 1
-profile redis-8.6
+profile redis-8.6.2
 begin
   took 2155
   A sees A primary 1 0-5460, B primary 2 5461-10921, C primary 3 10922-16383, D follows A

@@ -1,7 +1,7 @@
 about above maxmemory, MULTI queues DEL
 story 2146
 nodes 2 2
-profile redis-8.6
+profile redis-8.6.2
 begin
   took 2153
   A sees A primary 1 0-8191, B primary 2 8192-16383, C follows A, D follows B

@@ -1,7 +1,7 @@
 about a paused replica that loses its link needs a full synchronization
 story 2033
 nodes 3 2
-profile redis-8.6
+profile redis-8.6.2
 conf cluster-allow-replica-migration no
 begin
   took 2184

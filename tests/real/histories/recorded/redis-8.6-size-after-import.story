@@ -1,7 +1,7 @@
 about the destination of an import does not count itself in cluster_size
 story 1266
 nodes 4 2
-profile redis-8.6
+profile redis-8.6.2
 empty 1
 begin
   took 2155

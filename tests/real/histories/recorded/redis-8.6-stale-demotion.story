@@ -1,7 +1,7 @@
 about a demoted primary whose header has an old epoch keeps its slots
 story 2076
 nodes 3 1
-profile redis-8.6
+profile redis-8.6.2
 empty 1
 conf cluster-require-full-coverage no
 conf cluster-allow-replica-migration no

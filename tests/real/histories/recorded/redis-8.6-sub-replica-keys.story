@@ -1,7 +1,7 @@
 about a sub-replica lists the keys of the primary at the top
 story 2050
 nodes 3 2
-profile redis-8.6
+profile redis-8.6.2
 empty 1
 conf appendonly yes
 begin

@@ -1,7 +1,7 @@
 about a replica that hears of a failover from the old primary first stays its replica
 story 2157
 nodes 1 3
-profile redis-8.6
+profile redis-8.6.2
 begin
   took 2153
   A sees A primary 1 0-16383, B follows A, C follows A, D follows A

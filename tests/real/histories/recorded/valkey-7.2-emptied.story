@@ -1,7 +1,7 @@
 about one primary loses its slots to a claim, and another returns with an empty disk
 story 3
 nodes 4 2
-profile valkey-7.2
+profile valkey-7.2.7
 conf cluster-allow-replica-migration no
 begin
   took 2158 +15

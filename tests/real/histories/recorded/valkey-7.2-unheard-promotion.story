@@ -1,7 +1,7 @@
 about B is down during a failover, and then hears only the old primary
 story 1
 nodes 3 1
-profile valkey-7.2
+profile valkey-7.2.7
 conf cluster-replica-no-failover yes
 begin
   took 2154 +16

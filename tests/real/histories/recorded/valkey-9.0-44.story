@@ -1,6 +1,6 @@
 story 44
 nodes 3 3
-profile valkey-9.0
+profile valkey-9.0.3
 conf appendonly yes
 begin
   took 2154 +10

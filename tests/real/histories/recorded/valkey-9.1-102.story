@@ -1,6 +1,6 @@
 story 102
 nodes 4 2
-profile valkey-9.1
+profile valkey-9.1.0
 begin
   took 2052
   A sees A primary 1 0-4095, B primary 2 4096-8191, C primary 3 8192-12287, D primary 4 12288-16383, E follows A, F follows B

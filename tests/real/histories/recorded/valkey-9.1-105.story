@@ -1,6 +1,6 @@
 story 105
 nodes 2 2
-profile valkey-9.1
+profile valkey-9.1.0
 conf appendonly yes
 conf save 3600 1
 begin

@@ -1,7 +1,7 @@
 about the child of a migration sends its keys in buffers
 story 1408
 nodes 3 3
-profile valkey-9.1
+profile valkey-9.1.0
 conf appendonly yes
 begin
   took 2157

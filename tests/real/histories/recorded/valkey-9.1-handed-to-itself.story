@@ -1,7 +1,7 @@
 about a replica becomes a primary when its primary says that it follows it
 story 2380
 nodes 1 3
-profile valkey-9.1
+profile valkey-9.1.0
 begin
   took 2155
   A sees A primary 1 0-16383, B follows A, C follows A, D follows A

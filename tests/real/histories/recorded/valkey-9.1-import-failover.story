@@ -1,7 +1,7 @@
 about the old primary of the target learns that the import has failed
 story 1
 nodes 3 3
-profile valkey-9.1
+profile valkey-9.1.0
 begin
   took 2153
   A sees A primary 1 0-5460, B primary 2 5461-10921, C primary 3 10922-16383, D follows A, E follows B, F follows C

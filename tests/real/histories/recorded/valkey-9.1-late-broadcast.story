@@ -1,7 +1,7 @@
 about the broadcast of a SETSLOT NODE that has waited for a replica comes with the next event
 story 1
 nodes 3 1
-profile valkey-9.1
+profile valkey-9.1.0
 begin
   took 2153 +21
   A sees A primary 1 0-5460, B primary 2 5461-10921, C primary 3 10922-16383, D follows A

@@ -1,7 +1,7 @@
 about an open slot in a full synchronization adds the node that it names
 story 2244
 nodes 2 2
-profile valkey-9.1
+profile valkey-9.1.0
 conf cluster-require-full-coverage no
 begin
   took 2151

@@ -1,6 +1,6 @@
 story 500329
 nodes 3 3
-profile valkey-9.1
+profile valkey-9.1.0
 conf appendonly yes
 conf cluster-require-full-coverage no
 begin

@@ -1,7 +1,7 @@
 about CLUSTER RESET of a replica replaces its RDB file
 story 1242
 nodes 3 2
-profile valkey-9.1
+profile valkey-9.1.0
 conf save 3600 1
 begin
   took 2153

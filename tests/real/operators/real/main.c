@@ -18,6 +18,11 @@
 
 /* --- what strace saw --- */
 
+static bool is_recorded(const char *profile)
+{
+    return strncmp(profile, PROFILE_DEFAULT, strlen(PROFILE_DEFAULT)) == 0;
+}
+
 /* The bytes between the quotes at `at`, without their escapes; returns what follows. */
 static const char *read_bytes(const char *at, Text *out)
 {
@@ -218,7 +223,7 @@ static void play(Case *story, const SideOptions *options, Text *result)
 static bool check(const char *path, Case *story, const SideOptions *options)
 {
     Text recorded = {0}, real[ATTEMPTS] = {{0}}, ours[ATTEMPTS] = {{0}};
-    bool has_recording = strcmp(options->profile, PROFILE_DEFAULT) == 0, agree = false;
+    bool has_recording = is_recorded(options->profile), agree = false;
     case_write(story, &recorded);
     for (uint32_t i = 0; i < ATTEMPTS && !agree; i++) {
         play(story, NULL, &real[i]);
@@ -264,8 +269,7 @@ int main(int argc, char **argv)
         else if (strcmp(argv[at], "--port") == 0) options.port = (uint16_t)atoi(argv[++at]);
         else break;
     }
-    if (at == argc || argv[at][0] == '-' ||
-        (records && strcmp(options.profile, PROFILE_DEFAULT) != 0)) {
+    if (at == argc || argv[at][0] == '-' || (records && !is_recorded(options.profile))) {
         fprintf(stderr,
                 "usage: operators [--profile NAME] [--program SLOTSCOPE] [--port FIRST] CASE...\n"
                 "       operators --record CASE...\n");
