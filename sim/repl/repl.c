@@ -379,7 +379,7 @@ void repl_append(Repl *repl, Slice commands, NodeEnv *env)
     repl_note_changes(repl, env);
 }
 
-void repl_count_unreplicated(Repl *repl, uint32_t commands, NodeEnv *env)
+void repl_count_unreplicated(Repl *repl, uint64_t commands, NodeEnv *env)
 {
     if (repl->primary != NODE_NONE || repl->has_backlog) return;
     repl->offset += commands;

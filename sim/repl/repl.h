@@ -236,7 +236,7 @@ uint32_t repl_fsynced_by(const Repl *repl, uint64_t offset);
 bool repl_has_fsynced(const Repl *repl, uint64_t offset);
 bool repl_set_fsynced(Repl *repl, bool has_aof, uint64_t offset);
 /* For WAITAOF on a primary without a backlog: advances the offset by one for each command written to the AOF. */
-void repl_count_unreplicated(Repl *repl, uint32_t commands, NodeEnv *env);
+void repl_count_unreplicated(Repl *repl, uint64_t commands, NodeEnv *env);
 /* Returns how many online replicas have identified themselves as Valkey, with at least this RDB version. */
 uint32_t repl_valkey_replicas(const Repl *repl, uint8_t version_min);
 /* Changes the release that a primary assumes for its replicas, when the rules of all servers have been changed. */

@@ -26,8 +26,10 @@ end
 ---@param option boolean?
 ---@return boolean
 function atomic.is_chosen(state, option)
-  if option == nil then option = registry.is_atomic end
   if option ~= nil then return option end
+  for _, member in ipairs(state.members) do
+    if registry.is_atomic[member.node] ~= nil then return registry.is_atomic[member.node] end
+  end
   local function lacks_import(member) return not core.has_rule(registry.node_hosts[member.node], "atomic-slot-import") end
   return not state.is_valkey and atomic.tool_has(state, "tool-migrates-atomically") and not tables.find(state.members, lacks_import)
 end
@@ -208,7 +210,7 @@ function atomic.move(state, moves, is_quiet, after)
     local from, groups, following = state.members[moves[first + 1]], groups_from(moves, first)
     for _, group in ipairs(groups) do
       local to = state.members[group.to]
-      local is_valkey = way_of(from, to) == "source"
+      local is_valkey = state.console and state.is_valkey or way_of(from, to) == "source"
       keys = keys + count_keys(state, moves, group)
       operation.involve(state, { source = from.node, target = to.node })
       if state.pace then core.sleep(state.pace) end

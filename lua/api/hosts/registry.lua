@@ -22,7 +22,7 @@ registry.members = {} -- cluster -> { nodes = list, names = name -> node, replic
 registry.cluster_count = 0
 registry.first_cluster = nil -- the scenario's first cluster, on which drills and interactive commands act
 registry.placement = nil -- { nodes, plan } of the first cluster that was formed with one replica for each primary
-registry.is_atomic = nil ---@type boolean? the option `atomic` of a cluster: how all operations move slots, unless they say otherwise
+registry.is_atomic = {} ---@type table<Node, boolean> the option `atomic` of the cluster with which a node has started
 registry.has_placeholders = false -- true if a cluster has started with keys of a given size
 registry.is_sampling = false -- true while heartbeats or load are recorded for a figure; the terminal then records no keys, which would end that
 

@@ -128,9 +128,9 @@ end
 ---@return Cluster
 function twin.cluster(options)
   local is_table = type(options) == "table" and not core.meta(options)
-  if is_table and options.atomic ~= nil then registry.is_atomic = options.atomic end
-  if is_table and options.like ~= nil then return make_like(options) end
-  return clusters.create(options)
+  local made = is_table and options.like ~= nil and make_like(options) or clusters.create(options)
+  for _, node in ipairs(is_table and options.atomic ~= nil and made.nodes or {}) do registry.is_atomic[node] = options.atomic end
+  return made
 end
 
 return twin

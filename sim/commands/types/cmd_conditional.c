@@ -2,6 +2,7 @@
  * (Valkey), DELEX and DIGEST (Redis), and the options IFEQ, IFNE, IFDEQ and IFDNE of SET. */
 #include "sim/base/hash/xxh3.h"
 #include "sim/commands/types/set_options.h"
+#include "sim/config/rule.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -66,10 +67,25 @@ void cmd_delifeq(Cmd *cmd)
     if (!wrong) delete_if(cmd, key, &(SetOptions){.given = SET_IFEQ, .operand = cmd->argv[2]});
 }
 
+/* DELEX key IFEQ value | IFNE value */
+static void delex_of_valkey(Cmd *cmd)
+{
+    SetOptions options = {0};
+    if (!set_options_read(cmd, 2, cmd->argc, SET_IFEQ | SET_IFNE, &options)) return;
+    Key *key = cmd_lookup(cmd, cmd->argv[1]);
+    if (key && key->value.type != VALUE_STRING) cmd_reply_wrongtype(cmd);
+    else delete_if(cmd, key, &options);
+}
+
 /* DELEX key [IFEQ value | IFNE value | IFDEQ digest | IFDNE digest] */
 void cmd_delex(Cmd *cmd)
 {
-    if (cmd->argc == 2) {
+    bool is_valkey = rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY);
+    if (cmd->argc == 4 && is_valkey) {
+        delex_of_valkey(cmd);
+        return;
+    }
+    if (cmd->argc == 2 && !is_valkey) {
         cmd_del(cmd);
         return;
     }

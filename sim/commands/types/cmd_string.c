@@ -90,6 +90,7 @@ void cmd_set(Cmd *cmd)
     uint32_t allowed = SET_NX | SET_XX | SET_GET | SET_KEEPTTL | SET_TIMES;
     if (rule_on(cmd->rules, RULE_SET_IFEQ)) allowed |= SET_IFEQ;
     if (rule_on(cmd->rules, RULE_SET_BY_DIGEST)) allowed |= SET_IFNE | SET_IFDEQ | SET_IFDNE;
+    if (rules_have_option(cmd->rules, nullptr, "9.2")) allowed |= SET_IFNE;
     if (!set_options_read(cmd, 3, cmd->argc, allowed, &options)) return;
     if (!set_options_read_time(cmd, EXPIRY_POSITIVE, &options)) return;
     set_generic(cmd, cmd->argv[1], cmd->argv[2], &options);

@@ -20,14 +20,16 @@ uint32_t set_option_named(Slice word)
     return 0;
 }
 
-/* Returns the options that must not precede `option` in a request. Only Valkey rejects NX, XX or IFEQ after IFEQ. */
+/* Returns the options that must not precede `option` in a request. Redis before 8.10 accepts NX or XX after IFEQ. */
 static uint32_t excluded_by(const Cmd *cmd, uint32_t option)
 {
     uint32_t only_valkey = rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY) ? SET_IFEQ : 0;
     if (option & LIFETIMES) return LIFETIMES & ~option;
     if (option & SET_COMPARISONS)
         return SET_NX | SET_XX | (SET_COMPARISONS & ~option) | only_valkey;
-    if (option & (SET_NX | SET_XX)) return ((SET_NX | SET_XX) & ~option) | only_valkey;
+    if (option & (SET_NX | SET_XX))
+        return ((SET_NX | SET_XX) & ~option) |
+               (rules_have_option(cmd->rules, "8.10", "7.2") ? SET_COMPARISONS : 0);
     return option & (SET_FNX | SET_FXX) ? (SET_FNX | SET_FXX) & ~option : 0;
 }
 

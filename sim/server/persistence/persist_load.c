@@ -142,6 +142,9 @@ static void load_aof(Server *server, NodeEnv *env)
     if (aof->base.size + aof->tail.size == 0) return;
     persist_read_aof(server, env);
     repl_restore(server->parts.repl, &(ReplPoint){0}, aof->data, !server_is_replica(server), env);
+    /* Simplified: the real offset also counts the history before the last rewrite. */
+    if (rule_on(env->rules, RULE_AOF_RESTORES_OFFSET) && !server_is_replica(server))
+        repl_count_unreplicated(server->parts.repl, aof->base.size + aof->tail.size, env);
     log_loaded(server, "append only file", true, env);
 }
 

@@ -10,7 +10,7 @@ local done, wrong, text = c:reshard { slots = "0-5459", to = c.n2, atomic = true
 expect(done.slots == 5460 and math.abs(done.keys - keys) < keys * 0.05, "%s of %s keys went in %s", done.keys, keys, done.took)
 expect(c:owner(0) == c.n2 and c:owner(5460) == c.n1, "all but one slot")
 done, wrong, text = c:move_slot(5460, c.n3, { atomic = true })
-expect(done.slots == 1 and text:find("Migrating slots 5460-5460 from 10.0.0.1:6379 to 10.0.0.3:6379: success", 1, true), "one slot")
+expect(done.slots == 1 and text:find("Moving 1 slots from 10.0.0.1:6379 to 10.0.0.3:6379\nWaiting for migration task", 1, true), "one slot")
 wait "3s"
 expect(c.n1:primary() == c.n3 and c.n4:primary() == c.n3, "a primary without slots follows the last target")
 

@@ -5,7 +5,7 @@ local shop = c:client { rate = 500, keys = "order:{1..2000}", mix = { set = 1 } 
 wait "5s"
 
 local done, wrong = c:reshard { slots = 10, to = c.n2, atomic = true }
-expect(not done and wrong:find 'use a profile such as "redis%-8%.6"', "7.0 has no such command: %s", wrong)
+expect(not done and wrong:find 'use a profile such as "redis%-8%.12"', "7.0 has no such command: %s", wrong)
 profile { rules = { ["atomic-slot-migration"] = true } }
 
 local keys = c.n1:call "DBSIZE"
@@ -14,7 +14,7 @@ expect(done.slots == 5460 and done.keys <= keys and done.keys > keys * 0.95, "%s
 expect(c:owner(0) == c.n2 and c:owner(5460) == c.n1, "all but one slot")
 local text
 done, wrong, text = c:move_slot(5460, c.n3, { atomic = true })
-expect(done.slots == 1 and text:find("Migrating slots 5460-5460 from 10.0.0.1:6379 to 10.0.0.3:6379: success", 1, true), "one slot")
+expect(done.slots == 1 and text:find("Moving slot range 5460-5460 from 10.0.0.1:6379 to 10.0.0.3:6379 via atomic", 1, true), "one slot")
 wait "3s"
 expect(c.n1:primary() == c.n3 and c.n4:primary() == c.n3, "a primary without slots follows the last target")
 

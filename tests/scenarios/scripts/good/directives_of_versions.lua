@@ -15,6 +15,7 @@ c.n1:call "CONFIG REWRITE"
 restart(c.n1, "redis-8.6")
 expect(get(c.n1, "repl-backlog-size") == "1048576" and get(c.n1, "lazyfree-lazy-eviction") == "no", "CONFIG REWRITE writes no defaults")
 expect(get(c.n1, "lazyfree-lazy-user-del") == "yes", "a value in the file stays, although it was Valkey's default")
+c.n1:kill() -- Redis 8 and Valkey do not work in one cluster
 
 -- Valkey rewrites masterauth as primaryauth, which Redis does not know.
 restart(c.n2, "valkey-9.1")

@@ -38,7 +38,7 @@ fails(c, "d2 did not reply to CLUSTER GETSLOTMIGRATIONS (connection closed)", re
 result, err = interrupt("valkey-9.0", function() target:call "FLUSHALL" end)
 fails(c, 'e2 reports "Data was flushed"; the migration of slots 0-1999 from e1 to e2 has failed', result, err)
 result, err = interrupt("redis-8.6", function() source:kill() end)
-fails(c, 'f2 reports "Main channel - Failed to sync with source node: Connection refused"; the migration of slots 0-1999 from f1 to f2 has failed', result, err)
+fails(c, "f1 did not reply to CLUSTER MIGRATION STATUS (connection closed)", result, err)
 
 -- redis-cli
 c, source, target = new_cluster "redis-7.4"

@@ -1,5 +1,5 @@
 -- A replica that was given a slot fails an assertion when it follows another primary (protocol.md §9.1).
-for i, profile in ipairs { "redis-7.0", "redis-8.6", "valkey-9.1" } do
+for i, profile in ipairs { "redis-7.0", "redis-8.6", "valkey-9.1.0" } do
   step(profile)
   local c = cluster { name = "c" .. i .. "n", primaries = 3, replicas = 1, formed = true, profile = profile }
   local replica = c:replicas_of(c[1])[1]
