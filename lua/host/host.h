@@ -161,6 +161,7 @@ struct Script {
     bool has_real_machine;                           /* a client machine stands for real clients */
     ScriptOptions options, given_options; /* the options now, and as given to script_create */
     RulesEdition edition;
+    bool has_saved_edition;
     char profile[RELEASE_TEXT_SIZE]; /* the server version that new nodes get by default */
     uint64_t settings_used;          /* bit i is set once the script has read options.settings[i] */
     /* The server version from --profile or a replay block, which the scenario must not override; NULL once the script

@@ -93,7 +93,7 @@ static int l_save_seed(lua_State *L)
     return 0;
 }
 
-/* core.save_edition(number): the oldest edition of all blocks applies, unless the command line names a release */
+/* core.save_edition(number): that of the first block applies, unless the command line names a release */
 static int l_save_edition(lua_State *L)
 {
     Script *script = host_of(L);
@@ -101,7 +101,9 @@ static int l_save_edition(lua_State *L)
     if (edition < RULES_EDITION_FIRST || edition > RULES_EDITION)
         return host_error(L, "replay: edition %d is unknown; use a newer Slotscope", (int)edition);
     bool has_given_release = script->given_profile && !host_saved_setting(script, "profile");
-    if (edition >= script->edition || has_given_release || script->has_hosts) return 0;
+    bool is_first = !script->has_saved_edition;
+    script->has_saved_edition = true;
+    if (!is_first || edition >= script->edition || has_given_release || script->has_hosts) return 0;
     script->edition = (RulesEdition)edition;
     lua_pushboolean(L, true);
     return 1;

@@ -524,6 +524,11 @@ void script_destroy(Script *script)
     mem_free(NULL, script, sizeof(*script));
 }
 
+RulesEdition script_edition(const Script *script)
+{
+    return script->edition;
+}
+
 Sim *script_sim(Script *script)
 {
     return script->sim;

@@ -129,7 +129,8 @@ typedef struct ScriptOperation {
 const ScriptOperation *script_first_operation(const Script *script);
 /* Sets a bit for each node that a drill tests: the script's first cluster, and the nodes that its members know. */
 void script_drilled_hosts(const Script *script, uint64_t hosts[BITSET_WORDS_HOSTS]);
-Sim *script_sim(Script *script); /* the simulator exists from script_create on */
+Sim *script_sim(Script *script);                   /* the simulator exists from script_create on */
+RulesEdition script_edition(const Script *script); /* a saved run can have an older one */
 /* Network faults that the user makes get IDs from here on. Those of the script have lower IDs. */
 #define SCRIPT_INTERACTIVE_FAULTS LINE_INTERACTIVE_FAULTS
 /* Appends the equivalent line of Lua, such as "c.n1:kill()", with the script's own names. Appends nothing for a command

@@ -66,7 +66,7 @@ static void lessons_hold_with_other_settings(void)
         {"lessons/09-anatomy-of-a-failover", 3, {{"profile", "redis-8.6"}, {"T", "15s"}}, 0},
         {"lessons/10-who-may-vote", 3, {{"profile", "valkey-9.1"}}, 0},
         {"lessons/12-healing-epochs-factions", 3, {{"profile", "valkey-9.1"}}, 0},
-        {"lessons/14-a-dead-tool", 2, {{"newer", "redis-8.6"}, {"keys", "500"}}, 0},
+        {"lessons/14-a-dead-tool", 2, {{"profile", "valkey-9.2"}, {"keys", "500"}}, 0},
         {"lessons/15-add-and-remove-nodes", 2, {{"profile", "valkey-9.1"}}, 0},
         {"lessons/10-who-may-vote", 34, {{"answers", "nnynyyny"}}, 0},
         {"lessons/10-who-may-vote", 2, {{"T", "5s"}, {"answers", "yynnyynn"}}, 1},

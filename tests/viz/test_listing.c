@@ -437,7 +437,7 @@ static void actions_in_a_scenario_are_one_block_above_it(void)
     run_complete(app);
 
     static const char block[] =
-        "replay {\n  seed = 3,\n  actions = {\n"
+        "replay {\n  edition = 2,\n  seed = 3,\n  actions = {\n"
         "    { \"1s\", function() find(\"n6\"):freeze() end },\n"
         "    { \"2s\", function() find(\"n1\"):restart() end },\n  },\n  ends = \"47s\",\n};\n";
     CU_ASSERT_NSTRING_EQUAL_FATAL(listing(), block, strlen(block));

@@ -13,17 +13,12 @@ void test_live_terminal_suite(void);
 static Bench bench;
 static App *const app = &bench.app;
 
-static void open_terminal(void)
-{
-    app->shell->is_still = true;
-    app_present(app, 0);
-    type(&bench, "t");
-}
-
 static void open_free_play(const char *path)
 {
     live_bench_open(&bench, path);
-    open_terminal();
+    app->shell->is_still = true;
+    app_present(app, 0);
+    type(&bench, "t");
 }
 
 static void open_walkthrough(const char *script, SimTime time)
@@ -71,13 +66,7 @@ static void empty_nodes_say_how_to_begin(void)
 
 static void a_reshard_can_be_watched_and_interrupted(void)
 {
-    AppOptions options = {
-        .source = {.seed = 1, .settings = {{"atomic", "false"}}, .setting_count = 1}};
-    Error err = {{0}};
-    bench = (Bench){.log = tmpfile()};
-    CU_ASSERT_TRUE_FATAL(app_open(app, "scenarios/drills/free-play.lua", &options, &err));
-    app_resize(app, 1280, 720, 1);
-    open_terminal();
+    open_free_play("scenarios/drills/free-play.lua");
     const OperationModel *operation = &app->model.operation;
     Text line = {0};
     Sim *sim = script_sim(app->source.script);

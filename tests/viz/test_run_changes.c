@@ -326,7 +326,7 @@ static void the_setup_starts_the_chosen_cluster(void)
         CU_ASSERT(hosts[host].status == PROCESS_RUNNING && hosts[host].node_timeout_ms == 1000);
     }
     CU_ASSERT(primaries == 5 && nodes == 15 && in_first_zone == 5);
-    CU_ASSERT_STRING_EQUAL(trace_header(app->source.trace)->profile, "valkey-9.1");
+    CU_ASSERT_STRING_EQUAL(trace_header(app->source.trace)->profile, "valkey-9.1.5");
     CU_ASSERT(screen->is_endless && app->source.by_hand.count == 0 && clock_runs());
     bench_close(&bench);
 }
@@ -610,15 +610,30 @@ static void after_a_crash_of_the_target_the_nodes_stay_in_place(void)
     bench_close(&bench);
 }
 
-static void fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced(void)
+/* Restarts the target of a rebalance at a moment when the source has its mark. */
+static void leave_a_slot_open(void)
 {
+    const Model *model = &app->model;
     open_free_play();
     bench_command(&bench, RUN_ADD_NODE, HOST_NONE);
     bench_command(&bench, RUN_REBALANCE, HOST_NONE);
     bench_play(&bench, 2000);
+    app->ui.paused = true;
+    for (int i = 0; i < 100; i++) {
+        const OpenSlotModel *open = model->open_slots.count > 0 ? model->open_slots.items : NULL;
+        if (open && open->migrating && open->importing && app->time == source_end(&app->source))
+            break;
+        go(&bench, source_end(&app->source) + 130 * SIM_US);
+    }
     bench_command(&bench, RUN_FREEZE, SHOP + 1);
     bench_command(&bench, RUN_RESTART, SHOP + 1);
+    app->ui.paused = false;
     bench_play(&bench, 20000);
+}
+
+static void fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced(void)
+{
+    leave_a_slot_open();
     frame(&bench);
     CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_REBALANCE, 0));
 
@@ -638,13 +653,7 @@ static void fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced
 
 static void fix_is_offered_only_while_no_primary_is_down(void)
 {
-    open_free_play();
-    bench_command(&bench, RUN_ADD_NODE, HOST_NONE);
-    bench_command(&bench, RUN_REBALANCE, HOST_NONE);
-    bench_play(&bench, 2000);
-    bench_command(&bench, RUN_FREEZE, SHOP + 1);
-    bench_command(&bench, RUN_RESTART, SHOP + 1);
-    bench_play(&bench, 20000);
+    leave_a_slot_open();
     bench_command(&bench, RUN_CRASH, N2);
     go(&bench, app->time + 20 * SIM_SEC);
     CU_ASSERT(app->model.open_slots.count > 0);

@@ -31,7 +31,7 @@ static const SetupRow rows[SETUP_ROWS] = {
     {"zones", "Zones", 0, {"1", "2", "3"}, {"None"}},
     {"profile",
      NULL,
-     PROFILE_REDIS_8_12,
+     PROFILE_REDIS_7_0, /* stored links and progress name no release, and need the run that they had */
      {
 #define PROFILE(NAME, name, ...) name,
 #include "sim/config/profiles.def"

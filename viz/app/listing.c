@@ -221,7 +221,7 @@ static void add_block(Writer *writer, bool has_settings, bool has_actions)
     bool has_seed = source->has_saved_seed || source->options.seed != 1;
     has_settings &= source->options.setting_count > 0;
     if (!has_actions && !has_settings && seed == source->options.seed) return;
-    text_append(&writer->line, "replay {\n  edition = %d,\n", RULES_EDITION);
+    text_append(&writer->line, "replay {\n  edition = %d,\n", script_edition(source->script));
     if (has_seed) text_append(&writer->line, "  seed = %" PRIu64 ",\n", source->options.seed);
     if (has_settings) append_settings(&source->options, &writer->line);
     if (has_actions && source->by_hand.count > 0) {

@@ -215,7 +215,8 @@ class RunEndings(unittest.TestCase):
         self.check("run plain.lua --profile valkey-9.1", 0)
         self.check("run default.lua --profile valkey-9.1", 0)
         self.check("run fixed.lua --profile redis-8.6", 0)
-        self.check("run fixed.lua --profile redis-8.6.0", 0, "expectations")
+        self.check("run fixed.lua --profile redis-8.6.10", 0, "expectations")
+        self.check("run fixed.lua --profile redis-8.6.0", 2, "has no effect")
 
     def test_a_twin_obeys_the_profile(self) -> None:
         """One of its nodes has another release than the rest."""

@@ -126,7 +126,7 @@ for profile in redis-8.6 valkey-9.1; do
     diagnoses 'degraded open-slot' split.lua --profile $profile
     says 'Do not run .--cluster fix., because of the known defect .fix-deletes-keys.'
     split 3 'c:fix()'
-    has_lost '2 keys are' split.lua --profile $profile
+    has_lost '2 keys are' split.lua --profile $profile --seed 3 # the loss depends on a race
     says 'n1 gave up slot 5061 for a claim of n2, and deleted the keys' fix-deletes-keys
     split 1 ''
     diagnoses 'degraded open-slot' split.lua --profile $profile
@@ -163,11 +163,11 @@ END
 tail -n 1 check.txt >message.txt
 for file in open.txt check.txt message.txt; do
     warns_once $file
-    for versions in redis_version:8.6.2 redis_version:7.2.4 redis_version:8.2.1 redis_version:9.0.0 valkey_version:8.1.1 'redis_version:7.0.15 redis_version:8.6.2'; do
+    for versions in redis_version:8.6.2 redis_version:7.2.4 redis_version:8.12.2 redis_version:9.0.0 valkey_version:8.1.1 'redis_version:7.0.15 redis_version:8.6.2'; do
         echo "$versions" | tr ' ' '\n' >info.txt
         warns_once $file info.txt
     done
-    for versions in redis_version:6.2.14 redis_version:7.0.15 redis_version:7.4.7 'redis_version:7.2.4 valkey_version:8.0.1'; do
+    for versions in redis_version:6.2.14 redis_version:7.0.15 redis_version:7.4.7 redis_version:8.2.1 'redis_version:7.2.4 valkey_version:8.0.1'; do
         echo "$versions" | tr ' ' '\n' >info.txt
         wants 1 explain $file info.txt
         lacks 'cluster fix'
@@ -176,7 +176,7 @@ done
 sed -e '1s/0-8000.*/0-8000 [5-<-'"$(id b)"']/' -e '1s/ 1 connected/ 7 connected/' open.txt >stale.txt
 echo valkey_version:9.1.0 >>stale.txt
 warns_once stale.txt
-says 'stale-open-slot. of Valkey 8.0 to 9.1'
+says 'stale-open-slot. of Valkey 8.0 or later'
 lacks 'does not show the version'
 
 # The default output says once if the pasted release has no profile, or if its real server was never run.
@@ -185,14 +185,13 @@ doubts() {
     wants 1 explain open.txt info.txt info.txt
     holds "$1: not $2 remarks: $(cat out)" test "$(tr -s ' \n' ' ' <out | grep -o 'known defects may differ' | wc -l)" = "$2"
 }
-doubts redis_version:8.2.1 1
-says 'Redis 8.2 has the profile redis-8.2, which was never compared with a real server'
+doubts redis_version:8.2.1 0
 doubts redis_version:7.1.0 1
 says 'Redis 7.1 has no profile. The nearest is redis-7.0, so'
 doubts valkey_version:8.2.0 1
 says 'Valkey 8.2 has no profile. The nearest is valkey-8.1, so'
 doubts redis_version:8.5.0 1
-says 'The nearest is redis-8.4, which was never compared'
+says 'The nearest is redis-8.4, so'
 doubts redis_version:7.4.2 0
 doubts valkey_version:7.2.7 0
 

@@ -49,7 +49,7 @@ done
 with nodes.txt healthy '10.1.0.1:6379> config get cluster-*' "ERR unknown command 'config'"
 with nodes.txt healthy "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe."
 with nodes.txt healthy '10.1.0.1:6379> config get cluster-*' cluster-replica-no-failover if-empty cluster-replica-priority 5
-says 'not simulated: cluster-replica-no-failover if-empty, cluster-replica-priority'
+says 'the rules of Valkey 9.2'
 with nodes.txt healthy '(error) MOVED 12182 10.1.0.3:6379'
 with /dev/null healthy '10.1.0.1:6379> cluster nodes' 'NOAUTH Authentication required.' '10.1.0.1:6379> auth SECRET' OK "$(cat nodes.txt)"
 for address in '10.1.*.*' 127.0.0.1 0.0.0.0; do

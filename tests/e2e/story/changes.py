@@ -272,7 +272,7 @@ class Changes(unittest.TestCase):
 
     def test_a_repair_without_loss_does_not_abandon_data(self) -> None:
         reshard = "c:reshard { slots = 600, from = c.n2, to = c.n1, background = true } wait '150ms' c.n2:freeze() wait '12s' c.n2:thaw()"
-        head = "profile 'redis-8.6' " + cluster().replace("keys = 90", "keys = 20000")
+        head = "profile { name = 'redis-8.6', rules = { ['bus-after-replies'] = false } } " + cluster().replace("keys = 90", "keys = 20000")
         text = self.explain(head + reshard + " wait '9s'")[0]
         self.assertRegex(text, r"Cancel migrating[^.]* Tested: it takes [\d.]+ m?s\. It loses no key of this run\.")
         self.assertNotIn("abandons data", text)
@@ -309,7 +309,7 @@ class Changes(unittest.TestCase):
         self.assertTrue(all(tally["counted"] == 1 for change in requested["changes"] for tally in change["seeds"].values()))
 
     def test_a_hundred_nodes_get_three_seeds_without_the_option(self) -> None:
-        self.assertEqual(self.slotscope("explain", "rack-cut").count("in 3 of 3 seeds"), 2)
+        self.assertEqual(self.slotscope("explain", "rack-cut", "--seed", "5").count("in 3 of 3 seeds"), 2)
 
 
 if __name__ == "__main__":

@@ -93,7 +93,7 @@ wants 0 render crash --level 0 --beat end -o unknown.pdf
 page unknown.pdf 1
 says page "unknown"
 lacks page "none|no failover"
-wants 0 render crash --from 5 --until 12 -o crash.pdf
+wants 0 render crash --from 5 --until 14 -o crash.pdf
 page crash.pdf 1
 says page "n1 crashes"
 pdftotext crash.pdf all

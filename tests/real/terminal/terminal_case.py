@@ -20,6 +20,8 @@ CLOSED_PORT = 7009
 DIRECTIVES = ["cluster-enabled yes", "cluster-node-timeout 5000", "appendonly yes"]
 DIRECTIVES += ["enable-debug-command yes", "repl-diskless-sync-delay 0"]
 SHELL_PROMPT = "$ "
+# The simulated help has the older wording (docs/reference/fidelity.md).
+NEWER_HELP = {"timeout <ms>": "timeout <arg>", " or [::1]:7000": "", "arg ... arg": "arg .. arg"}
 # Lists that follow a node's hash table of random IDs. Each pattern matches one entry.
 UNORDERED = [
     r"<\d+> \S+@\d+\S* .*\n",  # CLUSTER NODES
@@ -76,7 +78,8 @@ def normalize(output: str) -> str:
     output = re.sub(r"(Waiting for the cluster to join\n)\.+", r"\1", output)
     output = re.sub(r"(via atomic slot migration)\.+", r"\1", output)  # one dot for each poll
     output = re.sub(r"(?<=migration task )[0-9a-f]{40}", "ID", output)
-    output = output.replace("timeout <ms>", "timeout <arg>").replace(" or [::1]:7000", "")  # the simulated help has the older wording
+    for newer, older in NEWER_HELP.items():
+        output = output.replace(newer, older)
     if re.search("anti-affinity|Nodes configuration updated", output):  # create pairs the nodes of one host at random
         output = re.sub(r"replicates <\d+>", "replicates <any>", output)
     for entry in UNORDERED:

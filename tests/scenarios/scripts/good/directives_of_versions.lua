@@ -28,7 +28,7 @@ restart(c.n2, "redis-7.0")
 expect(c.n2:status() == "dead", "Redis refuses the file")
 
 local ok, err = pcall(node, { cluster_databases = 4 })
-expect(not ok and tostring(err):find("choose the profile \"valkey-9.1\"", 1, true), "the error names the version: %s", err)
+expect(not ok and tostring(err):find("choose the profile \"valkey-9.2\"", 1, true), "the error names the version: %s", err)
 expect(get(node { profile = "valkey-9.1", cluster_databases = 4 }, "cluster-databases") == "4", "which accepts the option")
 local old = node { conf = "cluster-manual-failover-timeout 9000\ntls-port 0\ntls-ciphers HIGH" }
 expect(old:call "PING" == "PONG", "Redis 7.0 accepts the directives of rules that a scenario can switch on, and TLS that is off")
