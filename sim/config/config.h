@@ -117,7 +117,7 @@ void config_value_text(const NodeConfig *config, uint32_t index, char *out, uint
 void config_file_text(const NodeConfig *config, uint32_t index, char *out, uint32_t size);
 
 const char *output_class_word(OutputClass class); /* the class's name in CONFIG GET */
-/* Returns the output buffer limit of a replica. It shares the backlog's memory, so a smaller limit would gain nothing. */
+/* Returns the output buffer limit of a replica. It shares the backlog's memory, so a smaller one would gain nothing. */
 OutputLimit output_limit_of_replica(const NodeConfig *config, const Rules *rules);
 /* Returns true if a connection with `waits` bytes of unsent output must be closed. */
 bool output_is_over(const OutputLimit *limit, OutputExcess *excess, uint64_t waits, uint64_t now_s);

@@ -1,8 +1,8 @@
 /* profile.h -- A profile is a release line of Redis or Valkey that can be simulated, such as redis-7.2. Its name stands
  * for its latest patch release.
  *
- * The protocol of a release follows from the rules (rules.h). Wording, memory and CPU time exist in only three variants,
- * the *families*, and each release uses one of them. */
+ * The protocol of a release follows from the rules (rules.h). Wording, memory and CPU time exist in only three
+ * variants, the *families*, and each release uses one of them. */
 #ifndef CONFIG_PROFILE_H
 #define CONFIG_PROFILE_H
 

@@ -27,7 +27,7 @@ typedef ARRAY_OF(Assigned) AssignedList;
 bool assigned_play(Assigned *scenario, const char *path, Slice source, ScriptOptions options,
                    RunGoal goal, Error *err);
 /* Runs the scenario again by the first edition of the rules, as Slotscope 1.4 did. With `uses_default`, it runs on
- * Redis 7.0, like the course of that time. The script borrows *settings, which must be empty. Returns NULL on failure. */
+ * Redis 7.0, like the course of that time. The script borrows the empty *settings. Returns NULL on failure. */
 Script *assigned_play_first_edition(const Assigned *scenario, bool uses_default,
                                     WorkRecord *settings);
 void assigned_deinit(AssignedList *scenarios);

@@ -28,7 +28,7 @@ bool defect_affects(DefectKind defect, Release release)
     return release_is_in(release, defects[defect].ranges);
 }
 
-/* Appends "Redis 7.2.8 to 8.10" or "Valkey 8.0 or later", after `before`. Returns false if no release has the defect. */
+/* Appends "Redis 7.2.8 to 8.10" or "Valkey 8.0 or later", after `before`. Returns false if no release has it. */
 static bool append_releases(DefectKind defect, Product product, const char *before, Text *out)
 {
     Release first = {0}, last = {0};
