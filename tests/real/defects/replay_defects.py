@@ -23,7 +23,6 @@ from real_release import SYSTEM_SERVER, release_of
 from real_trial import Outcome, Trial, enter_namespace
 
 
-
 def run_virtual(scenario: Path, profile: str, options: argparse.Namespace) -> list[Outcome]:
     with tempfile.TemporaryDirectory() as folder:
         command = [options.slotscope, "sweep", scenario, "--profile", profile, "--seeds", f"1..{options.seeds}", "-o", folder]

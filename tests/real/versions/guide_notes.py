@@ -13,8 +13,7 @@ import tempfile
 from contextlib import ExitStack
 from pathlib import Path
 
-HERE = Path(__file__).resolve().parent
-sys.path += [str(HERE.parent / folder) for folder in ("bin", "broken", "defects")]
+sys.path.extend(str(Path(__file__).resolve().parent.parent / folder) for folder in ("bin", "broken", "defects"))
 
 from broken_cluster import wait_until
 from real_release import is_since, release_of
@@ -24,7 +23,7 @@ PORTS = range(7000, 7008)
 
 
 def conf_of(release: str, port: int) -> str:
-    notes = (HERE.parents[2] / "docs/guide/25-create-and-use.md").read_text()
+    notes = (Path(__file__).resolve().parents[3] / "docs/guide/25-create-and-use.md").read_text()
     lines, bus_line = re.findall(r"```text\n(.*?)```", notes, re.DOTALL)
     return str(lines.replace("port 7000", f"port {port}") + (bus_line if is_since(release, "redis-8.12") else ""))
 
@@ -34,7 +33,8 @@ def check(server: Path, stack: ExitStack) -> None:
     beside = server.with_name(server.name.replace("-server", "-cli"))
 
     def cli(line: str, must_succeed: bool = True) -> str:
-        done = subprocess.run([beside if beside.exists() else "redis-cli", "-e", *line.split()], capture_output=True, text=True, check=False)
+        tool = beside if beside.exists() else "redis-cli"
+        done = subprocess.run([tool, "-e", *line.split()], capture_output=True, text=True, check=False)
         if done.returncode and must_succeed:
             sys.exit(f"{release}: {line}:\n{done.stdout}{done.stderr}")
         return done.stdout.strip()
