@@ -9,8 +9,7 @@
 #include "sim/base/error.h"
 #include "sim/config/release.h"
 
-#define PROFILE_DEFAULT "redis-7.0"  /* of a scenario that names no release */
-#define PROFILE_CURRENT "redis-8.12" /* of the clusters that Slotscope starts by itself */
+#define PROFILE_DEFAULT "redis-7.0" /* of a scenario that names no release */
 
 typedef enum Profile {
 #define PROFILE(NAME, ...) PROFILE_##NAME,

@@ -19,7 +19,7 @@ typedef struct Rules {
     Release release; /* from which they were derived */
 } Rules;
 
-/* What the names of releases mean. Saved runs and students' work store their edition; without one, it is the first. */
+/* What the names of releases mean. A saved run stores its edition; without one, it has the first. */
 typedef enum RulesEdition {
     RULES_EDITION_FIRST = 1, /* up to Slotscope 1.4: all names of a line mean one patch release */
     RULES_EDITION = 2
