@@ -37,7 +37,11 @@ static void open_file(Bench *bench, const char *path)
     size_t size = 0;
     char *source = script_read_file(path, &size);
     CU_ASSERT_PTR_NOT_NULL_FATAL(source);
-    bench_open(bench, source);
+    /* The checks describe one run, in which a primary is the first to reach the quorum. */
+    Text text = {0};
+    text_append(&text, "replay { edition = 2, settings = { profile = 'redis-7.0' } } %s", source);
+    bench_open(bench, text_chars(&text));
+    text_deinit(&text);
     free(source);
 }
 

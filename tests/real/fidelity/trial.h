@@ -21,6 +21,7 @@ typedef struct Trial {
     uint64_t mark;
     SimTime start;
     HostId primaries[TRIAL_HOSTS_MAX]; /* at the start of the current run, in a random order */
+    uint32_t partitions, lost_elections;
 } Trial;
 
 /* Plays one run of the measurement. Returns false if it does not end as it should. */

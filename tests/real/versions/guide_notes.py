@@ -33,7 +33,7 @@ def check(server: Path, stack: ExitStack) -> None:
     beside = server.with_name(server.name.replace("-server", "-cli"))
 
     def cli(line: str, must_succeed: bool = True) -> str:
-        tool = beside if beside.exists() else "redis-cli"
+        tool = str(beside) if beside.exists() else "redis-cli"
         done = subprocess.run([tool, "-e", *line.split()], capture_output=True, text=True, check=False)
         if done.returncode and must_succeed:
             sys.exit(f"{release}: {line}:\n{done.stdout}{done.stderr}")
