@@ -9,7 +9,7 @@ local atomic = {}
 local VALKEY_POLL, REDIS_POLL = 100 * duration.MILLISECOND, duration.SECOND
 local FIRST_EDITION_POLL = 20 * duration.MILLISECOND -- of the operations in saved runs of that edition
 local REDIS_TIMEOUT = 3600 * duration.SECOND
-local PATIENCE = 60 * duration.SECOND -- a scenario cancels an import that keeps failing for so long, as an operator would
+local FAILURE_TIMEOUT = 60 * duration.SECOND -- a scenario cancels an import that keeps failing for so long, as an operator would
 local INQUIRY_TIMEOUT = 5 * duration.SECOND -- for asking the other node why a migration has failed
 local UNLISTED = "neither node reports the migration"
 
@@ -171,9 +171,9 @@ local function await_import(state, from, to, group, is_quiet)
     if cancelled then return "atomic slot migration is canceled", function() stop(state, from, to, group, "cancelled", cancelled.last_error) end end
     local is_failing = tasks[1].state == "failed" or tasks[1].state == nil or tasks[1].state == "completed"
     failing_since = failing_since or is_failing and core.now() or nil
-    if limit > 0 and core.now() - start >= limit or not state.console and is_failing and core.now() - failing_since >= PATIENCE then
+    if limit > 0 and core.now() - start >= limit or not state.console and is_failing and core.now() - failing_since >= FAILURE_TIMEOUT then
       admin.ask(state, to, "CLUSTER MIGRATION CANCEL ID " .. group.id)
-      return format("timed out after %d ms, task %s cancelled", state.console and limit // duration.MILLISECOND or PATIENCE // duration.MILLISECOND, group.id),
+      return format("timed out after %d ms, task %s cancelled", (state.console and limit or FAILURE_TIMEOUT) // duration.MILLISECOND, group.id),
         function() stop(state, from, to, group, "failed", tasks[1].state == "failed" and tasks[1].last_error or UNLISTED) end
     end
     if not is_quiet then put(state, ".") end

@@ -72,9 +72,9 @@ static void delex_of_valkey(Cmd *cmd)
 {
     SetOptions options = {0};
     if (!set_options_read(cmd, 2, cmd->argc, SET_IFEQ | SET_IFNE, &options)) return;
-    Key *key = cmd_lookup(cmd, cmd->argv[1]);
-    if (key && key->value.type != VALUE_STRING) cmd_reply_wrongtype(cmd);
-    else delete_if(cmd, key, &options);
+    bool wrong;
+    Key *key = cmd_lookup_type(cmd, cmd->argv[1], VALUE_STRING, &wrong);
+    if (!wrong) delete_if(cmd, key, &options);
 }
 
 /* DELEX key [IFEQ value | IFNE value | IFDEQ digest | IFDNE digest] */
