@@ -1,6 +1,6 @@
 #!/bin/sh
 # Prints the version of these sources, or their commit.
-#   .packaging/version.sh           1.4
+#   .packaging/version.sh           1.5
 #   .packaging/version.sh commit    the first ten digits of the commit; nothing if it is unknown
 set -eu
 cd "$(dirname "$0")/.."

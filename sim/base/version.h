@@ -2,6 +2,6 @@
 #ifndef BASE_VERSION_H
 #define BASE_VERSION_H
 
-#define SLOTSCOPE_VERSION "1.4"
+#define SLOTSCOPE_VERSION "1.5"
 
 #endif

@@ -2,8 +2,8 @@
  *
  * Each distinct answer or try of the class, and each student's lab, is one check in a process of its own. Checking a
  * try costs a run of the lesson, so a lost try is checked only if it could win now: the student had another version of
- * the scenario or program, and has no confirmed win. Points that the present rules do not confirm can have been earned
- * by their first edition, so they are checked by that too. */
+ * the scenario or program, and has no confirmed win. If the present rules do not confirm points that were earned
+ * under their first edition, these are checked by that. */
 #include "lua/classroom/homework/homework.h"
 #include "lua/host/judge.h"
 #include "lua/host/try.h"
@@ -21,6 +21,7 @@ typedef struct Check {
     /* The lab goals confirmed so far; in shared memory, so that they survive if the child process exceeds a limit. */
     GoalSet *confirmed;
     uint32_t claimed; /* the points of the answer */
+    RulesEdition edition;
 } Check;
 
 /* A student's answer, try or met goal whose points have yet to be verified. */
@@ -104,7 +105,7 @@ static bool run_check(void *checks, uint32_t number, GradeReport *result, Error 
     const Check *check = (Check *)checks + number;
     (void)err;
     if (!check_on(check, check->scenario->script, result) &&
-        !check_by_first_edition(check, true, result))
+        check->edition == RULES_EDITION_FIRST && !check_by_first_edition(check, true, result))
         check_by_first_edition(check, false, result);
     return true;
 }
@@ -123,7 +124,8 @@ static uint32_t find_check(Judge *judge, Check wanted)
     for (uint32_t i = 0; i < judge->checks.count; i++) {
         const Check *check = &judge->checks.items[i];
         if (check->question == wanted.question && check->record == wanted.record &&
-            check->claimed == wanted.claimed && strcmp(check->text, wanted.text) == 0)
+            check->claimed == wanted.claimed && check->edition == wanted.edition &&
+            strcmp(check->text, wanted.text) == 0)
             return i;
     }
     if (!wanted.question) wanted.confirmed = judge->unused_sets++;
@@ -135,11 +137,13 @@ static uint32_t find_check(Judge *judge, Check wanted)
 static void add_claim(Judge *judge, const Assigned *scenario, Claim claim, WorkEntry *entry)
 {
     bool is_goal = entry->kind == WORK_GOAL;
+    RulesEdition edition = work_rules_edition(claim.work->record);
     claim.entry = entry;
     claim.points = entry->points;
     claim.check = find_check(
-        judge, is_goal ? (Check){scenario, NULL, "", claim.work->record, NULL, 0}
-                       : (Check){scenario, claim.question, entry->text, NULL, NULL, claim.points});
+        judge, is_goal ? (Check){scenario, NULL, "", claim.work->record, NULL, 0, edition}
+                       : (Check){scenario, claim.question, entry->text, NULL, NULL, claim.points,
+                                 edition});
     array_push(NULL, &judge->claims, claim);
 }
 

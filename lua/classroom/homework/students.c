@@ -33,8 +33,8 @@ static bool has_same_options(const Assigned *scenario, const WorkRecord *record)
     Rules rules;
     const char *text = trace_header(sim_trace(script_sim(scenario->script)))->profile;
     if (!rules_of_text(text, &rules, NULL)) return work_same_options(record, &scenario->blank);
-    bool is_same = false;
-    for (int i = 0; i < 2 && !is_same; i++) {
+    bool is_same = false, is_first = work_rules_edition(record) == RULES_EDITION_FIRST;
+    for (int i = 0; i < (is_first ? 2 : 1) && !is_same; i++) {
         ReleaseText own = release_label(rules.release);
         const char *release =
             i == 0 ? own.chars : PROFILE_DEFAULT; /* on which the course used to run */

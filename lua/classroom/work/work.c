@@ -5,6 +5,7 @@
 #include "sim/base/hash/crc64.h"
 #include "sim/base/version.h"
 
+#include <stdlib.h>
 #include <strings.h>
 
 static const char *copy_string(const char *chars)
@@ -45,7 +46,7 @@ void work_init(WorkRecord *record, const char *path, Slice source, uint64_t seed
     Slice name = work_scenario_name(path);
     *record = (WorkRecord){.edition = edition_of(source), .seed = seed};
     text_append_bytes(&record->scenario, name.chars, name.size);
-    text_append(&record->version, SLOTSCOPE_VERSION);
+    work_set_version(record, SLOTSCOPE_VERSION);
     for (uint32_t i = 0; i < setting_count; i++) work_set(record, settings[i]);
 }
 
@@ -86,6 +87,19 @@ bool work_same_edition(const WorkRecord *a, const WorkRecord *b)
 {
     return a->edition == b->edition &&
            strcmp(text_chars(&a->version), text_chars(&b->version)) == 0;
+}
+
+void work_set_version(WorkRecord *record, const char *version)
+{
+    text_clear(&record->version);
+    text_append(&record->version, "%s", version);
+}
+
+RulesEdition work_rules_edition(const WorkRecord *record)
+{
+    const char *version = text_chars(&record->version);
+    bool is_first = strncmp(version, "1.", 2) == 0 && strtol(version + 2, NULL, 10) <= 4;
+    return is_first ? RULES_EDITION_FIRST : RULES_EDITION;
 }
 
 bool work_same_options(const WorkRecord *a, const WorkRecord *b)

@@ -8,6 +8,7 @@
 #include "sim/base/array.h"
 #include "sim/base/run_setting.h"
 #include "sim/base/slice.h"
+#include "sim/config/rules.h"
 
 #define WORK_ENTRIES_MAX 20000u
 
@@ -70,6 +71,8 @@ void work_set(WorkRecord *record, RunSetting setting);
 
 /* Returns whether both records are from the same scenario text and the same version of Slotscope. */
 bool work_same_edition(const WorkRecord *a, const WorkRecord *b);
+void work_set_version(WorkRecord *record, const char *version);
+RulesEdition work_rules_edition(const WorkRecord *record); /* under which the work was done */
 bool work_same_options(const WorkRecord *a, const WorkRecord *b); /* compares seed and settings */
 /* Returns whether `later` begins with all entries of `earlier`, as a later save does. Their editions may differ. */
 bool work_continues(const WorkRecord *later, const WorkRecord *earlier);
