@@ -25,7 +25,7 @@ static void warn_of_losses(const ImportLosses *losses, const char *path, Text *w
     if (hashes > 0)
         text_append(warnings,
                     "warning: --rdb %s: the fields of %" PRIu64
-                    " %s lost their expiry, which Redis 7.0 does not have: "
+                    " %s lost their expiry, which the nodes' release does not have: "
                     "use a profile such as redis-7.4 or valkey-9.0 to keep it\n",
                     path, hashes, hashes == 1 ? "hash" : "hashes");
 }

@@ -48,6 +48,10 @@ static void add_verdict(const ListDiagnosis *lists, DiagnosisText *layout)
     else
         text_append(&text, ", the cluster %s%s.", explanation_condition(&lists->diagnosis),
                     is_healthy && lists->risks.count > 0 ? ", but at risk" : "");
+    /* Failovers, known defects and repairs depend on the release. */
+    if (!is_healthy && !lists->is_unknown && lists->assumed.major > 0)
+        text_append(&text, " This assumes %s; add the output of INFO to be sure.",
+                    release_title(lists->assumed).chars);
     array_push(NULL, layout, (DiagnosisLine){.kind = DIAGNOSIS_PROSE, .text = text});
 }
 

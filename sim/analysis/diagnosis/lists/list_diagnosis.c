@@ -75,6 +75,8 @@ static void diagnose_lists(ListDiagnosis *out, const Twin *twin)
 {
     Lists lists;
     Survey survey;
+    if (twin->is_release_assumed) out->assumed = twin->release;
+    out->assumed.patch = RELEASE_ANY_PATCH;
     lists_init(&lists, twin, out);
     survey_init(&survey, &lists.input, NULL);
     lists_find_disagreements(&survey);

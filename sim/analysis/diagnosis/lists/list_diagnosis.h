@@ -30,6 +30,7 @@ typedef struct Collection {
 
 typedef struct ListDiagnosis {
     bool is_unknown; /* the input is inconclusive, so diagnosis.impact is meaningless */
+    Release assumed; /* the release that was used if the input names none; otherwise 0.0 */
     Collection collection;
     Diagnosis diagnosis;       /* its repairs are untested, and have only shell commands, no Lua */
     ARRAY_OF(NamedNode) nodes; /* by HostId; none if the input has no usable node list */
