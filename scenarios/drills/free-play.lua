@@ -2,6 +2,7 @@
 -- The settings are those of its setup. `--set` takes other values too, and `--profile` chooses the server.
 -- viz/app/free_play.c writes the same cluster as a scenario without settings, and copies the paragraph of the client.
 title "Free play"
+profile(setting("profile", "redis-8.12"))
 
 local primaries = setting("primaries", 3)
 local replicas = setting("replicas", 1)

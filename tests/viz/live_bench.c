@@ -10,12 +10,26 @@
 
 #include <string.h>
 
-void live_bench_open(Bench *bench, const char *path)
+static void open_with(Bench *bench, const char *path, const AppOptions *options)
 {
     Error err = {{0}};
     *bench = (Bench){.log = tmpfile()};
-    CU_ASSERT_TRUE_FATAL(app_open(&bench->app, path, &(AppOptions){.source.seed = 1}, &err));
+    CU_ASSERT_TRUE_FATAL(app_open(&bench->app, path, options, &err));
     app_resize(&bench->app, 1280, 720, 1);
+}
+
+void live_bench_open(Bench *bench, const char *path)
+{
+    open_with(bench, path, &(AppOptions){.source.seed = 1});
+}
+
+void live_bench_open_key_by_key(Bench *bench)
+{
+    AppOptions options = {
+        .source = {.seed = 1, .settings = {{"atomic", "false"}}, .setting_count = 1}};
+    open_with(bench, "scenarios/drills/free-play.lua", &options);
+    app_present(&bench->app, 0);
+    frame(bench);
 }
 
 static void take_turn(App *app)

@@ -5,6 +5,7 @@
 #include "tests/viz/app_bench.h"
 
 void live_bench_open(Bench *bench, const char *path); /* 1280x720, seed 1; shows no screen yet */
+void live_bench_open_key_by_key(Bench *bench);        /* free play, without atomic migration */
 void live_bench_pass(Bench *bench, uint32_t wall_ms); /* first finishes a pending replay */
 bool live_bench_offers(Bench *bench, uint32_t action);
 void live_bench_click(Bench *bench, uint32_t action, int64_t argument);

@@ -662,6 +662,46 @@ static void free_play_resumes_in_turns_and_starts_again(void)
     end();
 }
 
+static bool runs_release(const char *name)
+{
+    const Rules *rules = sim_host_rules(script_sim(app->source.script), 0);
+    return strcmp(release_label(rules->release).chars, name) == 0;
+}
+
+/* The links and the progress of Slotscope 1.4 name no release. */
+static void older_actions_keep_their_release_until_a_new_start(void)
+{
+    Text link = {0};
+    WorkRecord older;
+    restart_free_play(NULL);
+    CU_ASSERT(runs_release("redis-8.12"));
+    run_command(app, (RunCommand){RUN_ISOLATE, 0, 0});
+    learner_write_link(app, &link);
+    CU_ASSERT_TRUE_FATAL(work_parse(&older, text_chars(&link), &(Error){{0}}));
+    work_set_version(&older, "1.4");
+    text_clear(&link);
+    work_write(&older, &link);
+
+    restart_free_play(text_chars(&link));
+    run_command(app, (RunCommand){RUN_ISOLATE, 1, 0});
+    text_clear(&link);
+    learner_write_link(app, &link);
+
+    for (int is_linked = 0; is_linked < 2; is_linked++) {
+        restart_free_play(is_linked ? text_chars(&link) : NULL);
+        CU_ASSERT(runs_release("redis-7.0") && draws("Redis 7.0"));
+        CU_ASSERT_EQUAL(script_edition(app->source.script), RULES_EDITION_FIRST);
+        CU_ASSERT_EQUAL(app->model.islands.count, 3);
+    }
+    live_bench_click(&bench, RUN_MENU, MENU_SETUP);
+    shell_act(app->shell, (Hit){.action = RUN_SETUP_START});
+    CU_ASSERT(runs_release("redis-8.12") && draws("Redis 8.12"));
+    CU_ASSERT_EQUAL(script_edition(app->source.script), RULES_EDITION);
+    work_deinit(&older);
+    text_deinit(&link);
+    end();
+}
+
 static void a_restored_action_is_undone_with_its_printed_command(void)
 {
     restart_free_play(NULL);
@@ -722,6 +762,7 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, an_edited_lab_resumes_only_if_its_goals_are_still_met);
     CU_ADD_TEST(suite, a_skipped_goal_can_be_finished_later);
     CU_ADD_TEST(suite, free_play_resumes_in_turns_and_starts_again);
+    CU_ADD_TEST(suite, older_actions_keep_their_release_until_a_new_start);
     CU_ADD_TEST(suite, start_over_discards_restored_actions);
     CU_ADD_TEST(suite, a_restored_action_is_undone_with_its_printed_command);
 }

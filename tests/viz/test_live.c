@@ -484,9 +484,13 @@ static void a_replica_migration_is_reported(void)
     choose(&bench, N4, RUN_REPLICATE, N2);
     choose(&bench, N6, RUN_CRASH, HOST_NONE);
 
-    for (int i = 0; i < 160; i++) run_pass_time(&bench.app, 100, NULL);
+    bool is_reported = false;
+    for (int i = 0; i < 600 && !is_reported; i++) {
+        run_pass_time(&bench.app, 100, NULL);
+        is_reported = bench_says(&bench, "migrates to n3, for which it knew no working replica.");
+    }
 
-    CU_ASSERT(bench_says(&bench, "migrates to n3, for which it knew no working replica."));
+    CU_ASSERT(is_reported);
     app_close(&bench.app);
 }
 

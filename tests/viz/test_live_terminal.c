@@ -66,7 +66,9 @@ static void empty_nodes_say_how_to_begin(void)
 
 static void a_reshard_can_be_watched_and_interrupted(void)
 {
-    open_free_play("scenarios/drills/free-play.lua");
+    live_bench_open_key_by_key(&bench);
+    app->shell->is_still = true;
+    type(&bench, "t");
     const OperationModel *operation = &app->model.operation;
     Text line = {0};
     Sim *sim = script_sim(app->source.script);

@@ -272,6 +272,7 @@ static void undo_takes_back_exactly_one_action(void)
         open_free_play();
         for (size_t i = 0; i < ARRAY_LENGTH(commands); i++) {
             bench_play(&bench, gap_ms);
+            source_run(&app->source, run_action_time(app, source_end(&app->source)));
             counts[i] = app->source.by_hand.count;
             hashes[i] = trace_hash(app->source.trace);
             run_command(app, commands[i]);
@@ -332,10 +333,10 @@ static void the_setup_starts_the_chosen_cluster(void)
 }
 
 /* Links and saved work hold only the user's actions, so they need the run that free play had before it had a setup. */
-static void the_default_setup_keeps_the_released_run(void)
+static void the_default_setup_keeps_the_released_script(void)
 {
     static const char released[] =
-        "title 'Free play'\n"
+        "title 'Free play' profile 'redis-8.12'\n"
         "local c = cluster { primaries = 3, node_timeout = '5s', repl_diskless_sync_delay = 0, "
         "formed = true }\n"
         "c:scale { replicas = 1 }\n"
@@ -614,7 +615,7 @@ static void after_a_crash_of_the_target_the_nodes_stay_in_place(void)
 static void leave_a_slot_open(void)
 {
     const Model *model = &app->model;
-    open_free_play();
+    live_bench_open_key_by_key(&bench);
     bench_command(&bench, RUN_ADD_NODE, HOST_NONE);
     bench_command(&bench, RUN_REBALANCE, HOST_NONE);
     bench_play(&bench, 2000);
@@ -641,7 +642,7 @@ static void fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced
         if (step == 1) click_on(&bench, RUN_MENU, MENU_CLUSTER);
         click_on(&bench, step == 0 ? RUN_FIX : RUN_REBALANCE, 0);
         finish_command(&bench);
-        bench_play(&bench, 30000);
+        bench_play(&bench, 40000);
         frame(&bench);
         CU_ASSERT_STRING_EQUAL(app->model.operation.name, step == 0 ? "fix" : "rebalance");
         CU_ASSERT(app->model.operation.done);
@@ -721,7 +722,7 @@ static void the_buttons_stay_in_place_beside_meters_and_panels(void)
 static void the_plan_stays_until_the_migration_is_finished(void)
 {
     for (int is_stopped = 0; is_stopped < 2; is_stopped++) {
-        open_free_play();
+        live_bench_open_key_by_key(&bench);
         app->ui.has_choice = true;
         app->ui.choice_from = 0;
         app->ui.choice_to = 199;
@@ -837,7 +838,7 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, an_action_in_the_past_replaces_what_followed_until_it_is_undone);
     CU_ADD_TEST(suite, undo_takes_back_exactly_one_action);
     CU_ADD_TEST(suite, the_setup_starts_the_chosen_cluster);
-    CU_ADD_TEST(suite, the_default_setup_keeps_the_released_run);
+    CU_ADD_TEST(suite, the_default_setup_keeps_the_released_script);
     CU_ADD_TEST(suite, a_lab_offers_no_fault_undo_going_back_or_script);
     CU_ADD_TEST(suite, a_concealing_goal_opens_no_details);
     CU_ADD_TEST(suite, escape_goes_back_one_level_each_time);

@@ -31,7 +31,7 @@ static const SetupRow rows[SETUP_ROWS] = {
     {"zones", "Zones", 0, {"1", "2", "3"}, {"None"}},
     {"profile",
      NULL,
-     PROFILE_REDIS_7_0, /* stored links and progress name no release, and need the run that they had */
+     PROFILE_REDIS_8_12,
      {
 #define PROFILE(NAME, name, ...) name,
 #include "sim/config/profiles.def"
@@ -90,11 +90,18 @@ static const char *label_of(uint32_t row, const char *value)
     return choice < CHOICES && rows[row].labels[choice] ? rows[row].labels[choice] : value;
 }
 
+/* Older saved actions have a release that a new run would not get. */
+static const char *release_of(const App *app)
+{
+    const char *implied = source_implied_profile(&app->source.options);
+    return implied ? implied : value_of(app, ROW_SERVER);
+}
+
 static void write_label(App *app)
 {
     const char *shards = value_of(app, ROW_SHARDS);
     snprintf(app->run.screen.setup, sizeof(app->run.screen.setup), "%.4s shard%s · %.12s", shards,
-             strcmp(shards, "1") ? "s" : "", label_of(ROW_SERVER, value_of(app, ROW_SERVER)));
+             strcmp(shards, "1") ? "s" : "", label_of(ROW_SERVER, release_of(app)));
 }
 
 void free_play_read_setup(App *app)
@@ -169,6 +176,7 @@ void free_play_start(App *app, bool keeps_setup)
     bool is_changed = false;
     if (keeps_setup) free_play_read_setup(app);
     options.setting_count = 0;
+    options.is_first_edition = false;
     for (uint32_t row = 0; row < SETUP_ROWS; row++) {
         is_changed |= strcmp(app->setup[row], value_of(app, row)) != 0;
         if (!is_usual(app, row))
@@ -197,7 +205,7 @@ bool free_play_append_script(const App *app, Text *out)
     if (!app->run.screen.setup[0] || !end) return false;
     rest += strlen(CLIENT_COMMENT);
     text_append(out, "title \"My run\"\nprofile ");
-    quote_lua(out, slice_of(value_of(app, ROW_SERVER)));
+    quote_lua(out, slice_of(release_of(app)));
     text_append(out, "\n");
     text_append(out, "local c = cluster { primaries = %s", value_of(app, ROW_SHARDS));
     if (!joins) text_append(out, ", replicas = %s", replicas);
@@ -223,6 +231,7 @@ void free_play_open(App *app)
 {
     Source *source = &app->source;
     if (app->ui.is_served || !free_play_is_source(source)) return;
+    learner_match_rules(app);
     if (strcmp(text_file_name(source->name), FREE_PLAY_FILE) == 0) write_label(app);
     app->run.opens_free_play = true;
     while (source->status == SCRIPT_RUNNING && source_end(source) < SIM_SEC * 60 &&

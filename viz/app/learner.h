@@ -74,6 +74,8 @@ void learner_restore_predictions(App *app);
 const char *learner_restore_turn(App *app);
 /* Call when a lab or free play begins: schedules the replay of its recorded actions, and starts recording new ones. */
 void learner_resume(App *app);
+/* Restarts free play if its saved actions were made under another edition of the rules than the run has. */
+void learner_match_rules(App *app);
 bool learner_is_replaying(const App *app); /* if true, nothing else may run or change the run */
 bool learner_replay(App *app); /* replays saved actions for one frame; false when done */
 uint32_t learner_replayed_percent(const App *app);

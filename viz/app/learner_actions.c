@@ -1,6 +1,7 @@
 /* learner_actions.c -- This file keeps the saved actions of a lab or free play equal to the run's, and replays them. */
 #include "viz/app/learner_state.h"
 
+#include "sim/base/version.h"
 #include "sim/trace/record.h"
 #include "viz/app/actions.h"
 #include "viz/screens/run/control/lab.h"
@@ -133,6 +134,20 @@ static SimTime end_of_replay(const Learner *self)
         if (entry->kind == WORK_GOAL && entry->time > time) time = entry->time;
     }
     return time;
+}
+
+void learner_match_rules(App *app)
+{
+    Learner *self = app->learner;
+    WorkActions actions = {0};
+    if (self->records_actions) return;
+    work_actions(&self->record, self->record.entries.count, &actions);
+    if (actions.count == 0) work_set_version(&self->record, SLOTSCOPE_VERSION);
+    array_deinit(NULL, &actions);
+    bool is_first = work_rules_edition(&self->record) == RULES_EDITION_FIRST;
+    if (is_first == app->source.options.is_first_edition) return;
+    app->source.options.is_first_edition = is_first;
+    if (source_reset(&app->source, 0, &(Error){{0}})) hand_take_run(app, 0);
 }
 
 void learner_resume(App *app)

@@ -104,6 +104,9 @@ static Fit adopt(App *app, const char *text, uint64_t *id)
         work_deinit(&found);
         return FIT_OTHER;
     }
+    /* Another window's actions are replaced by those of this run, which keeps its rules. */
+    if (self->is_free_play && self->records_actions)
+        work_set_version(&found, text_chars(&self->record.version));
     work_deinit(&self->record);
     self->record = found;
     return FIT_EXACT;
@@ -275,6 +278,7 @@ void learner_write_link(App *app, Text *out)
     if (!self->records_actions || app->lab) return;
     learner_update(app);
     learner_init_record(&app->source, &shared);
+    work_set_version(&shared, text_chars(&self->record.version));
     work_actions(&self->record, self->record.entries.count, &actions);
     for (uint32_t i = 0; i < actions.count; i++) work_append(&shared, *actions.items[i]);
     if (actions.count > 0) work_write(&shared, out);

@@ -194,15 +194,15 @@ static void add_action_row(Writer *writer)
     flush(writer, entries[first].time);
 }
 
-static void append_settings(const SourceOptions *options, Text *out)
+static void append_settings(const ScriptSetting *settings, uint32_t count, Text *out)
 {
-    for (uint32_t i = 0; i < options->setting_count; i++) {
+    for (uint32_t i = 0; i < count; i++) {
         text_append(out, "%s[", i == 0 ? "  settings = { " : ", ");
-        quote_lua(out, slice_of(options->settings[i].name));
+        quote_lua(out, slice_of(settings[i].name));
         text_append(out, "] = ");
-        quote_lua(out, slice_of(options->settings[i].value));
+        quote_lua(out, slice_of(settings[i].value));
     }
-    if (options->setting_count > 0) text_append(out, " },\n");
+    text_append(out, " },\n");
 }
 
 /* Returns how long the run will last at least, even if it is not yet simulated that far; 0 if the script decides. */
@@ -219,11 +219,12 @@ static void add_block(Writer *writer, bool has_settings, bool has_actions)
     const Source *source = writer->source;
     uint64_t seed = source->has_saved_seed ? source->saved_seed : 1;
     bool has_seed = source->has_saved_seed || source->options.seed != 1;
-    has_settings &= source->options.setting_count > 0;
+    uint32_t count = source->options.setting_count + !!source_implied_profile(&source->options);
+    has_settings &= count > 0;
     if (!has_actions && !has_settings && seed == source->options.seed) return;
     text_append(&writer->line, "replay {\n  edition = %d,\n", script_edition(source->script));
     if (has_seed) text_append(&writer->line, "  seed = %" PRIu64 ",\n", source->options.seed);
-    if (has_settings) append_settings(&source->options, &writer->line);
+    if (has_settings) append_settings(source->settings, count, &writer->line);
     if (has_actions && source->by_hand.count > 0) {
         text_append(&writer->line, "  actions = {");
         flush(writer, SIM_TIME_NEVER);

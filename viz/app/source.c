@@ -57,13 +57,27 @@ static void mend_text(Source *source)
     text_deinit(&plain);
 }
 
+const char *source_implied_profile(const SourceOptions *options)
+{
+    for (uint32_t i = 0; i < options->setting_count; i++) {
+        if (strcmp(options->settings[i].name, "profile") == 0) return NULL;
+    }
+    bool has_room = options->setting_count < SCRIPT_SETTINGS_MAX;
+    return options->is_first_edition && has_room ? PROFILE_DEFAULT : NULL;
+}
+
 static bool start_script(Source *source, Error *err)
 {
+    uint32_t setting_count = source->options.setting_count;
+    const char *implied = source_implied_profile(&source->options);
+    if (implied) source->settings[setting_count++] = (ScriptSetting){"profile", implied};
     ScriptOptions options = {.seed = source->options.seed,
                              .has_level = source->options.has_level,
                              .level = source->options.level,
                              .settings = source->settings,
-                             .setting_count = source->options.setting_count,
+                             .setting_count = setting_count,
+                             .edition = source->options.is_first_edition ? RULES_EDITION_FIRST
+                                                                         : RULES_EDITION,
                              .real_ip = source->options.real_ip,
                              .real_port = source->options.real_port,
                              .pick_port = source->options.pick_port,

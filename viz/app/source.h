@@ -15,6 +15,8 @@ typedef struct SourceOptions {
     uint8_t level;
     ScriptSetting settings[SCRIPT_SETTINGS_MAX];
     uint32_t setting_count;
+    /* The run continues saved actions from the first edition of the rules, whose default release it then has too. */
+    bool is_first_edition;
     uint32_t real_ip; /* the IPv4 address at which real clients reach the nodes */
     uint16_t real_port;
     uint16_t (*pick_port)(void *state, uint32_t number, Error *err); /* as in ScriptOptions */
@@ -73,6 +75,8 @@ bool source_open_script(Source *source, const char *name, const char *text, size
 /* Opens a trace in memory. The bytes are not needed after the call. */
 bool source_open_trace(Source *source, const char *name, const char *bytes, size_t size,
                        Error *err);
+/* Returns the release that the run has as a setting, although its options name none; or NULL. */
+const char *source_implied_profile(const SourceOptions *options);
 void source_close(Source *source);
 /* Returns whether the user has acted later than `after`, and no later than `until`. */
 bool source_has_action(const Source *source, SimTime after, SimTime until);
