@@ -333,6 +333,23 @@ static void the_setup_starts_the_chosen_cluster(void)
 }
 
 /* Links and saved work hold only the user's actions, so they need the run that free play had before it had a setup. */
+static void each_choice_of_the_setup_has_room_for_its_label(void)
+{
+    const Content *content = &app->menu.content;
+    open_free_play();
+    click_on(&bench, RUN_MENU, MENU_SETUP);
+    frame(&bench);
+
+    CU_ASSERT(content->items.count > PROFILE_COUNT);
+    for (uint32_t i = 0; i < content->items.count; i++) {
+        const ContentItem *item = &content->items.items[i];
+        if (item->action != RUN_SETUP_CHOICE) continue;
+        const Hit *hit = find_hit(&bench, RUN_SETUP_CHOICE, item->argument);
+        CU_ASSERT(hit && hit->rect.w > content_button_width(&app->menu.surface, item) - 1);
+    }
+    bench_close(&bench);
+}
+
 static void the_default_setup_keeps_the_released_script(void)
 {
     static const char released[] =
@@ -838,6 +855,7 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, an_action_in_the_past_replaces_what_followed_until_it_is_undone);
     CU_ADD_TEST(suite, undo_takes_back_exactly_one_action);
     CU_ADD_TEST(suite, the_setup_starts_the_chosen_cluster);
+    CU_ADD_TEST(suite, each_choice_of_the_setup_has_room_for_its_label);
     CU_ADD_TEST(suite, the_default_setup_keeps_the_released_script);
     CU_ADD_TEST(suite, a_lab_offers_no_fault_undo_going_back_or_script);
     CU_ADD_TEST(suite, a_concealing_goal_opens_no_details);

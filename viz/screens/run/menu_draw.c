@@ -11,25 +11,31 @@
 #define WIDTH_MIN    150.0F
 #define LABEL_WIDTH  420.0F
 #define GAP          12.0F
-#define SETUP_WIDTH  690.0F
 #define SETUP_ROW    50.0F
 #define SETUP_LABELS 160.0F
 
 static const TextStyle row_style = {.size = 18, .weight = WEIGHT_SEMIBOLD, .width = LABEL_WIDTH};
 
+static float setup_width(const Menu *menu, const ContentItem *item)
+{
+    return content_button_width(&menu->surface, item) + 6;
+}
+
 static Rect measure(const Menu *menu)
 {
     const Content *content = &menu->content;
     Rect rect = {.w = WIDTH_MIN};
+    float row = 0;
     for (uint32_t i = 0; i < content->items.count; i++) {
         const ContentItem *item = &content->items.items[i];
         float width = diagram_text_width(&menu->surface.page, row_style, text_chars(&item->text));
-        rect.w = fmaxf(rect.w, width + (item->action ? KEY_ROOM : 0));
+        if (menu->kind != MENU_SETUP) row = width + (item->action ? KEY_ROOM : 0);
+        else row = item->action ? row + setup_width(menu, item) : fmaxf(width, SETUP_LABELS);
+        rect.w = fmaxf(rect.w, row);
         if (menu->kind != MENU_SETUP) rect.h += ROW_HEIGHT;
         else if (!item->action) rect.h += SETUP_ROW;
     }
-    return (Rect){.w = menu->kind == MENU_SETUP ? SETUP_WIDTH : rect.w + 2 * PADDING,
-                  .h = rect.h + GAP};
+    return (Rect){.w = rect.w + 2 * PADDING, .h = rect.h + GAP};
 }
 
 /* A host's menu stands beside the host. Any other stands below its button, or else above it. */
@@ -84,7 +90,7 @@ static void draw_items(Menu *menu, Rect rest)
             rect_take_left(&row, SETUP_LABELS);
             continue;
         }
-        float width = content_button_width(&menu->surface, item) + 6;
+        float width = setup_width(menu, item);
         Rect button = rect_inset(item->kind == CONTENT_BUTTON ? rect_take_right(&row, width)
                                                               : rect_take_left(&row, width),
                                  3, 8);
