@@ -117,6 +117,7 @@ typedef struct Twin {
     uint64_t slot_epoch[SLOT_COUNT];
     uint32_t slot_node[SLOT_COUNT];
     Release release;         /* the one that is simulated for most nodes */
+    Release named_release;   /* by the user, for an input without a version; otherwise 0.0 */
     bool is_release_assumed; /* the input names no version */
     bool has_newer_server;   /* a real server is newer than every profile */
     /* the first text is from a live cluster, so the report on the input cites no file name or lines for it */

@@ -223,6 +223,8 @@ void versions_settle(Twin *twin)
     size_t size = twin->nodes.count * sizeof(Release);
     Release *versions = mem_alloc(NULL, size), usual = collect(twin, versions);
     TwinSet unknown = {{0}};
+    if (usual.major == 0 && twin->named_release.major > 0)
+        for (uint32_t i = 0; i < twin->nodes.count; i++) usual = versions[i] = twin->named_release;
     for (uint32_t i = 0; usual.major > 0 && i < twin->nodes.count; i++) {
         if (versions[i].major == 0) bitset_add(unknown.bits, i);
         if (versions[i].major == 0) versions[i] = usual;

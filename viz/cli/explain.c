@@ -5,6 +5,7 @@
 #include "lua/run/replay.h"
 #include "lua/run/trials.h"
 #include "sim/analysis/episodes/episodes.h"
+#include "sim/twin/view.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/origin.h"
 #include "viz/cli/twin/twin_input.h"
@@ -206,6 +207,20 @@ static int explain_twin(const CommandLine *line, Twin *twin, OutFile *json)
     return status;
 }
 
+/* --profile takes the place of a missing INFO. */
+static bool take_profile(const CommandLine *line, Twin *twin, Error *err)
+{
+    Rules rules;
+    if (!line->values[OPTION_PROFILE].given) return true;
+    for (uint32_t i = 0; i < twin->views.count; i++) {
+        if (twin_view_release(&twin->views.items[i]).major > 0)
+            return unused_options_check(line, UNUSED_KNOWN_RELEASE, NULL, err);
+    }
+    if (!rules_profile(line->settings.items[0].value, &rules, err)) return false;
+    twin->named_release = rules.release;
+    return true;
+}
+
 static int explain_lists(const CommandLine *line, const TwinInput *input)
 {
     const OptionValue *output = &line->values[OPTION_JSON];
@@ -214,7 +229,7 @@ static int explain_lists(const CommandLine *line, const TwinInput *input)
     if (!unused_options_check(line, UNUSED_NODE_LISTS, NULL, &err))
         return cli_refuse("%s", err.text);
     Twin *twin = twin_input_read_texts(input, &err);
-    bool ok = twin && output_check_stdout(&err) &&
+    bool ok = twin && take_profile(line, twin, &err) && output_check_stdout(&err) &&
               (!output->given || outfile_open(&json, output->text, &err));
     int status = ok ? explain_twin(line, twin, &json) : cli_refuse("%s", err.text);
     outfile_abandon(&json);

@@ -50,7 +50,7 @@ static void add_verdict(const ListDiagnosis *lists, DiagnosisText *layout)
                     is_healthy && lists->risks.count > 0 ? ", but at risk" : "");
     /* Failovers, known defects and repairs depend on the release. */
     if (!is_healthy && !lists->is_unknown && lists->assumed.major > 0)
-        text_append(&text, " This assumes %s; add the output of INFO to be sure.",
+        text_append(&text, " This assumes %s; add the output of INFO, or --profile.",
                     release_title(lists->assumed).chars);
     array_push(NULL, layout, (DiagnosisLine){.kind = DIAGNOSIS_PROSE, .text = text});
 }

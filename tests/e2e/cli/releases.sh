@@ -38,6 +38,13 @@ prints "3 shards, Redis 8.12.2"
 wants 1 drill "$root/scenarios/examples/nodes.txt" --faults nodes
 prints "This assumes Redis 7.0.15; add the output of INFO"
 
+sed 's/,master /,master,fail /; s/ master / master,fail /' "$root/scenarios/examples/nodes.txt" | sed 's/myself,master,fail/myself,master/' >down.txt
+wants 1 explain down.txt
+holds "the assumed release is not beside the verdict" sh -c "head -n 2 out | grep -q 'This assumes Redis 7.0'"
+wants 1 explain down.txt --profile valkey-8.0.1 --details
+holds "a named release is called assumed, or is not used" sh -c "! grep -q 'This assumes' out && grep -q 'rules of Valkey 8.0.1' out"
+wants 2 explain "$root/scenarios/examples/cluster.txt" --profile valkey-8.0.1
+
 # A run that was saved without an edition keeps the patch that its name had then.
 version='local n = node { profile = "valkey-8.0" } print(n:call "INFO server":match "valkey_version:%S+", n:version())'
 for row in '|8.0.1' 'edition = 2|8.0.14'; do
