@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares what real servers and virtual nodes say of their addresses: IPv6, a name, TLS only, and both ports.
 
-Usage: transports.py BUILD [PORT]. REDIS and VALKEY are the paths of Redis 8.6 and Valkey 9.1; redis-tools (7.0) and
+Usage: transports.py BUILD [PORT]. REDIS and VALKEY are the paths of two servers; redis-tools (7.0) and
 openssl are installed. Each case has two primaries and a replica on loopback. The cases use the ports PORT to PORT + 399
 and those 10000 higher.
 """
@@ -9,13 +9,16 @@ and those 10000 higher.
 import difflib
 import os
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
 import time
 from dataclasses import dataclass
 from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "bin"))
+
+from real_release import SYSTEM_SERVER, bus_directives, release_of
 
 NODES = 3
 SECOND_PORT = 10  # above the main port of a node
@@ -121,7 +124,7 @@ class RealCluster:
         files = "tls-cert-file tls.crt\ntls-key-file tls.key\ntls-ca-cert-file tls.crt\ntls-auth-clients no\n"
         own = f"cluster-enabled yes\ncluster-config-file {port}.nodes\ndbfilename {port}.rdb\nlogfile {port}.log\n"
         path = self.folder / f"{port}.conf"
-        path.write_text(conf_of(self.case, port) + files + own)
+        path.write_text(conf_of(self.case, port) + files + own + "\n".join(bus_directives(self.server)))
         return subprocess.Popen([self.server, str(path)], cwd=self.folder)
 
     def call(self, port: int, command: str) -> str:
@@ -201,14 +204,11 @@ def main() -> int:
     base = int(sys.argv[2]) if sys.argv[2:] else 22000
     results = []
     with tempfile.TemporaryDirectory() as folder:
-        debian = Path(folder) / "redis-server"  # redis-tools has the server's program under another name
-        debian.symlink_to(shutil.which("redis-check-rdb") or sys.exit("install redis-tools"))
-        servers = {"redis-7.0": str(debian), "redis-8.6": os.environ["REDIS"], "valkey-9.1": os.environ["VALKEY"]}
         request = "openssl req -x509 -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -subj /CN=localhost"
         subprocess.run(request.split(), cwd=folder, capture_output=True, check=True)
-        for version, server in servers.items():
+        for server in (str(SYSTEM_SERVER), os.environ["REDIS"], os.environ["VALKEY"]):
             for case in CASES:
-                results.append(compare(program, version, RealCluster(server, case, base, Path(folder))))
+                results.append(compare(program, release_of(server), RealCluster(server, case, base, Path(folder))))
                 base += 2 * SECOND_PORT
     return 0 if all(results) else 1
 

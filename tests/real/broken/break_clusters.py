@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Breaks real clusters on loopback, checks what `slotscope explain` says about them, and runs the repairs that it prints.
 
-    tests/real/broken/break_clusters.py [OPTION...] SLOTSCOPE REDIS_8_6 VALKEY_9_1 [FAULT...]
+    tests/real/broken/break_clusters.py [OPTION...] SLOTSCOPE REDIS VALKEY [FAULT...]
     tests/real/broken/break_clusters.py --quick SLOTSCOPE
 
 Each kind of repair is run on all three versions in every mode (repair_case.py); otherwise the faults take turns with the
@@ -20,6 +20,7 @@ from pathlib import Path
 
 from broken_cluster import BUS_OFFSET, HIDDEN_BUS_OFFSET
 from faults import FAULTS
+from real_release import line_of, release_of
 from repair_case import MODES, Case
 from risky_faults import random_fault
 
@@ -48,7 +49,7 @@ def list_cases(options: argparse.Namespace) -> list[Case]:
     if options.quick:
         faults = {fault.name: fault for fault in FAULTS}
         return [Case(faults[name], "system", mode, system, options.slotscope, False) for name, mode in QUICK]
-    versions = [("redis-7.0", system), ("redis-8.6", options.redis), ("valkey-9.1", options.valkey)]
+    versions = [(line_of(release_of(program)), program) for program in (system, options.redis, options.valkey)]
     cases = []
     for i, fault in enumerate([*FAULTS, *map(random_fault, range(options.seed, options.seed + options.random))]):
         possible = [each for each in versions if each[0].startswith(fault.lasts_on)]

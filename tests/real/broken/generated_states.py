@@ -2,7 +2,7 @@
 """Runs the repairs that `slotscope explain` prints on generated states, and compares every value before and after.
 
     tests/real/broken/generated_states.py [--seeds 1..500] SLOTSCOPE
-    tests/real/broken/generated_states.py --backend real [--seeds 1..60] SLOTSCOPE REDIS_8_6 VALKEY_9_1
+    tests/real/broken/generated_states.py --backend real [--seeds 1..60] SLOTSCOPE REDIS VALKEY
 
 A client writes while each script runs. A script that asks is run twice, with the answers no and yes. The test fails if a script loses,
 strands or reverts a value that no accepted question has named, leaves fewer slots served, moves a big key, hangs or has a shell error.
@@ -14,7 +14,8 @@ uninvolved primary, turns a migration to another target, evicts a key without a 
 
 Every fifth seed gives a state in which a replica has replaced the target. The first repairs must keep all keys of that replica.
 
-A seed fixes the cluster, the keys and the faults, but not the timing of elections. Redis 7.0 is that of Debian.
+A seed fixes the cluster, the keys and the faults, but not the timing of elections. Redis 7.0 is that of Debian, and REDIS and VALKEY
+play the nodes that a state calls redis-8.6 and valkey-9.1, whatever their release.
 """
 
 import argparse

@@ -3,12 +3,17 @@
 import os
 import socket
 import subprocess
+import sys
 import time
 from collections.abc import Callable
 from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Self
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "bin"))
+
+from real_release import bus_directives
 
 PASSWORD = "pass-3f9a1c"
 SLOTS = 16384
@@ -80,7 +85,7 @@ class Cluster:
             lines += [f"tls-cert-file {self.certificate}", f"tls-key-file {self.key}"]
             lines += [f"tls-ca-cert-file {self.certificate}"]
         else:
-            lines += [f"port {port}"]
+            lines += [f"port {port}", *bus_directives(self.program)]
         (folder / "server.conf").write_text("\n".join([*lines, *directives, ""]))
         process = subprocess.Popen([self.program, "server.conf"], cwd=folder)
         server = Server(ip, port, bus_port, process, [self.cli, *self.tls_options])

@@ -2,7 +2,7 @@
 """Does a twin predict whether a scale-in fits? Fills real clusters on loopback, makes their twins, and drains the last
 primary in both. It compares the outcomes and the used memory, and reports the durations.
 
-tests/real/twin/sizes.py BUILD REDIS_7_0 REDIS_8_6 VALKEY_9_1
+tests/real/twin/sizes.py BUILD REDIS_7_0 REDIS VALKEY
 """
 
 import binascii
@@ -20,8 +20,8 @@ from servers import PASSWORD, SLOTS, Cluster, Server, wait_until
 
 PROGRAM = str(Path(sys.argv[1], "slotscope").resolve())
 SERVERS = {
-    version: str(Path(path).absolute())
-    for version, path in zip(("redis-7.0", "redis-8.6", "valkey-9.1"), sys.argv[2:], strict=True)
+    name: str(Path(path).absolute())
+    for name, path in zip(("system", "redis", "valkey"), sys.argv[2:], strict=True)
 }
 ENVIRONMENT = {**os.environ, "REDISCLI_AUTH": PASSWORD}
 CLI = "redis-cli"
@@ -40,7 +40,7 @@ report()
 
 @dataclass
 class Case:
-    version: str
+    server: str  # a key of SERVERS
     keys: int
     size: int  # the bytes of a string, or of each field of a hash
     room: float  # the free memory of each target, divided by its share of the drained data
@@ -49,12 +49,12 @@ class Case:
 
 
 CASES = [
-    Case("redis-7.0", keys=6_000, size=20_000, room=0.8),
-    Case("redis-7.0", keys=8_000, size=100_000, room=1.2),
-    Case("redis-8.6", keys=800_000, size=200, room=0.9),
-    Case("redis-8.6", keys=12_000, size=50_000, room=1.2, has_replicas=True),
-    Case("valkey-9.1", keys=100_000, size=100, room=0.9, fields=10, has_replicas=True),
-    Case("valkey-9.1", keys=1_000_000, size=300, room=1.1),
+    Case("system", keys=6_000, size=20_000, room=0.8),
+    Case("system", keys=8_000, size=100_000, room=1.2),
+    Case("redis", keys=800_000, size=200, room=0.9),
+    Case("redis", keys=12_000, size=50_000, room=1.2, has_replicas=True),
+    Case("valkey", keys=100_000, size=100, room=0.9, fields=10, has_replicas=True),
+    Case("valkey", keys=1_000_000, size=300, room=1.1),
 ]
 
 
@@ -129,7 +129,7 @@ def drain(primaries: list[Server]) -> Outcome:
 
 
 def compare(case: Case) -> bool:
-    with tempfile.TemporaryDirectory() as folder, Cluster(Path(folder), SERVERS[case.version], CLI, False) as cluster:
+    with tempfile.TemporaryDirectory() as folder, Cluster(Path(folder), SERVERS[case.server], CLI, False) as cluster:
         primaries = build(cluster, case)
         twin, real = rehearse(cluster), drain(primaries)
     # The two tools may fill the targets in different orders, so the fullest target is compared with the fullest.

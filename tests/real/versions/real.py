@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
 """Plays stories on real servers of several versions, on loopback.
 
-    tests/real/versions/real.py [--record] [--port PORT] --redis-8.6 PROGRAM --valkey-9.1 PROGRAM
-        [--server PROFILE=PROGRAM]... STORY...
+    tests/real/versions/real.py [--record] [--port PORT] [--server PROGRAM]... STORY...
 
 It shows where the servers do not do what the story says; --record writes what they did into the
 story. Redis 7.0 is the one of Debian. virtual.lua explains the format, and plays the same stories on
@@ -22,6 +21,10 @@ import threading
 import time
 from collections import Counter
 from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "bin"))
+
+from real_release import SYSTEM_SERVER, bus_options, line_of, release_of
 
 Reply = None | int | str | list["Reply"]
 
@@ -75,11 +78,10 @@ class Server:
         self.folder.mkdir()
 
     def start(self, program: str) -> None:
-        # Debian has the server of 7.0 in redis-tools, where it is called redis-check-rdb.
-        words = ["redis-server", "--port", str(self.port), "--bind", "127.0.0.1", "--logfile", "log"]
+        words = [program, "--port", str(self.port), "--bind", "127.0.0.1", "--logfile", "log", *bus_options(program)]
         words += ["--cluster-enabled", "yes", "--cluster-node-timeout", "2000", "--repl-diskless-sync-delay", "0"]
         words += [f"--{word}" if i % 2 == 0 else word for i, word in enumerate(self.directives)]
-        self.process = subprocess.Popen(words, executable=program, cwd=self.folder, stdout=subprocess.DEVNULL)
+        self.process = subprocess.Popen(words, cwd=self.folder, stdout=subprocess.DEVNULL)
         while self.runs() and self.ask("PING") != "PONG":
             time.sleep(0.01)
 
@@ -272,18 +274,15 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--record", action="store_true")
     parser.add_argument("--port", type=int, default=21300, help="the first of six")
-    parser.add_argument("--redis-8.6", dest="redis", required=True)
-    parser.add_argument("--valkey-9.1", dest="valkey", required=True)
-    parser.add_argument("--server", action="append", default=[], metavar="PROFILE=PROGRAM", help="another release")
+    parser.add_argument("--server", action="append", default=[], metavar="PROGRAM", help="the server of another release")
     parser.add_argument("stories", nargs="+", type=Path)
     options = parser.parse_args()
-    programs = {"redis-7.0": "redis-check-rdb", "redis-8.6": options.redis, "valkey-9.1": options.valkey}
-    programs.update(server.partition("=")[::2] for server in options.server)
-    for version, program in programs.items():
+    programs = {}
+    for program in (SYSTEM_SERVER, *options.server):
         found = shutil.which(program)
         if not found:
-            parser.error(f"there is no program '{program}' for {version}")
-        programs[version] = str(Path(found).absolute())
+            parser.error(f"there is no program '{program}'")
+        programs[line_of(release_of(found))] = str(Path(found).absolute())
     different = 0
     for story in options.stories:
         text = story.read_text()
