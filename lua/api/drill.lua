@@ -1,7 +1,7 @@
 -- This module plays one run of a drill: with the setting `fault`, it injects that fault at the end of the scenario, and waits until
 -- sim/analysis/drill/drill_run.h can judge the run (docs/howto/twin.md).
 local core = require "core"
-local duration, errors, resp = require "base.duration", require "base.errors", require "base.resp"
+local duration, errors = require "base.duration", require "base.errors"
 local scheduler, tables = require "base.scheduler", require "base.tables"
 local credentials, registry = require "hosts.credentials", require "hosts.registry"
 local keyslot, narration = require "keyslot", require "narration"
@@ -9,18 +9,24 @@ local fail, shown, format = errors.fail, errors.shown, string.format
 
 local drill = {}
 local POLL_INTERVAL = duration.SECOND // 2
+local SHUTDOWN_TIMEOUT = 3600 * duration.SECOND
 local SLOT_COUNT = 16384
 local KEY_SEARCH_MAX = 16 * SLOT_COUNT -- how many keys ("load:1", "load:2", ...) are tried to find one for a shard; enough to reach every slot
 
 local function is_running(node) return node:status() == "running" end
 
--- Stops the nodes with SHUTDOWN, so that they save their data.
+-- Stops the nodes with SHUTDOWN, so that they save their data. A node that refuses is killed by the restart.
 local function stop_all(nodes)
+  local waiting = #nodes
   for _, node in ipairs(nodes) do
     local is_protected = credentials.of(node, "admin") ~= nil
-    if node:status() == "running" then scheduler.spawn(function() core.call(resp.TIMEOUT, "SHUTDOWN", registry.node_hosts[node], nil, false, is_protected) end) end
+    scheduler.spawn(function()
+      core.call(SHUTDOWN_TIMEOUT, "SHUTDOWN", registry.node_hosts[node], nil, false, is_protected)
+      waiting = waiting - 1
+    end)
   end
-  scheduler.wait_until(function() return not tables.find(nodes, is_running) end, "60s")
+  scheduler.wait_until(function() return waiting == 0 or not tables.find(nodes, is_running) end, "1h")
+  core.drill_note_stop()
 end
 
 local function start_all(nodes)

@@ -75,16 +75,19 @@ wait "10s"
 ---@field prefix? string # Like `name`, but the numbers continue from those of earlier clusters.
 ---@field nodes? Node[] # A list of existing nodes to group as a cluster, instead of starting new ones
 ---@field like? string # The output of `CLUSTER NODES`, to start a [copy of a real cluster](../howto/twin.md)
----@field node_options? table<string, table<string, any>> # With `like`, the `profile`, `conf` and directives of single nodes, as in `{ n2 = { maxmemory = "2gb" } }`
+---@field node_options? table<string, table<string, any>> # With `like`, the `profile`, `conf` and directives of single nodes, as in `{ n2 = { maxmemory = "2gb" } }`. With `cannot_write = "rdb"` or `"aof"`, a node starts with that file in error.
+---@field even? boolean # With `like`, states that the real data is spread over the slots as in the twin, so that a [rehearsal](../howto/reshard.md#rehearse-it-on-your-cluster) can tell whether it fits
 ---@field keys? integer|DataSize|table<string, integer|DataSize> # The number of keys at the start, up to 4,000,000, or their size; in total or as in `{ n1 = 400, n2 = 600 }`. It implies `formed`. The keys are in no snapshot until the node saves one.
 
 ---A size, as in `keys = { count = 60000000, memory = "30GB" }`, creates
 ---[placeholders](fidelity.md#data-of-a-given-size):
 ---@class DataSize
 ---@field count integer # The number of keys
----@field memory integer|string # Their part of `used_memory`
+---@field memory? integer|string # Their part of `used_memory` (default: 32 bytes each)
 ---@field expiring? integer # How many have an expiry
 ---@field overhead? integer|string # The rest of each node's `used_memory`
+---@field slots? integer[][] # For one node, rows of `{ first slot, last slot, keys, bytes }`, which are scaled to `count` and `memory`. By default, the keys are spread evenly.
+---@field unmeasured? integer|string # With `slots`, the bytes that may be in other slots than the rows say
 
 ---The following options configure the servers. Every directive of redis.conf is also an option, with `_` in place of `-`, as in
 ---`repl_timeout = "60s"`. [Coverage](coverage.md) lists the directives that have no effect.

@@ -153,7 +153,7 @@ void like_keys(const Recording *recording, const Text *text, Text *out)
         text_append(out, is_first ? "{ " : has_size ? ",\n    " : ", ");
         quote_lua_key(out, name_of(recording, node->host));
         text_append(out, " = ");
-        if (has_size) placeholder_append_option(&node->real, out);
+        if (has_size) placeholder_append_option(&node->real, &node->ranges, out);
         else text_append(out, "%u", node->keys);
         is_first = false;
     }

@@ -219,7 +219,9 @@ struct Script {
     ARRAY_OF(ScriptFault) faults; /* the random faults that nemesis() has injected */
     ARRAY_OF(ScriptWarning) warnings;
     struct DrillRun *drill; /* NULL unless the run is one of a drill */
-    bool is_warming_up;     /* a drill's client load was started before its fault was chosen */
+    char unknowns[UNKNOWN_COUNT][400];
+    uint64_t imported_slots[BITSET_WORDS(SLOT_COUNT)];
+    bool is_warming_up; /* a drill's client load was started before its fault was chosen */
     bool has_skipped_tasks;
     ScriptOperation first_operation;
     LedgerQuery ledger_query;

@@ -66,12 +66,19 @@ Represented placeholder_sum(Slice bytes)
     return sum;
 }
 
-void placeholder_append_option(const DataSize *size, Text *out)
+void placeholder_append_option(const DataSize *size, const DataRanges *ranges, Text *out)
 {
     text_append(out, "{ count = %" PRIu64 ", memory = %" PRIu64, size->keys, size->memory);
     if (size->expiring > 0) text_append(out, ", expiring = %" PRIu64, size->expiring);
     if (size->overhead > 0) text_append(out, ", overhead = %" PRIu64, size->overhead);
-    text_append(out, " }");
+    if (size->unmeasured > 0) text_append(out, ", unmeasured = %" PRIu64, size->unmeasured);
+    for (uint32_t i = 0; i < ranges->count; i++) {
+        const DataRange *range = &ranges->items[i];
+        text_append(out, "%s%s{ %u, %u, %" PRIu64 ", %" PRIu64 " }", i == 0 ? ", slots = {" : ",",
+                    i % 3 == 0 ? "\n      " : " ", range->first, range->last, range->keys,
+                    range->memory);
+    }
+    text_append(out, ranges->count > 0 ? " } }" : " }");
 }
 
 /* Returns how many real keys a placeholder represents in a cluster of `total` keys. */
@@ -80,13 +87,18 @@ static uint64_t scale_for(uint64_t total)
     return total <= UNSCALED_MAX ? 1 : (total + SCALED_TOTAL - 1) / SCALED_TOTAL;
 }
 
+bool placeholder_is_model(uint64_t total)
+{
+    return scale_for(total) > 1;
+}
+
 bool placeholder_describe_model(uint64_t total, Text *out)
 {
-    if (scale_for(total) == 1) return false;
+    if (!placeholder_is_model(total)) return false;
     text_append(out,
                 "a scale model, in which one key represents about %" PRIu64
-                " real keys; memory and "
-                "durations are to scale, but key counts and the load of a migration are not",
+                " real keys; memory, durations and "
+                "losses are to scale, but commands such as DBSIZE count it once",
                 scale_for(total));
     return true;
 }
@@ -95,4 +107,14 @@ uint32_t placeholder_count(uint64_t keys, uint64_t total)
 {
     uint64_t count = keys / scale_for(total), least = keys < SCALED_MIN ? keys : SCALED_MIN;
     return (uint32_t)(count > least ? count : least);
+}
+
+/* A range gets the greater of its shares of the keys and of the memory, so that no placeholder is needlessly large. */
+uint32_t placeholder_range_count(const DataRange *range, const DataSize *size, uint32_t count)
+{
+    uint64_t by_keys = range->keys * count / size->keys;
+    uint64_t by_memory = range->memory * count / (size->memory > 0 ? size->memory : 1);
+    uint64_t share = by_keys > by_memory ? by_keys : by_memory;
+    if (share > range->keys) share = range->keys;
+    return share > 0 ? (uint32_t)share : 1;
 }

@@ -6,6 +6,7 @@
 #ifndef BASE_PLACEHOLDER_H
 #define BASE_PLACEHOLDER_H
 
+#include "sim/base/array.h"
 #include "sim/base/slice.h"
 #include "sim/base/text/text.h"
 
@@ -18,7 +19,15 @@ typedef struct DataSize {
     uint64_t keys, expiring; /* all keys, and those with an expiry */
     uint64_t memory;         /* their part of used_memory */
     uint64_t overhead;       /* the rest of used_memory; 0 if unknown */
+    uint64_t unmeasured; /* the part of `memory` that a measurement of the slots has not found */
 } DataSize;
+
+/* Keys of equal size that are spread evenly over the slots that a node has in a range. Ranges may overlap. */
+typedef struct DataRange {
+    uint16_t first, last;
+    uint64_t keys, memory;
+} DataRange;
+typedef ARRAY_OF(DataRange) DataRanges;
 
 /* What one or more placeholders represent. All fields are 0 if there is none. */
 typedef struct Represented {
@@ -35,11 +44,14 @@ Represented placeholder_read(Slice value);
 Represented placeholder_sum(Slice bytes);
 
 /* Appends the size as a Lua table, for the option `keys` of a cluster. */
-void placeholder_append_option(const DataSize *size, Text *out);
+void placeholder_append_option(const DataSize *size, const DataRanges *ranges, Text *out);
 
+bool placeholder_is_model(uint64_t total);
 /* Returns whether a cluster of `total` keys is a scale model, and if so appends a phrase that explains it. */
 bool placeholder_describe_model(uint64_t total, Text *out);
 /* Returns the number of placeholders for a node with `keys` of the cluster's `total` keys. */
 uint32_t placeholder_count(uint64_t keys, uint64_t total);
+/* The same for a range of a node that would have `count` placeholders in all. */
+uint32_t placeholder_range_count(const DataRange *range, const DataSize *size, uint32_t count);
 
 #endif

@@ -42,6 +42,7 @@ static void evict(Server *server, uint32_t db, Key *key, Text *stream)
 {
     Slice words[] = {slice_of("DEL"), {key->name, key->size}};
     Keyspace *keys = keyspace_database(server->parts.keys, db);
+    uint64_t count = 1 + value_represented(&key->value).more_keys;
     select_enter(stream, keys);
     resp_request(stream, words, 2);
     select_leave(stream, keys);
@@ -49,9 +50,9 @@ static void evict(Server *server, uint32_t db, Key *key, Text *stream)
     keyspace_tell(keys, EVENT_EVICTED, "evicted", words[1]);
     keyspace_remove_as(keys, key, KEY_EXPIRED);
     keyspace_free_aside(keys, false);
-    server->evicted++;
+    server->evicted += count;
     Tombstones *tombstones = keyspace_origin(keys)->tombstones;
-    if (tombstones && !server_is_replica(server)) tombstones->evictions++;
+    if (tombstones && !server_is_replica(server)) tombstones->evictions += count;
     server->keys_signalled = true;
     server->extra_cost += COST_COMMAND;
 }

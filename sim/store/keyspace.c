@@ -584,6 +584,7 @@ static void note_removal(Keyspace *keyspace, const Key *key, bool was_migrated)
                              .id = keyspace_key_id(keyspace, key),
                              .expire_ms = key->expire_ms,
                              .last_write = origin->provenance->write_count,
+                             .more_keys = (uint32_t)value_represented(&key->value).more_keys,
                              .database = keyspace->number,
                              .slot = key->slot,
                              .tracking = key->tracking,

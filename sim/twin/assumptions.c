@@ -4,6 +4,7 @@
 #include "sim/trace/state/state.h"
 #include "sim/twin/account.h"
 #include "sim/twin/data.h"
+#include "sim/twin/problems.h"
 #include "sim/twin/view.h"
 
 #include <inttypes.h>
@@ -111,6 +112,67 @@ static bool has_running_primary(const Twin *twin, uint32_t index)
            !twin_is_dead(&twin->nodes.items[node->follows]);
 }
 
+static uint32_t shard_of(const Twin *twin, uint32_t node)
+{
+    return twin->nodes.items[node].follows == TWIN_NO_NODE ? node : twin->nodes.items[node].follows;
+}
+
+/* The nodes get a stand-in for their password only if one of them lacks it. A view of no known node applies to all. */
+static void note_passwords(Twin *twin)
+{
+    TwinSet guarded = {{0}}, empty = {{0}}, lacking = {{0}};
+    for (uint32_t v = 0; v < twin->views.count; v++) {
+        const TwinView *view = &twin->views.items[v];
+        for (uint32_t i = 0;
+             (view->has_password || view->has_empty_masterauth) && i < twin->nodes.count; i++) {
+            if (view->node != TWIN_NO_NODE && view->node != i) continue;
+            if (view->has_password) bitset_add(guarded.bits, i);
+            if (view->has_empty_masterauth) bitset_add(empty.bits, i);
+        }
+    }
+    for (uint32_t i = 0; i < twin->nodes.count; i++) {
+        for (uint32_t k = 0; bitset_has(empty.bits, i) && k < twin->nodes.count; k++) {
+            if (k != i && shard_of(twin, k) == shard_of(twin, i) && bitset_has(guarded.bits, k))
+                bitset_add(lacking.bits, i);
+        }
+        twin->nodes.items[i].lacks_masterauth = bitset_has(lacking.bits, i);
+    }
+    bool is_lacking = bitset_count(lacking.bits, ARRAY_LENGTH(lacking.bits)) > 0;
+    for (uint32_t i = 0; is_lacking && i < twin->nodes.count; i++) {
+        TwinNode *node = &twin->nodes.items[i];
+        node->has_password = bitset_has(guarded.bits, i);
+        node->has_masterauth = !bitset_has(empty.bits, i);
+    }
+    account_nodes(twin, TWIN_TAKEN, "an empty masterauth on ", &lacking,
+                  ", which cannot replicate a node with requirepass; the twin has a stand-in for "
+                  "that password");
+}
+
+static void note_write_errors(Twin *twin)
+{
+    TwinSet failing = {{0}};
+    for (uint32_t i = 0; i < twin->problems.count; i++) {
+        const TwinProblem *problem = &twin->problems.items[i];
+        bool is_aof = problem->kind == PROBLEM_AOF_FAILED;
+        if ((!is_aof && problem->kind != PROBLEM_SAVE_FAILED) ||
+            problem->place.view == TWIN_NO_VIEW)
+            continue;
+        uint32_t index = twin->views.items[problem->place.view].node;
+        if (index == TWIN_NO_NODE) {
+            account_cite(twin, TWIN_UNUSED, problem->place,
+                         "that an unidentified node cannot write its data; add each node's prompt",
+                         NULL);
+            continue;
+        }
+        TwinNode *node = &twin->nodes.items[index];
+        if (is_aof || !node->cannot_write) node->cannot_write = is_aof ? "aof" : "rdb";
+        bitset_add(failing.bits, index);
+    }
+    account_nodes(twin, TWIN_TAKEN, "INFO of ", &failing,
+                  " reports a failed write of its data; the twin reaches that state with a full "
+                  "disk, which need not be the real cause");
+}
+
 static void note_health(Twin *twin)
 {
     TwinSet unlinked = {{0}};
@@ -145,5 +207,7 @@ void assumptions_note(Twin *twin)
     note_lists(twin);
     note_moves(twin);
     note_silent(twin);
+    note_passwords(twin);
+    note_write_errors(twin);
     note_health(twin);
 }

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #define USUAL_OVERHEAD 2000000 /* the bytes that a server without keys uses, if INFO does not say */
+#define LARGE_MEMORY   100000000 /* from here on, saving or loading takes a second or more */
 
 static uint64_t amount_of(const TwinView *view, const char *field)
 {
@@ -49,7 +50,7 @@ static void take_size(const TwinView *view, TwinNode *node)
     uint64_t overhead = overhead_of(view, used), least = keys * PLACEHOLDER_MEMORY_MIN;
     uint64_t memory = keys > 0 && used > overhead + least ? used - overhead : least;
     uint64_t expiring = expiring_of(view);
-    node->size = (DataSize){keys, expiring < keys ? expiring : keys, memory, used - memory};
+    node->size = (DataSize){keys, expiring < keys ? expiring : keys, memory, used - memory, 0};
     node->has_size = true;
 }
 
@@ -80,29 +81,59 @@ void data_settle(Twin *twin)
     }
 }
 
+bool data_is_measured(const TwinNode *node)
+{
+    return node->ranges.count > 0 && node->size.unmeasured == 0;
+}
+
+void data_note_slots(Twin *twin)
+{
+    TwinSet measured = {{0}}, partly = {{0}}, even = {{0}};
+    for (uint32_t i = 0; i < twin->nodes.count; i++) {
+        const TwinNode *node = &twin->nodes.items[i];
+        if (node->size.keys == 0 || bitset_count(node->slots, ARRAY_LENGTH(node->slots)) == 0)
+            continue;
+        bitset_add(data_is_measured(node)   ? measured.bits
+                   : node->ranges.count > 0 ? partly.bits
+                                            : even.bits,
+                   i);
+    }
+    account_nodes(twin, TWIN_TAKEN, "the number and the size of the keys in each slot of ",
+                  &measured, "");
+    account_nodes(twin, TWIN_ASSUMED, "the measurement of ", &partly,
+                  " has not found all of the memory, which may be in big keys; the rest is spread "
+                  "over all keys, "
+                  "so a rehearsal may not tell whether it fits; drill with --rdb");
+    account_nodes(
+        twin, TWIN_ASSUMED, "the data of ", &even,
+        " is spread evenly over the slots, so a rehearsal may not tell whether it fits; measure it "
+        "with --connect, or write `even = true` in the twin if that is so");
+}
+
 void data_note(Twin *twin)
 {
-    TwinSet uncounted = {{0}}, unsized = {{0}}, sized = {{0}}, unlimited = {{0}};
+    TwinSet uncounted = {{0}}, unsized = {{0}}, unlimited = {{0}}, large = {{0}};
     uint64_t total = 0;
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
         const TwinNode *node = &twin->nodes.items[i];
         if (bitset_count(node->slots, ARRAY_LENGTH(node->slots)) == 0) continue;
         if (!node->has_keys) bitset_add(uncounted.bits, i);
         if (!node->has_size) bitset_add(unsized.bits, i);
-        if (node->size.keys == 0) continue;
-        bitset_add(sized.bits, i);
-        if (twin_node_config(twin, i).maxmemory == 0) bitset_add(unlimited.bits, i);
-        total += node->size.keys;
+        if (node->size.keys > 0 && twin_node_config(twin, i).maxmemory == 0)
+            bitset_add(unlimited.bits, i);
+        if (node->size.memory >= LARGE_MEMORY) bitset_add(large.bits, i);
+        total += node->keys < PLACEHOLDER_KEYS_MAX ? node->keys : PLACEHOLDER_KEYS_MAX;
     }
     account_nodes(twin, TWIN_ASSUMED, "no keys on ", &uncounted,
                   ", so a full synchronization is quick; add the output of INFO or DBSIZE");
     account_nodes(twin, TWIN_ASSUMED, "the data of ", &unsized,
                   " takes almost no memory, so a rehearsal cannot tell whether it fits; add the "
                   "whole output of INFO from every primary");
-    account_nodes(twin, TWIN_ASSUMED, "the keys of ", &sized,
-                  " have their node's mean size, and are spread evenly over its slots");
+    if (!twin->is_collected) data_note_slots(twin);
     account_nodes(twin, TWIN_ASSUMED, "any amount of data fits on ", &unlimited,
                   ", because no maxmemory is set; add it, or the memory of the `machine`");
+    account_nodes(twin, TWIN_ASSUMED, "the disks of ", &large,
+                  " read and write 100 MB/s, which decides how long a restart takes");
     Text model = {0};
     if (placeholder_describe_model(total, &model))
         twin_note(twin, TWIN_ASSUMED, "the twin is %s", text_chars(&model));

@@ -5,14 +5,14 @@
 #include "sim/twin/twin.h"
 
 #include "sim/base/text/quote.h"
+#include "sim/base/text/redact.h"
 #include "sim/config/config.h"
 #include "sim/trace/state/state.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-#define WIDTH    110
-#define KEYS_MAX UINT64_C(500000) /* in all: with more, one key stands for 10, 100, ... */
+#define WIDTH 110
 
 /* --- what is odd --- */
 
@@ -171,14 +171,24 @@ static void append_settings(const Twin *twin, Text *out)
     }
 }
 
+static void append_state(const Twin *twin, const TwinNode *node, Text *out)
+{
+    if (node->has_password) text_append(out, ", requirepass = \"" PASSWORD_STAND_IN "\"");
+    /* The primary rejects this password, which keeps the link down across restarts. */
+    if (node->is_unlinked &&
+        !(node->lacks_masterauth && twin->nodes.items[node->follows].has_password))
+        text_append(out, ", masterauth = \"" PASSWORD_LINK_DOWN "\"");
+    else if (node->has_masterauth) text_append(out, ", masterauth = \"" PASSWORD_STAND_IN "\"");
+    if (node->cannot_write) text_append(out, ", cannot_write = \"%s\"", node->cannot_write);
+}
+
 /* ", a = 1, b = 2" for what the node does not share with the cluster */
 static void append_own_options(const Twin *twin, uint32_t node, Text *out)
 {
     Release release = twin->nodes.items[node].release;
     if (!release_equal(release, twin->release))
         text_append(out, ", " PROFILE_OPTION, release_name(release).chars);
-    /* The primary rejects this password, which keeps the link down across restarts. */
-    if (twin->nodes.items[node].is_unlinked) text_append(out, ", masterauth = \"link-is-down\"");
+    append_state(twin, &twin->nodes.items[node], out);
     for (uint32_t i = 0; i < twin->settings.count; i++) {
         if (twin->settings.items[i].node != node) continue;
         text_append(out, ", ");
@@ -241,40 +251,35 @@ static void append_zones(const Twin *twin, Text *out)
     text_append(out, "  },\n");
 }
 
-/* Returns how many real keys of unknown size each of their simulated keys represents. */
-static uint64_t unsized_share(const Twin *twin)
+static uint64_t count_of(const TwinNode *node)
 {
-    uint64_t total = 0, share = 1;
-    for (uint32_t i = 0; i < twin->nodes.count; i++) {
-        const TwinNode *node = &twin->nodes.items[i];
-        bool counts = node->follows == TWIN_NO_NODE && node->has_keys && !node->has_size;
-        if (counts && node->keys < UINT64_MAX / TWIN_NODES_MAX) total += node->keys;
-    }
-    while (total / share > KEYS_MAX) share *= 10;
-    return share;
+    if (bitset_count(node->slots, BITSET_WORDS(SLOT_COUNT)) == 0) return 0;
+    return node->keys < PLACEHOLDER_KEYS_MAX ? node->keys : PLACEHOLDER_KEYS_MAX;
 }
 
 static void append_keys(const Twin *twin, Text *out)
 {
-    uint64_t share = unsized_share(twin);
     Text list = {0};
+    uint64_t total = 0;
     uint32_t width = 10;
+    bool has_ranges = false;
+    for (uint32_t i = 0; i < twin->nodes.count; i++) total += count_of(&twin->nodes.items[i]);
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
         const TwinNode *node = &twin->nodes.items[i];
         bool has_slots = bitset_count(node->slots, BITSET_WORDS(SLOT_COUNT)) > 0;
-        if (!has_slots || (!node->has_size && node->keys / share == 0)) continue;
+        if (!has_slots || (!node->has_size && node->keys == 0)) continue;
         uint32_t before = list.size;
         bool breaks = width > WIDTH || node->has_size;
         text_append(&list, "%s%sn%u = ", before == 0 ? "" : ",", breaks ? "\n    " : " ", i + 1);
-        if (node->has_size) placeholder_append_option(&node->size, &list);
-        else text_append(&list, "%" PRIu64, node->keys / share);
+        if (node->has_size) placeholder_append_option(&node->size, &node->ranges, &list);
+        else if (placeholder_is_model(total))
+            text_append(&list, "{ count = %" PRIu64 " }", count_of(node));
+        else text_append(&list, "%" PRIu64, node->keys);
         width = (breaks ? 0 : width) + list.size - before;
+        has_ranges |= node->ranges.count > 0;
     }
-    if (share > 1)
-        text_append(out,
-                    "  -- one key here stands for %" PRIu64
-                    " of the real cluster, unless its memory is given\n",
-                    share);
+    if (has_ranges)
+        text_append(out, "  -- A row of `slots` is { first slot, last slot, keys, bytes }.\n");
     if (list.size > 0) text_append(out, "  keys = {%s },\n", text_chars(&list));
     text_deinit(&list);
 }

@@ -175,6 +175,12 @@ static void add_setting(Settling *settling, uint32_t setting, uint32_t value, ui
     array_push(NULL, &settling->twin->settings, added);
 }
 
+/* A twin without this directive states that its persistence is unknown. */
+static bool is_save(uint32_t setting)
+{
+    return strcmp(setting_at(setting)->name, "save") == 0;
+}
+
 /* The value of the majority is written for the cluster, and the others for their nodes. */
 static void write_values(Settling *settling, uint32_t setting)
 {
@@ -186,7 +192,7 @@ static void write_values(Settling *settling, uint32_t setting)
         is_valid = is_valid && config_check(twin->nodes.items[i].release, setting_at(setting)->name,
                                             layer_value_text(&settling->pool, usual), NULL);
     }
-    bool is_shared = is_valid && 2 * needed > twin->nodes.count;
+    bool is_shared = is_valid && (2 * needed > twin->nodes.count || is_save(setting));
     if (is_shared) add_setting(settling, setting, usual, TWIN_NO_NODE);
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
         if (is_shared ? settling->values[i] != usual : !is_default(settling, setting, i))
@@ -244,12 +250,27 @@ static bool leaves_tls_replication_off(Settling *settling, uint32_t setting, uin
     return false;
 }
 
+/* No layer has `save`. Returns true if a whole configuration file thereby leaves its default. */
+static bool leaves_save_default(Settling *settling, uint32_t setting, uint32_t *shared)
+{
+    uint32_t enabled;
+    if (!is_save(setting) || !setting_find(slice_of("cluster-enabled"), &enabled)) return false;
+    for (uint32_t i = 0; i < settling->twin->directives.count; i++) {
+        const TwinDirective *directive = &settling->twin->directives.items[i];
+        if (directive->source != SOURCE_FILE || directive->setting != enabled) continue;
+        *shared = layer_value_default(&settling->pool, setting, settling->twin->release);
+        return true;
+    }
+    return false;
+}
+
 static void settle_directive(Settling *settling, uint32_t setting)
 {
     Twin *twin = settling->twin;
     uint32_t shared = VALUE_NONE;
     if (!apply_layers(settling, setting, &shared) &&
-        !leaves_tls_replication_off(settling, setting, &shared))
+        !leaves_tls_replication_off(settling, setting, &shared) &&
+        !leaves_save_default(settling, setting, &shared))
         return;
     bitset_add(twin->given, setting);
     fill_values(settling, setting, shared);

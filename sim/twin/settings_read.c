@@ -85,6 +85,9 @@ static void add(Twin *twin, TwinDirective directive, Slice name, Slice value, Sl
     TwinPlace place = directive.place;
     view->has_data = true;
     if (settings_is_secret(name)) {
+        if (slice_is(name, "requirepass")) view->has_password = value.size > 0;
+        if (scan_is_one_of(name, "masterauth primaryauth"))
+            view->has_empty_masterauth = value.size == 0;
         if (value.size == 0 && directive.source != SOURCE_FILE)
             account_routine(twin, "directives with their default value");
         else

@@ -51,6 +51,8 @@ void twin_deinit(Twin *twin)
     text_deinit(&twin->directive_lines);
     array_deinit(NULL, &twin->files);
     array_deinit(NULL, &twin->problems);
+    for (uint32_t i = 0; i < twin->nodes.count; i++)
+        array_deinit(NULL, &twin->nodes.items[i].ranges);
     array_deinit(NULL, &twin->nodes);
     array_deinit(NULL, &twin->moves);
     array_deinit(NULL, &twin->directives);

@@ -43,15 +43,19 @@ typedef struct TwinNode {
     uint64_t keys;
     bool has_size; /* its INFO, or that of a replica, has the keys and the used memory */
     DataSize size;
-    uint32_t follows; /* index of its primary (set by twin_finish), or TWIN_NO_NODE */
+    DataRanges ranges; /* where its data is, if its slots were measured */
+    uint32_t follows;  /* index of its primary (set by twin_finish), or TWIN_NO_NODE */
     /* The input file and line that describe the node. If several do, the text with the highest epoch wins. */
     uint32_t file, line;
     uint64_t rank;
-    Release release;   /* the one that is simulated */
-    bool has_shard_id; /* its line has the field shard-id, as in a nodes.conf since Redis 7.2 */
-    bool is_omitted;   /* a primary that `--cluster check` left out, but that a replica names */
-    bool is_unlinked;  /* a replica that reports no link to its running primary */
-    bool cannot_sync;  /* a replica whose version cannot have loaded the data of its primary */
+    Release release;       /* the one that is simulated */
+    bool has_shard_id;     /* its line has the field shard-id, as in a nodes.conf since Redis 7.2 */
+    bool is_omitted;       /* a primary that `--cluster check` left out, but that a replica names */
+    bool is_unlinked;      /* a replica that reports no link to its running primary */
+    bool cannot_sync;      /* a replica whose version cannot have loaded the data of its primary */
+    bool lacks_masterauth; /* it has an empty one, although its shard requires a password */
+    bool has_password, has_masterauth; /* its directives; false unless the twin has such a node */
+    const char *cannot_write; /* "rdb" or "aof" if its INFO shows that error; otherwise NULL */
 } TwinNode;
 
 /* One side of an open slot: a node is migrating the slot to another node, or importing it from there. */

@@ -55,6 +55,7 @@ struct TwinView {
     Text fields;              /* the lines of INFO and CLUSTER INFO: "name:value\n" */
     bool has_data;            /* the node's output has more than a node list, such as INFO */
     bool is_silent;           /* the node did not answer a command */
+    bool has_password, has_empty_masterauth; /* by its directives */
     bool has_tls_cluster;
     bool is_over_tls;              /* redis-cli was run with --tls or a rediss:// address */
     uint16_t plain_port, tls_port; /* the directives port and tls-port */

@@ -33,11 +33,13 @@ typedef struct Followers {
     uint32_t count;
 } Followers;
 
-/* How the placeholders of a node share its slots, keys and memory. */
+/* How the placeholders of one DataRange share its slots, keys and memory. */
 typedef struct Spread {
-    uint32_t count, slots; /* count is 0 before the node's first placeholder */
-    uint32_t rank;         /* how many of the node's slots precede Filling.slot */
-    uint64_t memory;       /* without the tables that the simulated server counts by itself */
+    uint32_t count, added; /* its placeholders; equal before a node's first one */
+    uint32_t slots, expiring;
+    uint32_t rank; /* how many of its slots precede Filling.slot */
+    uint64_t keys;
+    uint64_t memory; /* without the tables that the simulated server counts by itself */
 } Spread;
 
 /* How far the keys are added. FormNode.keys counts those that a node still lacks. */
@@ -48,7 +50,8 @@ typedef struct Filling {
     uint32_t tried;
     uint32_t *tags;            /* NULL until one is needed */
     uint32_t index, slot, lap; /* of the next key with a tag */
-    Spread spread;             /* of the placeholders of the node `index` */
+    uint32_t range, number;    /* how many ranges and placeholders the node `index` has begun */
+    Spread spread;             /* of the last of those ranges */
 } Filling;
 
 /* A CMD_FORM in progress. Each phase is carried out for all members before the next begins. */
@@ -94,6 +97,12 @@ static bool check_role(const Sim *sim, const FormPlan *plan, const FormNode *nod
         if (memcmp(sim->directory.nodes.items[i].id, node->id, NODE_ID_SIZE) == 0)
             return error_set(err, "%s cannot have the ID %.40s: another node of this run has it",
                              name, node->id);
+    }
+    for (uint32_t i = 0; i < node->ranges.count; i++) {
+        const DataRange *range = &node->ranges.items[i];
+        if (bitset_next(node->slots, SLOT_COUNT, range->first) > range->last)
+            return error_set(err, "%s cannot have keys in slots %u to %u: it owns none of them",
+                             name, range->first, range->last);
     }
     bool has_slots = bitset_count(node->slots, BITSET_WORDS(SLOT_COUNT)) > 0;
     return node->keys == 0 || has_slots ||
@@ -410,44 +419,47 @@ static uint64_t share_of(uint64_t total, uint64_t index, uint64_t count)
     return total * (index + 1) / count - total * index / count;
 }
 
-/* The number of a node's placeholders that expire. It is rounded up, so that a volatile policy finds one to evict. */
+/* How many of `count` placeholders expire. It is rounded up, so that a volatile policy finds one to evict. */
 static uint32_t count_expiring(const DataSize *real, uint32_t count)
 {
     return (uint32_t)((real->expiring * count + real->keys - 1) / real->keys);
 }
 
-static Spread begin_spread(const Host *host, const FormNode *node)
+static void begin_spread(const Host *host, const FormPlan *plan, Filling *filling)
 {
-    Spread spread = {.count = node->keys,
-                     .slots = bitset_count(node->slots, BITSET_WORDS(SLOT_COUNT))};
-    TableUse use = {spread.count < spread.slots ? spread.count : spread.slots,
-                    count_expiring(&node->real, spread.count)};
+    const FormNode *node = &plan->nodes.items[filling->index];
+    DataRange range;
+    Spread spread = {.count = formplan_range(plan, node, filling->range++, &range)};
+    for (uint32_t slot = range.first; slot <= range.last; slot++)
+        spread.slots += bitset_has(node->slots, slot);
+    spread.keys = range.keys;
+    spread.expiring = count_expiring(&node->real, spread.count);
+    TableUse use = {spread.count < spread.slots ? spread.count : spread.slots, spread.expiring};
     uint64_t tables = footprint_of_tables(host->config.version, use);
-    uint64_t least = node->real.keys * PLACEHOLDER_MEMORY_MIN;
-    spread.memory = node->real.memory > tables + least ? node->real.memory - tables : least;
-    return spread;
+    uint64_t least = range.keys * PLACEHOLDER_MEMORY_MIN;
+    spread.memory = range.memory > tables + least ? range.memory - tables : least;
+    filling->spread = spread;
+    filling->slot = bitset_next(node->slots, SLOT_COUNT, range.first);
 }
 
-/* Adds the next placeholder of the node `filling->index`. They are spread evenly over its slots, not by chance, so that
- * any range of slots has its exact share of the memory. */
+/* Adds the next placeholder of the node `filling->index`. They are spread evenly over the slots of their range, not by
+ * chance, so that any part of it has its exact share of the memory. */
 static void add_placeholder(Sim *sim, const FormPlan *plan, Filling *filling, Text *name)
 {
     const FormNode *node = &plan->nodes.items[filling->index];
     const Host *host = world_host(sim, node->host);
     Spread *spread = &filling->spread;
-    if (spread->count == 0) {
-        *spread = begin_spread(host, node);
-        filling->slot = bitset_next(node->slots, SLOT_COUNT, 0);
-    }
-    uint64_t index = spread->count - node->keys;
+    if (spread->added == spread->count) begin_spread(host, plan, filling);
+    uint64_t index = spread->added++;
     for (; spread->rank < index * spread->slots / spread->count; spread->rank++)
         filling->slot = bitset_next(node->slots, SLOT_COUNT, filling->slot + 1);
     Text value = {0};
-    placeholder_append(share_of(node->real.keys, index, spread->count),
+    placeholder_append(share_of(spread->keys, index, spread->count),
                        share_of(spread->memory, index, spread->count), &value);
-    text_append(name, "key:{%" PRIu32 "}:%" PRIu64, filling->tags[filling->slot], index + 1);
+    text_append(name, "key:{%" PRIu32 "}:%" PRIu32, filling->tags[filling->slot],
+                ++filling->number);
     InitialKey initial = {{text_chars(name), name->size}, {text_chars(&value), value.size}, 0};
-    if (share_of(count_expiring(&node->real, spread->count), index, spread->count) > 0)
+    if (share_of(spread->expiring, index, spread->count) > 0)
         initial.expire_ms = server_unix_ms(clock_unix_base_ms(sim, host), sim->now) + YEAR_MS;
     put_in_shard(sim, plan, &filling->followers, filling->index, &initial);
     text_deinit(&value);
@@ -477,7 +489,7 @@ static bool fill_tagged(Sim *sim, FormPlan *plan, Filling *filling, uint32_t lef
         FormNode *node = &plan->nodes.items[filling->index];
         if (node->keys == 0) {
             filling->index++;
-            filling->slot = filling->lap = 0;
+            filling->slot = filling->lap = filling->range = filling->number = 0;
             filling->spread = (Spread){0};
             continue;
         }

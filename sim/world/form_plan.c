@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#define WORDS_MAX 5
+#define WORDS_MAX 6
 
 /* The words of the line that begins at *chars; moves on to the next line. */
 static uint32_t split_line(const char **chars, Slice words[WORDS_MAX + 1])
@@ -112,13 +112,50 @@ static bool read_size(const Slice *words, DataSize *real)
            read_amount(words[4], real->keys, &real->expiring);
 }
 
+static bool read_range(const Slice *words, FormNode *node)
+{
+    uint32_t first, last;
+    DataRange range;
+    if (!read_number(words[2], SLOT_COUNT, &first) || !read_number(words[3], SLOT_COUNT, &last) ||
+        !read_amount(words[4], node->real.keys, &range.keys) || range.keys == 0 ||
+        !read_amount(words[5], node->real.memory, &range.memory) ||
+        node->ranges.count == 2 * SLOT_COUNT)
+        return false;
+    range.first = (uint16_t)first;
+    range.last = (uint16_t)last;
+    array_push(NULL, &node->ranges, range);
+    return true;
+}
+
+uint32_t formplan_range(const FormPlan *plan, const FormNode *node, uint32_t index,
+                        DataRange *range)
+{
+    uint32_t count = placeholder_count(node->real.keys, plan->real_keys);
+    *range = (DataRange){0, SLOT_COUNT - 1, node->real.keys, node->real.memory};
+    if (node->ranges.count == 0) return index == 0 ? count : 0;
+    if (index >= node->ranges.count) return 0;
+    *range = node->ranges.items[index];
+    return placeholder_range_count(range, &node->real, count);
+}
+
+static bool has_whole_ranges(const FormNode *node)
+{
+    uint64_t keys = 0;
+    for (uint32_t i = 0; i < node->ranges.count; i++) keys += node->ranges.items[i].keys;
+    return node->ranges.count == 0 || keys == node->real.keys;
+}
+
 static void count_placeholders(FormPlan *plan)
 {
     for (uint32_t i = 0; i < plan->nodes.count; i++)
         plan->real_keys += plan->nodes.items[i].real.keys;
     for (uint32_t i = 0; i < plan->nodes.count; i++) {
         FormNode *node = &plan->nodes.items[i];
-        if (node->real.keys > 0) node->keys = placeholder_count(node->real.keys, plan->real_keys);
+        DataRange range;
+        if (node->real.keys == 0) continue;
+        node->keys = 0;
+        for (uint32_t k = 0, count; (count = formplan_range(plan, node, k, &range)) > 0; k++)
+            node->keys += count;
     }
 }
 
@@ -138,6 +175,7 @@ static bool read_detail(const Slice *words, uint32_t count, FormPlan *plan)
         return count == 4 && read_move(words, host, plan);
     if (slice_is(what, "dead") && count == 2) return node->is_dead = true;
     if (slice_is(what, "keys") && count == 5) return read_size(words, &node->real);
+    if (slice_is(what, "has")) return count == 6 && read_range(words, node);
     if (count != 3) return false;
     if (slice_is(what, "overhead"))
         return read_amount(words[2], PLACEHOLDER_MEMORY_MAX, &node->real.overhead);
@@ -172,6 +210,10 @@ static bool read_lines(const char *text, FormPlan *plan, Error *err)
         if (!read_line(words, count, plan))
             return error_set(err, "line %u of the plan of a cluster is malformed", line);
     }
+    for (uint32_t i = 0; i < plan->nodes.count; i++) {
+        if (!has_whole_ranges(&plan->nodes.items[i]))
+            return error_set(err, "the ranges in the plan of a cluster do not have its keys");
+    }
     return plan->nodes.count > 0 || error_set(err, "the plan of a cluster names no node");
 }
 
@@ -197,6 +239,8 @@ bool formplan_is_twin(Slice text)
 
 void formplan_deinit(FormPlan *plan)
 {
+    for (uint32_t i = 0; i < plan->nodes.count; i++)
+        array_deinit(NULL, &plan->nodes.items[i].ranges);
     array_deinit(NULL, &plan->nodes);
     array_deinit(NULL, &plan->moves);
 }

@@ -18,6 +18,7 @@
  *   HOST takes SLOT HOST           it imports this slot from the other node
  *   HOST keys COUNT                the number of its keys
  *   HOST keys COUNT BYTES EXPIRING the same with a size, for which it gets placeholders
+ *   HOST has FIRST LAST COUNT BYTES  a part of those keys, in these slots; by default all are in one part
  *   HOST overhead BYTES            its used memory without the keys; its replicas have the same
  *   epoch EPOCH                    the highest epoch that all nodes know */
 #ifndef WORLD_FORM_PLAN_H
@@ -47,6 +48,7 @@ typedef struct FormNode {
     AddrState seen; /* the address that peers have for this node, if is_elsewhere is set */
     uint32_t keys;  /* the number of keys to store */
     DataSize real;  /* what those keys represent; `real.keys` is 0 unless they are placeholders */
+    DataRanges ranges; /* as the plan gives them, and so perhaps none */
 } FormNode;
 
 typedef struct FormMove {
@@ -67,6 +69,9 @@ bool formplan_read(Slice text, FormPlan *plan, Error *err);
 bool formplan_has_keys(Slice text);
 bool formplan_is_twin(Slice text); /* whether it is a copy of a real cluster */
 void formplan_deinit(FormPlan *plan);
+/* Returns range `index` of a node with placeholders, and their number. It is 0 after the last range. */
+uint32_t formplan_range(const FormPlan *plan, const FormNode *node, uint32_t index,
+                        DataRange *range);
 /* Returns the plan's entry for this host, or NULL if it has none. */
 const FormNode *formplan_node(const FormPlan *plan, HostId host);
 

@@ -97,13 +97,19 @@ MachineState sim_machine(const Sim *sim, HostId number)
                           .boots = host->booting && !host->powered};
 }
 
-uint32_t sim_memory_percent(const Sim *sim, HostId number)
+MemoryUse sim_memory_use(const Sim *sim, HostId number)
 {
     const Host *host = &sim->hosts.items[number];
-    if (!host->server) return 0;
+    if (!host->server) return (MemoryUse){0};
     uint64_t limit = host->node->cfg.maxmemory, machine = host->machine.memory;
     if (limit == 0 || (machine > 0 && machine < limit)) limit = machine;
-    uint64_t percent = limit > 0 ? (server_memory(host->server) * 100 + limit - 1) / limit : 0;
+    return (MemoryUse){server_memory(host->server), limit};
+}
+
+uint32_t sim_memory_percent(const Sim *sim, HostId number)
+{
+    MemoryUse use = sim_memory_use(sim, number);
+    uint64_t percent = use.limit > 0 ? (use.used * 100 + use.limit - 1) / use.limit : 0;
     return percent < UINT32_MAX ? (uint32_t)percent : UINT32_MAX;
 }
 

@@ -171,6 +171,11 @@ static App *open_run(Overview *overview, Error *err)
     Chosen run = chosen_of(overview);
     overview->shown = run.example;
     if (run.group >= run.plan->groups.count) return NULL;
+    if (overview->kind == OVERVIEW_DRILL && overview->board.cluster.rdb.count > 0) {
+        error_set(err, "a window cannot load the files of --rdb; write a trace with the command in "
+                       "the drill's report, and view that");
+        return NULL;
+    }
     AppOptions options = {.source = {.seed = run.example.seed, .reads_lazily = true},
                           .shell = overview->shell};
     options.source.setting_count =

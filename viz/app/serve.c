@@ -3,10 +3,10 @@
 #include "viz/app/app.h"
 
 #include "lua/host/script_control.h"
-#include "sim/gateway/import.h"
 #include "viz/app/serve.h"
 #include "viz/os/files.h"
 #include "viz/os/interrupt.h"
+#include "viz/os/rdb_files.h"
 #include "viz/os/report.h"
 #include "viz/text/printer.h"
 
@@ -73,17 +73,13 @@ bool serve_open(Serving *serving, App *app, const Options *options, Error *err)
     if (!app->source.script)
         return error_set(err, "%s is a trace; real clients need a scenario", options->file);
     interrupt_catch(); /* a signal ends it as closing the window does: the record is written */
+    RdbFiles rdb;
+    bool ok = rdb_files_read(&rdb, options->rdb, options->rdb_count, err);
+    script_expect_import(app->source.script, rdb.slots);
     source_run(&app->source, 1);
-    for (uint32_t i = 0; i < options->rdb_count; i++) {
-        ByteWriter rdb = {0};
-        Text warnings = {0};
-        bool ok = file_read(options->rdb[i], TRACE_SIZE_MAX, &rdb, err) &&
-                  import_rdb(script_sim(app->source.script), options->rdb[i], &rdb, &warnings, err);
-        report_print(stderr, "%s", text_chars(&warnings));
-        text_deinit(&warnings);
-        bytes_deinit(&rdb);
-        if (!ok) return false;
-    }
+    ok = ok && rdb_files_load(&rdb, script_sim(app->source.script), err);
+    rdb_files_deinit(&rdb);
+    if (!ok) return false;
     app->ui.is_served = true;
     serving->gateway = gateway_create(script_sim(app->source.script), &config, err);
     return serving->gateway != NULL;

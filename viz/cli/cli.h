@@ -8,6 +8,7 @@
 #include "viz/os/commands.h"
 #include "viz/os/interrupt.h"
 #include "viz/os/progress.h"
+#include "viz/os/rdb_files.h"
 #include "viz/os/report.h"
 
 /* The exit statuses of `slotscope`. EXIT_NOT_HELD means that an expectation or another check has failed. */
@@ -48,7 +49,7 @@ void cli_warn_of_stop(const Script *script);
  * that is only a warning. */
 bool cli_check_settings(Script *script, RunStatus status, Error *err);
 /* Loads the files of --rdb into the nodes when the script first waits. Returns false and sets *err on failure. */
-bool cli_import(const CommandLine *line, Script *script, Error *err);
+bool cli_import(RdbFiles *files, Script *script, Error *err);
 /* Sets `path` to the file or shipped scenario that the only operand names. On failure, prints an error in which `what`
  * describes the expected file. */
 bool cli_find_file(const CommandLine *line, const char *what, Text *path);

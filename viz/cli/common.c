@@ -5,7 +5,6 @@
 #include "lua/syntax/beats.h"
 #include "lua/run/replay.h"
 #include "lua/run/unused_settings.h"
-#include "sim/gateway/import.h"
 #include "viz/os/child.h"
 #include "viz/os/cores.h"
 #include "viz/os/spill_file.h"
@@ -102,21 +101,12 @@ bool cli_check_settings(Script *script, RunStatus status, Error *err)
     return true;
 }
 
-bool cli_import(const CommandLine *line, Script *script, Error *err)
+bool cli_import(RdbFiles *files, Script *script, Error *err)
 {
-    if (line->files.count == 0) return true;
-    if (runner_advance_to(script, 1, err) == RUN_FAILED) return false; /* its first nodes exist */
-    bool ok = true;
-    for (uint32_t i = 0; ok && i < line->files.count; i++) {
-        ByteWriter rdb = {.mem = mem_create()}; /* for its huge pages */
-        Text warnings = {0};
-        ok = file_read(line->files.items[i], TRACE_SIZE_MAX, &rdb, err) &&
-             import_rdb(script_sim(script), line->files.items[i], &rdb, &warnings, err);
-        report_print(stderr, "%s", text_chars(&warnings));
-        text_deinit(&warnings);
-        mem_destroy(rdb.mem);
-    }
-    return ok;
+    if (files->contents.count == 0) return true;
+    script_expect_import(script, files->slots);
+    return runner_advance_to(script, 1, err) != RUN_FAILED &&
+           rdb_files_load(files, script_sim(script), err);
 }
 
 bool cli_find_file(const CommandLine *line, const char *what, Text *path)

@@ -312,8 +312,12 @@ static bool open_files(Run *run, const CommandLine *line, Error *err)
 
 static int run_opened(Run *run, const CommandLine *line, Error *err)
 {
-    if (!start(run, line, err) || !cli_import(line, run->script, err))
-        return cli_refuse("%s", err->text);
+    RdbFiles rdb = {0};
+    bool is_started = start(run, line, err) &&
+                      rdb_files_read(&rdb, line->files.items, line->files.count, err) &&
+                      cli_import(&rdb, run->script, err);
+    rdb_files_deinit(&rdb);
+    if (!is_started) return cli_refuse("%s", err->text);
     if (run->quiet) unused_options_warn(line, UNUSED_NO_NARRATION, NULL);
     run->narrator = create_narrator(run, sim_trace(script_sim(run->script)));
     run->metrics = create_metrics(run);

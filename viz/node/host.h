@@ -41,8 +41,8 @@ int js_signal(void);
 /* Runs node_child and then restores the memory. Returns 0, -1 if the work has exited, or the signal of a crash. */
 int js_child(void (*work)(void *state, Text *result), void *state, bool is_silent, Text *result);
 /* Runs a program to its end, and returns a CaptureEnd. */
-int js_capture(const char *const *words, uint32_t count, uint32_t seconds, Text *output,
-               Text *errors);
+int js_capture(const char *const *words, uint32_t count, const char *input, uint32_t input_size,
+               uint32_t seconds, Text *output, Text *errors);
 /* After this program has ended, the host runs `words` (page or site), opens the result, and repeats that whenever the
  * file `path` is saved. */
 void js_view(const char *const *words, uint32_t count, const char *path);

@@ -141,7 +141,8 @@ void capture_run(Capture *captures, uint32_t count, uint32_t seconds)
         each->end = interrupt_signal
                         ? CAPTURE_TIMED_OUT
                         : (CaptureEnd)js_capture(each->arguments.items, each->arguments.count,
-                                                 seconds, &each->output, &each->errors);
+                                                 each->input.chars, each->input.size, seconds,
+                                                 &each->output, &each->errors);
     }
 }
 

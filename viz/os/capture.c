@@ -3,6 +3,7 @@
 
 #include "viz/os/interrupt.h"
 
+#include <signal.h>
 #include <string.h>
 #include <uv.h>
 
@@ -14,6 +15,8 @@ typedef struct Job {
     Capture *capture;
     uv_process_t process;
     uv_pipe_t pipes[2]; /* standard output and standard error */
+    uv_pipe_t input;
+    uv_write_t writing;
     uint32_t open_handles;
     uint64_t deadline_ms;
     char buffer[4096];
@@ -34,6 +37,7 @@ static void stop(Job *job, CaptureEnd end)
 {
     if (job->capture->end == CAPTURE_EXITED) job->capture->end = end;
     if (!uv_is_closing((uv_handle_t *)&job->process)) uv_process_kill(&job->process, SIGKILL);
+    close_handle(&job->input);
     close_handle(&job->pipes[0]);
     close_handle(&job->pipes[1]);
 }
@@ -62,10 +66,28 @@ static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
     else text_append_bytes(text, buffer->base, (uint32_t)size);
 }
 
+static void on_written(uv_write_t *request, int status)
+{
+    (void)status; /* the program need not read its input */
+    close_handle(request->handle);
+}
+
+static void write_input(Job *job)
+{
+    Slice input = job->capture->input;
+    uv_buf_t buffer = uv_buf_init((char *)(uintptr_t)input.chars, input.size);
+    if (input.size == 0 ||
+        uv_write(&job->writing, (uv_stream_t *)&job->input, &buffer, 1, on_written) != 0)
+        close_handle(&job->input);
+}
+
 /* Starts the job's program. Returns 0 or a libuv error code. */
 static int spawn(uv_loop_t *loop, Job *job)
 {
-    uv_stdio_container_t stdio[3] = {{.flags = UV_IGNORE}};
+    uv_stdio_container_t stdio[3] = {{.flags = (uv_stdio_flags)(UV_CREATE_PIPE | UV_READABLE_PIPE),
+                                      .data.stream = (uv_stream_t *)&job->input}};
+    uv_pipe_init(loop, &job->input, 0);
+    job->input.data = job;
     for (uint32_t i = 0; i < 2; i++) {
         uv_pipe_init(loop, &job->pipes[i], 0);
         job->pipes[i].data = job;
@@ -89,7 +111,7 @@ static int spawn(uv_loop_t *loop, Job *job)
 
 static void start(uv_loop_t *loop, Job *job, Capture *capture, uint32_t seconds)
 {
-    *job = (Job){.capture = capture, .open_handles = 3};
+    *job = (Job){.capture = capture, .open_handles = 4};
     int error = spawn(loop, job);
     uv_update_time(loop);
     job->deadline_ms = uv_now(loop) + (uint64_t)seconds * 1000;
@@ -99,6 +121,7 @@ static void start(uv_loop_t *loop, Job *job, Capture *capture, uint32_t seconds)
         stop(job, error == UV_ENOENT ? CAPTURE_NOT_FOUND : CAPTURE_NOT_STARTED);
         return;
     }
+    write_input(job);
     uv_read_start((uv_stream_t *)&job->pipes[0], lend_buffer, on_read);
     uv_read_start((uv_stream_t *)&job->pipes[1], lend_buffer, on_read);
 }
@@ -114,6 +137,8 @@ void capture_run(Capture *captures, uint32_t count, uint32_t seconds)
     uv_loop_t loop;
     uv_timer_t timer;
     Job *jobs = mem_alloc(NULL, PARALLEL * sizeof(*jobs));
+    struct sigaction before;
+    sigaction(SIGPIPE, &(struct sigaction){.sa_handler = SIG_IGN}, &before);
     uv_loop_init(&loop);
     uv_timer_init(&loop, &timer);
     uv_timer_start(&timer, on_tick, TICK_MS, TICK_MS);
@@ -133,6 +158,7 @@ void capture_run(Capture *captures, uint32_t count, uint32_t seconds)
     uv_close((uv_handle_t *)&timer, NULL);
     uv_run(&loop, UV_RUN_DEFAULT);
     uv_loop_close(&loop);
+    sigaction(SIGPIPE, &before, NULL);
     mem_free(NULL, jobs, PARALLEL * sizeof(*jobs));
 }
 

@@ -4,6 +4,7 @@
 #define OS_CAPTURE_H
 
 #include "sim/base/array.h"
+#include "sim/base/slice.h"
 #include "sim/base/text/text.h"
 
 #define CAPTURE_SIZE_MAX ((uint32_t)16 << 20) /* most bytes of stdout, and of stderr */
@@ -18,12 +19,13 @@ typedef enum CaptureEnd {
 
 typedef struct Capture {
     ARRAY_OF(const char *) arguments; /* borrowed; the first names the program */
+    Slice input;                      /* borrowed; standard input */
     CaptureEnd end;
     Text output, errors; /* standard output and standard error */
 } Capture;
 
-/* Runs each program with empty input and this process's environment. A program that runs longer than `seconds` is
- * killed. */
+/* Runs each program with this process's environment. A program that runs longer than `seconds` is killed, and its output
+ * so far is kept. */
 void capture_run(Capture *captures, uint32_t count, uint32_t seconds);
 void capture_deinit(Capture *capture);
 

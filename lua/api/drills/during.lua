@@ -5,7 +5,7 @@ local duration, errors = require "base.duration", require "base.errors"
 local scheduler, tables = require "base.scheduler", require "base.tables"
 local clients, registry = require "hosts.clients", require "hosts.registry"
 local operation = require "admin.operation"
-local drill, moments, narration = require "drill", require "drills.moments", require "narration"
+local drill, fit, moments, narration = require "drill", require "drills.fit", require "drills.moments", require "narration"
 local fail, shown = errors.fail, errors.shown
 
 local during = {}
@@ -90,7 +90,7 @@ function during.attach(state, fault, seed)
     local has_failed = is_observed and state.result == nil
     if is_observed and not is_interrupted then
       moments.finish(state)
-      if has_failed then scheduler.spawn(conclude_failure) end
+      if has_failed then scheduler.spawn(conclude_failure) else fit.review() end
     end
     if is_interrupted or has_failed then core.sleep(duration.MILLISECOND) end -- the task is ended here, before the scenario's next step
   end

@@ -138,7 +138,7 @@ local function form(nodes, replicas, keys)
     lines[i] = format("%d %d %s", registry.node_hosts[nodes[i]], part.epoch, role)
     names[i], slots[i] = nodes[i].name, part.first and part.last - part.first + 1 or 0
   end
-  for i, own in pairs(key_counts.plan_lines(keys, names, slots)) do
+  for i, own in pairs(key_counts.plan_lines(key_counts.read(keys, names, slots))) do
     for _, line in ipairs(own) do lines[i] = format("%s\n%d %s", lines[i], registry.node_hosts[nodes[i]], line) end
   end
   local err = core.form(table.concat(lines, "\n"))

@@ -3,13 +3,13 @@ local core = require "core"
 local check, errors = require "base.check", require "base.errors"
 local clusters, redis_conf, links = require "hosts.clusters", require "hosts.conf", require "hosts.links"
 local servers, like_places, registry = require "hosts.nodes", require "hosts.places", require "hosts.registry"
-local key_counts, tables = require "hosts.keys", require "base.tables"
+local key_counts, scheduler, tables = require "hosts.keys", require "base.scheduler", require "base.tables"
 local fail, shown, format = errors.fail, errors.shown, string.format
 
 local twin = {}
 local like_options = { like = "string", zones = "table", keys = "any", link = "table", zone_link = "table",
   name = "string", prefix = "string", conf = "string", files = "table", machine = "table", profile = "string",
-  node_options = "table", atomic = "boolean" }
+  node_options = "table", atomic = "boolean", even = "boolean" }
 local said_by_text = { "primaries", "replicas", "nodes", "formed" }
 
 local function check_like(options)
@@ -55,9 +55,11 @@ local function configuration_of(options, name, conf)
   check.types(own, like_options, what)
   for key, value in pairs(options) do merged[key] = value end
   for key, value in pairs(own) do
+    if key == "cannot_write" and value ~= "rdb" and value ~= "aof" then fail("%s: cannot_write is \"rdb\" or \"aof\", not %s", what, shown(value)) end
     if like_options[key] and key ~= "conf" and key ~= "profile" then fail("%s: %s applies only to the whole cluster", what, key) end
     merged[key] = value
   end
+  merged.cannot_write = nil
   if own.conf and options.conf then merged.conf = options.conf .. "\n" .. own.conf end
   return redis_conf.from_options(merged, what, like_options), merged.profile
 end
@@ -84,6 +86,51 @@ local function plan_lines(lines, row, host, hosts, is_placed, keys)
   for _, line in ipairs(keys or {}) do put("%d %s", host, line) end
 end
 
+local function is_imported(row)
+  for i = 1, #row.slots, 2 do
+    if (core.next_imported(row.slots[i]) or math.huge) <= row.slots[i + 1] then return true end
+  end
+  return false
+end
+
+-- Returns the sizes of the nodes. The keys of an RDB file replace a node's placeholders.
+local function read_sizes(options, rows, names)
+  local sizes = key_counts.read(options.keys, names, tables.map(rows, count_slots))
+  for i, row in ipairs(rows) do
+    if is_imported(row) then sizes[i] = { count = 0, unmeasured = 0, overhead = sizes[i] and sizes[i].overhead } end
+  end
+  return sizes
+end
+
+local function note_unmeasured(rows, nodes, sizes)
+  for i, row in ipairs(rows) do
+    local size = sizes[i] or { count = 0 }
+    if #row.slots > 0 and size.unmeasured ~= 0 then
+      local shard = {}
+      for k, other in ipairs(rows) do shard[nodes[k]] = (k == i or other.follows == i) or nil end
+      table.insert(registry.unmeasured, { node = nodes[i], shard = shard, slots = row.slots, count = size.count, bytes = size.unmeasured })
+    end
+  end
+end
+
+-- A whole redis.conf shows the persistence even without a line for it.
+local function shows_persistence(conf, options)
+  local lines = "\n" .. conf:lower()
+  return lines:find "\n%s*save%s" or lines:find "\n%s*appendonly%s+\"?yes" or lines:find "\n%s*include%s" or (options.conf or ""):find "cluster%-enabled"
+end
+
+-- A full disk makes the write fail. A snapshot can have failed for other reasons, so nodes.conf must not fail with it.
+local function fail_to_write(node, file)
+  core.note_unknown("persistence", format("%s cannot write its data, so what it would load is unknown", node))
+  node:fill_disk()
+  scheduler.spawn(function()
+    local _ = node:admin(file == "rdb" and "BGSAVE" or "FUNCTION FLUSH")
+    if file ~= "rdb" then return end
+    scheduler.wait_until(function() return (node:admin "INFO persistence" or ""):find "rdb_last_bgsave_status:err" end, "10s")
+    node:free_disk()
+  end)
+end
+
 local function make_like(options)
   check_like(options)
   local rows, err = core.like(options.like)
@@ -96,11 +143,15 @@ local function make_like(options)
     zones[i] = zone_of(options.zones, row, names[i])
     if zones[i] ~= "" then registry.add_zone(zones[i]) end
   end
-  local keys = key_counts.plan_lines(options.keys, names, tables.map(rows, count_slots))
+  local sizes = read_sizes(options, rows, names)
+  local keys = key_counts.plan_lines(sizes)
   check_node_names(options.node_options, names)
   links.configure(options)
   for i, row in ipairs(rows) do
     local own, profile = configuration_of(options, names[i], conf)
+    if not shows_persistence(own, options) then
+      core.note_unknown("persistence", "it is unknown whether the nodes save their data; add the output of CONFIG GET save, or set `save` in the twin")
+    end
     if row.never_fails_over then own = own .. "cluster-replica-no-failover yes\n" end
     if row.host_name ~= "" then own = own .. "cluster-announce-hostname " .. row.host_name .. "\n" end
     own = own .. like_places.directives(row, places[i] ~= false, own)
@@ -119,7 +170,10 @@ local function make_like(options)
   if err then fail("cluster: like: %s", err) end
   for i, row in ipairs(rows) do
     if row.is_dead then registry.expected_status[hosts[i]] = "dead" end
+    local file = options.node_options and options.node_options[names[i]] and options.node_options[names[i]].cannot_write
+    if file and not row.is_dead then fail_to_write(nodes[i], file) end
   end
+  if not options.even then note_unmeasured(rows, nodes, sizes) end
   registry.cluster_count = registry.cluster_count + 1
   return clusters.new(nodes, 0, true)
 end

@@ -254,7 +254,8 @@ static int l_slot_cost(lua_State *L)
     lua_pushinteger(L, (lua_Integer)cost.arriving);
     lua_pushinteger(L, (lua_Integer)cost.longest);
     lua_pushinteger(L, cost.stored);
-    return 7;
+    lua_pushinteger(L, (lua_Integer)cost.memory);
+    return 8;
 }
 
 /* core.version(host) -> the profile whose name the node tells in INFO */

@@ -128,6 +128,44 @@ static int l_after(lua_State *L)
     return 0;
 }
 
+/* core.note_unknown("fit" or "persistence", reason) */
+static int l_note_unknown(lua_State *L)
+{
+    static const char *const subjects[] = {"fit", "persistence", NULL}; /* by ScriptUnknown */
+    Script *script = host_of(L);
+    snprintf(script->unknowns[luaL_checkoption(L, 1, NULL, subjects)], sizeof(*script->unknowns),
+             "%s", luaL_checkstring(L, 2));
+    return 0;
+}
+
+const char *script_unknown(const Script *script, ScriptUnknown subject)
+{
+    return script->unknowns[subject];
+}
+
+void script_expect_import(Script *script, const uint64_t slots[BITSET_WORDS(SLOT_COUNT)])
+{
+    memcpy(script->imported_slots, slots, sizeof(script->imported_slots));
+}
+
+/* core.next_imported(slot) -> the first slot from there on in which an RDB file has keys, or nil */
+static int l_next_imported(lua_State *L)
+{
+    uint32_t slot = bitset_next(host_of(L)->imported_slots, SLOT_COUNT,
+                                (uint16_t)luaL_checkinteger(L, 1) % SLOT_COUNT);
+    lua_pushinteger(L, slot);
+    return slot < SLOT_COUNT;
+}
+
+/* core.memory_use(host) -> used, limit; see sim_memory_use */
+static int l_memory_use(lua_State *L)
+{
+    MemoryUse use = sim_memory_use(host_of(L)->sim, host_check_host(L, 1));
+    lua_pushinteger(L, (lua_Integer)use.used);
+    lua_pushinteger(L, (lua_Integer)use.limit);
+    return 2;
+}
+
 /* The next functions stand for those of drill_run.h. */
 
 /* core.drill_begin("after", "during" or "undisturbed") */
@@ -143,6 +181,13 @@ static int l_drill_begin(lua_State *L)
 static int l_drill_disturb(lua_State *L)
 {
     drill_run_disturb(need_drill_run(host_of(L)), luaL_checkstring(L, 1));
+    return 0;
+}
+
+/* core.drill_note_stop() */
+static int l_drill_note_stop(lua_State *L)
+{
+    drill_run_note_stop(need_drill_run(host_of(L)));
     return 0;
 }
 
@@ -175,8 +220,12 @@ const luaL_Reg core_drill_functions[] = {{"after", l_after},
                                          {"drilled", l_drilled},
                                          {"note_operation", l_note_operation},
                                          {"skip_scenario", l_skip_scenario},
+                                         {"note_unknown", l_note_unknown},
+                                         {"next_imported", l_next_imported},
+                                         {"memory_use", l_memory_use},
                                          {"drill_begin", l_drill_begin},
                                          {"drill_disturb", l_drill_disturb},
+                                         {"drill_note_stop", l_drill_note_stop},
                                          {"drill_choose", l_drill_choose},
                                          {"drill_is_decided", l_drill_is_decided},
                                          {"drill_conclude", l_drill_conclude},

@@ -267,8 +267,8 @@ static void sum_up(Drill *drill)
     }
     drill->is_finished = drill->cluster->state == DRILL_DOWN ||
                          (drill->runs >= drill->runs_wanted && begun == drill->faults.count);
-    bool is_complete =
-        drill->is_finished && drill->broken == 0 && drill->cluster->other_primaries == 0;
+    bool is_complete = drill->is_finished && drill->broken == 0 &&
+                       drill->cluster->other_primaries == 0 && drill->cluster->unknown.count == 0;
     drill->has_failure = (drill->cluster->is_during ? drill->weak : drill->places.count) > 0;
     drill->verdict = drill->has_failure && drill->is_finished ? VERDICT_FAILS
                      : is_complete                            ? VERDICT_SURVIVES

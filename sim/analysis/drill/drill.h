@@ -95,7 +95,9 @@ typedef struct DrillCluster {
     DrillNotes findings; /* the problems found before any failure, the most important first */
     /* The scope of the drill: what it did not try, and why. */
     DrillNotes untried;
-    uint64_t runs; /* the runs planned, if equivalent failures are played only once; else 0 */
+    DrillNotes unknown; /* the results that the twin cannot give; each makes the drill incomplete */
+    DrillNotes rdb;     /* the path of each file of --rdb, with a hash of its contents as the ID */
+    uint64_t runs;      /* the runs planned, if equivalent failures are played only once; else 0 */
     /* The failures are injected during the scenario's operations, and the fields above describe the cluster before. */
     bool is_during;
     char releases[112];      /* "Redis 8.12.2"; empty in older folders */
@@ -110,6 +112,7 @@ void cluster_add_scope(const DrillCluster *cluster, struct cJSON *root);
 bool cluster_read(DrillCluster *cluster, const char *text, Error *err);
 void cluster_deinit(DrillCluster *cluster);
 uint32_t cluster_find_node(const DrillCluster *cluster, const char *name, size_t size);
+bool cluster_has_same_data(const DrillCluster *a, const DrillCluster *b); /* from --rdb */
 /* Counts the running replicas of a shard. */
 uint32_t cluster_count_replicas(const DrillCluster *cluster, uint32_t shard);
 
@@ -117,6 +120,7 @@ uint32_t cluster_count_replicas(const DrillCluster *cluster, uint32_t shard);
 void drill_plan(const DrillCluster *cluster, uint32_t kinds, SweepPlan *plan);
 /* Whether there are several machines, and one of them has several running nodes. */
 bool drill_has_shared_machine(const DrillCluster *cluster);
+bool drill_has_lone_primary(const DrillCluster *cluster); /* with slots, and no running replica */
 /* Adds a note to cluster->untried for each of these kinds that does not apply to the cluster, with the reason. */
 void drill_note_inapplicable(DrillCluster *cluster, uint32_t kinds);
 

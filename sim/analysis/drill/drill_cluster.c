@@ -49,6 +49,21 @@ uint32_t cluster_count_replicas(const DrillCluster *cluster, uint32_t shard)
     return count;
 }
 
+bool drill_has_lone_primary(const DrillCluster *cluster)
+{
+    for (uint32_t shard = 0; shard < cluster->shards; shard++)
+        if (cluster_count_replicas(cluster, shard) == 0) return true;
+    return false;
+}
+
+bool cluster_has_same_data(const DrillCluster *a, const DrillCluster *b)
+{
+    bool is_same = a->rdb.count == b->rdb.count;
+    for (uint32_t i = 0; is_same && i < a->rdb.count; i++)
+        is_same = strcmp(a->rdb.items[i].id, b->rdb.items[i].id) == 0;
+    return is_same;
+}
+
 /* --- as JSON --- */
 
 static void write_notes(cJSON *root, const char *name, const DrillNotes *notes)
@@ -71,6 +86,8 @@ void cluster_add_scope(const DrillCluster *cluster, cJSON *root)
     if (cluster->method[0]) cJSON_AddStringToObject(root, "method", cluster->method);
     write_notes(root, "findings", &cluster->findings);
     write_notes(root, "not_tried", &cluster->untried);
+    if (cluster->unknown.count > 0) write_notes(root, "unknown", &cluster->unknown);
+    if (cluster->rdb.count > 0) write_notes(root, "rdb", &cluster->rdb);
 }
 
 void cluster_write(const DrillCluster *cluster, Text *out)
@@ -153,6 +170,8 @@ static void read_scope(const cJSON *root, DrillCluster *cluster)
     copy_text(root, "method", cluster->method, sizeof(cluster->method));
     read_notes(root, "findings", &cluster->findings);
     read_notes(root, "not_tried", &cluster->untried);
+    read_notes(root, "unknown", &cluster->unknown);
+    read_notes(root, "rdb", &cluster->rdb);
     read_count(root, "other_primaries", 0, &cluster->other_primaries);
     uint32_t runs = 0;
     read_count(root, "grouped_runs", 0, &runs);
@@ -188,5 +207,7 @@ void cluster_deinit(DrillCluster *cluster)
     array_deinit(NULL, &cluster->nodes);
     array_deinit(NULL, &cluster->findings);
     array_deinit(NULL, &cluster->untried);
+    array_deinit(NULL, &cluster->unknown);
+    array_deinit(NULL, &cluster->rdb);
     *cluster = (DrillCluster){0};
 }

@@ -145,6 +145,11 @@ void drill_run_disturb(DrillRun *self, const char *fault)
     self->failed_at = sim_now(self->sim);
 }
 
+void drill_run_note_stop(DrillRun *self)
+{
+    self->start.stopped_at = sim_now(self->sim);
+}
+
 void drill_run_choose(DrillRun *self, const char *part, const char *fault)
 {
     for (uint32_t kind = 0; kind < DRILL_KINDS; kind++)

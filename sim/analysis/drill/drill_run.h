@@ -20,6 +20,8 @@ typedef enum DrillMode : uint8_t { DRILL_AFTER, DRILL_DURING, DRILL_DURING_UNDIS
 void drill_run_begin(DrillRun *self, DrillMode mode);
 /* Notes that the setting `fault`, such as "n1 at 2.5s", takes effect now. */
 void drill_run_disturb(DrillRun *self, const char *fault);
+/* Notes that all nodes have shut down. The time that they took to save follows from an assumed disk speed. */
+void drill_run_note_stop(DrillRun *self);
 /* Notes the setting `fault` with which another run is to test a part, such as "source". */
 void drill_run_choose(DrillRun *self, const char *part, const char *fault);
 

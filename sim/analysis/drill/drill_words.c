@@ -46,6 +46,10 @@ void drill_verdict_text(const Drill *drill, Text *out)
     else if (drill->verdict == VERDICT_FAILS)
         text_append(out, "Some requests fail before any failure.");
     else if (drill->broken > 0) text_append(out, "Incomplete: some runs have no result.");
+    else if (drill->cluster->unknown.count > 0)
+        text_append(out, "Incomplete: no run has failed, but it is unknown whether the data %s.",
+                    strcmp(drill->cluster->unknown.items[0].id, "fit") == 0 ? "fits"
+                                                                            : "is persisted");
     else if (drill->verdict == VERDICT_INCOMPLETE)
         text_append(out, "Incomplete: the scenario has another cluster, which was not tested.");
     else text_append(out, "The cluster survives the failures that were tried.");
@@ -237,7 +241,8 @@ static const char *prevention_of(const char *cause)
          "The data does not fit. Raise maxmemory, delete data, or keep more primaries."},
         {"noreplicas min-replicas",
          "Give each primary more replicas than min-replicas-to-write, or lower that setting."},
-        {"misconf disk-full", "Free disk space."},
+        {"misconf disk-full",
+         "Free disk space, or remove the other cause that the node's log gives."},
         {"wrong-address", "Correct the address that the node announces."},
         {"client-port-closed", "Open the client port in the firewall."},
         {"no-failover", "Set cluster-replica-no-failover to no."},

@@ -37,9 +37,12 @@ static MissingData find_missing(const TraceState *state)
 VerdictStart verdict_start(const Metrics *metrics, Sim *sim)
 {
     ClientImpact impact = impact_of(metrics, SIM_TIME_NEVER);
-    return (VerdictStart){live_replay_position_of(sim), trace_count(sim_trace(sim)),
-                          impact.failed - impact.pending, sim_tombstones(sim)->evictions,
-                          find_missing(&metrics_facts(metrics)->outline)};
+    return (VerdictStart){live_replay_position_of(sim),
+                          trace_count(sim_trace(sim)),
+                          impact.failed - impact.pending,
+                          sim_tombstones(sim)->evictions,
+                          find_missing(&metrics_facts(metrics)->outline),
+                          0};
 }
 
 /* --- service --- */
@@ -102,7 +105,7 @@ static void keep_longer(Stretch *longest, Stretch stretch)
     if (stretch.to - stretch.from > longest->to - longest->from) *longest = stretch;
 }
 
-static void judge_outages(Verdict *out, const Metrics *metrics)
+static void judge_outages(Verdict *out, const Metrics *metrics, SimTime stopped_at)
 {
     const UnservedSlots *unserved = &metrics_facts(metrics)->unserved;
     const UnservedPeriod *periods = unserved->list.items;
@@ -110,6 +113,7 @@ static void judge_outages(Verdict *out, const Metrics *metrics)
     for (uint32_t i = 0, k = 0; i < outages.count; i++) {
         Stretch rest = outages.items[i];
         keep_longer(&out->longest_outage, rest);
+        rest = clip(rest, (Stretch){stopped_at, SIM_TIME_NEVER});
         for (; k < unserved->list.count && periods[k].from < rest.to; k++) {
             if (!periods[k].is_reload) continue;
             keep_longer(&out->counted_outage, clip(rest, (Stretch){0, periods[k].from}));
@@ -222,7 +226,7 @@ static void judge_measured(Verdict *out, const VerdictSubject *subject, const Me
                       : impact_of(metrics, out->period.to < end ? out->period.to : SIM_TIME_NEVER);
     out->knows_slots = trace_header(subject->trace)->level > 0;
     if (out->knows_slots) judge_slots(out, state);
-    judge_outages(out, metrics);
+    judge_outages(out, metrics, start->stopped_at);
     judge_data(out, subject, state, start);
     if (!subject->sim) out->has_evicted = facts->has_evicted && facts->evicted_at <= out->period.to;
     judge_operations(out, subject->trace, &facts->operations, start->seq);

@@ -17,6 +17,7 @@ typedef struct VerdictStart {
     RunPosition position;
     uint64_t seq, failed_requests, evicted_keys;
     MissingData missing;
+    SimTime stopped_at; /* when all nodes had saved their data for a planned restart; otherwise 0 */
 } VerdictStart;
 
 /* Returns the present moment of a run. `metrics` must have read its whole trace. */
@@ -85,7 +86,7 @@ typedef struct Verdict {
     SlotResult refusal;    /* what a write to the first unserved slot gets, and from which host */
 
     /* The longest time without interruption in which a slot was unserved or a client had an outage. `counted_outage`
-     * leaves out the time in which nodes load after all have restarted; so does `ongoing`, which ends with the run. */
+     * leaves out the time in which nodes save and load for a restart of all; so does `ongoing`, which ends with the run. */
     Stretch longest_outage, counted_outage;
     SimSpan ongoing;
 

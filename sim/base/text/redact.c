@@ -47,7 +47,8 @@ bool redact_is_dummy(Slice value)
 {
     value = scan_trim(value, QUOTES "<>");
     return slice_equal(value, slice_of("old-secret")) || /* lab 27 and the exam */
-           slice_equal(value, slice_of("link-is-down")); /* sim/twin/script.c */
+           slice_equal(value, slice_of(PASSWORD_LINK_DOWN)) ||
+           slice_equal(value, slice_of(PASSWORD_STAND_IN));
 }
 
 /* --- Redis requests --- */

@@ -14,6 +14,9 @@
 bool redact_is_secret_name(Slice name);
 /* Whether this is a directive of redis.conf whose value is a password. */
 bool redact_is_directive(Slice name);
+/* A twin has these in place of a real password, and to keep a replica's link down. */
+#define PASSWORD_STAND_IN  "stand-in"
+#define PASSWORD_LINK_DOWN "link-is-down"
 /* Whether this password or ACL rule has a value that Slotscope itself uses in its lessons and twins. */
 bool redact_is_dummy(Slice value);
 /* Whether MONITOR and SLOWLOG hide argv[at] of a request: passwords, user names and ACL rules.

@@ -18,6 +18,7 @@ typedef struct RemovedKey {
     uint64_t id; /* from keyspace_key_id */
     uint64_t expire_ms;
     uint64_t last_write; /* the number of writes in the run (provenance.h) when it was removed */
+    uint32_t more_keys;  /* that it represents as a placeholder */
     uint32_t database;
     uint16_t slot;
     HostId peer;      /* for REASON_FULL_SYNC: the primary; otherwise HOST_NONE */

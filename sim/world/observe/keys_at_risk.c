@@ -203,8 +203,9 @@ static bool is_seen(RiskCount *count, const RemovedKey *key, bool is_stranded)
         !key_ids_add(&count->counted, key->id))
         return false;
     observer->is_timed |= key->expire_ms != 0;
-    count->risk.count++;
-    count->risk.stranded += is_stranded;
+    uint64_t keys = 1 + (uint64_t)key->more_keys;
+    count->risk.count += keys;
+    count->risk.stranded += is_stranded ? keys : 0;
     return false;
 }
 
@@ -218,12 +219,13 @@ static void count_key(RiskCount *count, const Keyspace *keys, Key *key)
                               .id = keyspace_key_id(keys, key),
                               .expire_ms = key->expire_ms,
                               .last_write = UINT64_MAX,
+                              .more_keys = (uint32_t)value_represented(&key->value).more_keys,
                               .database = keyspace_number(keys),
                               .slot = key->slot,
                               .tracking = key->tracking};
     key->risk = 0;
     if (is_seen(count, &description, is_stranded)) key->tracking = TRACKING_NONE;
-    else if (count->review->names && count->risk.count > before &&
+    else if (count->review->names && count->risk.count == before + 1 &&
              !key_is_expired(key, lost_keys_now_ms(count->sim, count->host) + SETTLED_TTL_MS) &&
              lost_keys_stays_expected(count->sim, &description))
         settled_keys_add(&keyspace_origin(keys)->tracker->settled, key, is_stranded);

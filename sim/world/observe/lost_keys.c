@@ -272,7 +272,7 @@ static void record_lost(KeySearch *search)
                 search->keys.items[kept++] = *key;
                 continue;
             }
-            lost.count += key_ids_add(&counted, key->id);
+            if (key_ids_add(&counted, key->id)) lost.count += 1 + (uint64_t)key->more_keys;
             blob_free(sim->mem, &key->name);
         }
         search->keys.count = kept;

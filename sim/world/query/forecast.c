@@ -1,6 +1,7 @@
 /* forecast.c -- what it will cost to move the keys of a slot. It is read off the keys as they are
  * now, by the costs that commands have (sim/server/cost.h, sim/store/work.h); nothing is tried out. */
 #include "sim/server/cost/cost.h"
+#include "sim/store/footprint.h"
 #include "sim/store/keyspace.h"
 #include "sim/world/query/databases.h"
 #include "sim/world/world.h"
@@ -48,6 +49,7 @@ static void add_keys(const Host *source, const Host *target, const Key *key, uin
         count += keys;
         cost->stored++;
         cost->bytes += keys * bytes;
+        cost->memory += footprint_of_key(key);
         cost->leaving += keys * leaves;
         cost->arriving += keys * arrives;
         batch += (keys < pipeline ? keys : pipeline) * (leaves + arrives);

@@ -21,6 +21,7 @@ from servers import PASSWORD, Cluster, Server, free_ports, wait_until
 PROGRAM = str(Path(sys.argv[1], "slotscope").resolve())
 SERVER = str(Path("tests/real/bin/redis-server").resolve())
 READER = "user reader on >reader-7b20 -@all +cluster|nodes +cluster|info +info"
+MEASURING = ("cluster|countkeysinslot", "cluster|getkeysinslot", "memory|usage")
 
 
 class Connect(unittest.TestCase):
@@ -34,6 +35,11 @@ class Connect(unittest.TestCase):
         servers = [cls.cluster.start(f"127.0.0.{i}", "cluster-node-timeout 47000", READER) for i in (1, 2, 3)]
         cls.cluster.join(servers)
         cls.first = servers[0]
+        wait_until("the cluster is up", lambda: all("cluster_state:ok" in each.call("CLUSTER", "INFO") for each in servers))
+        # Slot 0 has most of the keys, and slot 3300 a big one. The names need quoting.
+        cls.first.call("EVAL", "for i = 1, 3000 do redis.call('SET', KEYS[1] .. i, ARGV[1]) end", 1, '{06S}"private", \\\n', "private" * 100)
+        cls.first.call("SETRANGE", "{b}private", 4_000_000, "x")
+        servers[2].call("SET", "{a}private", "private")
 
     def twin(self, *words: str, status: int = 0, **variables: str) -> "subprocess.CompletedProcess[str]":
         environment = {**os.environ, "REDISCLI_AUTH": PASSWORD, **variables}
@@ -59,9 +65,39 @@ class Connect(unittest.TestCase):
         server.call("CONFIG", "RESETSTAT")
         self.connect()
         sent = set(re.findall(r"cmdstat_([^:]+)", server.call("INFO", "commandstats"))) - {"auth", "config|resetstat"}
-        self.assertEqual(sent, {"cluster|nodes", "cluster|info", "info", "config|get"})
+        self.assertEqual(sent, {"cluster|nodes", "cluster|info", "info", "config|get", "command|docs", *MEASURING})
         for command in sent:
-            self.assertIn(command.replace("|", " ").upper(), self.twin("--help").stdout)
+            self.assertIn(command.rpartition("|")[2].upper(), self.twin("--help").stdout)
+
+    def test_the_twin_has_the_data_of_each_slot(self) -> None:
+        done = self.connect("-c")
+        self.assertNotIn("private", done.stdout + done.stderr)
+        self.assertNotIn("unmeasured", done.stdout)
+        script = done.stdout + 'local function used(node) return node:call("INFO memory"):match "used_memory:(%d+)" + 0 end\n'
+        for slot, keys, size in ((0, 3000, 2_500_000), (3300, 1, 5_000_000)):
+            script += f"local before = used(c.n2) c:move_slot({slot}, c.n2)\n"
+            script += f'expect(c.n2:call "CLUSTER COUNTKEYSINSLOT {slot}" == {keys}, "keys")\n'
+            script += f'expect(math.abs((used(c.n2) - before) / {size} - 1) < 0.25, "%d bytes", used(c.n2) - before)\n'
+        done = subprocess.run([PROGRAM, "run", "--quiet", "-"], input=script, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_the_permissions_of_the_manual_suffice(self) -> None:
+        rules = re.findall(r"^\+cluster\|nodes .*", Path("docs/howto/twin.md").read_text(), re.MULTILINE)[0].split()
+        for server in self.cluster.servers:
+            server.call("ACL", "SETUSER", "manual", "on", f">{PASSWORD}", *rules)
+        script = self.connect("--user", "manual").stdout
+        self.assertIn("slots = {", script)
+        self.assertNotRegex(script, "unmeasured|refused|NOPERM")
+
+    def test_a_denied_measurement_is_named_and_not_repeated(self) -> None:
+        for i, denied in enumerate(MEASURING):
+            for server in self.cluster.servers:
+                server.call("ACL", "SETUSER", f"user{i}", "on", f">{PASSWORD}", "~*", "+@all", f"-{denied}")
+            self.first.call("CONFIG", "RESETSTAT")
+            done = self.connect("--user", f"user{i}")
+            self.assertIn(f"because {denied.replace('|', ' ').upper()} was refused", " ".join(done.stderr.split()))
+            self.assertEqual("unmeasured" in done.stdout, i > 0)
+            self.assertIn("errorstat_NOPERM:count=1\n", self.first.call("INFO", "errorstats") + "\n")
 
     def test_a_refused_command_is_named(self) -> None:
         account = self.connect("--user", "reader", REDISCLI_AUTH="reader-7b20").stderr

@@ -5,6 +5,7 @@
  * part of the time. With --during, drill_operation.h plays the runs instead. */
 #include "sim/analysis/drill/drill_run.h"
 #include "sim/analysis/sweep/line.h"
+#include "sim/base/hash/hash.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/drill/drill_operation.h"
 #include "viz/cli/drill/drill_print.h"
@@ -16,6 +17,7 @@
 #include "viz/os/child.h"
 #include "viz/os/unused_options.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #define SMALL_NODES_MAX 32 /* a failure of so few nodes allocates much less than a huge page */
@@ -68,7 +70,8 @@ static void prepare(Drilling *drilling, uint64_t seed)
         .until = SIM_TIME_MAX, .limit = RUN_LIMIT_ANALYSIS, .remedy = "a drill begins at its end"};
     drilling->script = cli_open_run(drilling->runs.path, &drilling->runs.source, RUN_STREAMED,
                                     options, &drilling->mistake);
-    if (!drilling->script) return;
+    if (!drilling->script || !cli_import(&drilling->runs.rdb, drilling->script, &drilling->mistake))
+        return;
     runner_advance(drilling->script, &goal, &drilling->mistake);
     drilling->has_other_layout = drilling->scope.is_grouped && drilling->mistake.text[0] == '\0' &&
                                  has_other_layout(drilling);
@@ -192,6 +195,18 @@ static bool check_settings(const Drilling *drilling, bool has_own_fault, Error *
     return cli_check_settings(drilling->script, RUN_FINISHED, err);
 }
 
+/* A primary without a replica keeps its data through a restart only if it has saved it. */
+static void note_unknown(const Script *script, DrillCluster *cluster)
+{
+    const char *fit = script_unknown(script, UNKNOWN_FIT),
+               *persistence = script_unknown(script, UNKNOWN_PERSISTENCE);
+    if (fit[0] != '\0') drill_note(&cluster->unknown, "fit", "%s", fit);
+    if (persistence[0] != '\0' && drill_has_lone_primary(cluster) &&
+        strstr(script_first_operation(script)->name, "restart"))
+        drill_note(&cluster->unknown, "persistence",
+                   "A primary without a replica restarts, but %s.", persistence);
+}
+
 static bool plan_during(Drilling *drilling, const CommandLine *line, Error *err)
 {
     Runs *runs = &drilling->runs;
@@ -206,6 +221,7 @@ static bool plan_during(Drilling *drilling, const CommandLine *line, Error *err)
     if (ok)
         snprintf(drilling->cluster.method, sizeof(drilling->cluster.method), "%s",
                  drill_run_method(script_drill_run(drilling->script)));
+    if (ok) note_unknown(drilling->script, &drilling->cluster);
     if (ok) drill_scope_restore(&drilling->scope, &drilling->cluster, &runs->plan);
     script_destroy(drilling->script);
     drilling->script = NULL;
@@ -232,13 +248,35 @@ static bool plan_faults(Drilling *drilling, const CommandLine *line, Error *err)
             line->operands.items[0]);
     script_warm_up_drill(drilling->script);
     drill_check(drilling->script, cluster);
-    if (!drill_scope_choose(&drilling->scope, line, cluster, &drilling->runs.plan, err))
+    if (!drill_scope_choose(&drilling->scope, line,
+                            script_unknown(drilling->script, UNKNOWN_PERSISTENCE), cluster,
+                            &drilling->runs.plan, err))
         return false;
     const char *operation = script_first_operation(drilling->script)->name;
     if (operation[0] != '\0')
         drill_note(&cluster->untried, "operation",
                    "the failures came after the scenario's %s; --during tests it", operation);
     return true;
+}
+
+/* The results in a folder that is resumed must be those of the same data. */
+static bool note_rdb_files(Drilling *drilling, bool resume, Error *err)
+{
+    const Runs *runs = &drilling->runs;
+    DrillCluster before;
+    for (uint32_t i = 0; i < runs->rdb.contents.count; i++) {
+        char hash[24];
+        const ByteWriter *contents = &runs->rdb.contents.items[i];
+        snprintf(hash, sizeof(hash), "%016" PRIx64,
+                 hash_bytes(HASH_START, contents->bytes, contents->size));
+        drill_note(&drilling->cluster.rdb, hash, "%s", runs->rdb.paths[i]);
+    }
+    if (!resume || !runs->folder || !folder_read_cluster(runs->folder, &before, NULL)) return true;
+    bool is_same = cluster_has_same_data(&before, &drilling->cluster);
+    cluster_deinit(&before);
+    return is_same ||
+           error_set(err, "%s was played with other files of --rdb; give those, or another folder",
+                     runs->folder);
 }
 
 /* --- all failures --- */
@@ -262,7 +300,7 @@ static bool play_all(Drilling *drilling, bool resume, Error *err)
     Runs *runs = &drilling->runs;
     text_append(&runs->twin, "%s", text_chars(&drilling->subject.account));
     drilling->cluster.is_release_assumed = drilling->subject.is_release_assumed;
-    if (!runs_open(runs, resume, err)) return false;
+    if (!note_rdb_files(drilling, resume, err) || !runs_open(runs, resume, err)) return false;
     results_remove(&runs->results, is_provisional);
     if (!drilling->outputs.is_quiet) {
         drill_print_subject(&drilling->subject, &drilling->cluster);
@@ -304,7 +342,9 @@ int cmd_drill(const CommandLine *line)
     if (drill_subject_read(&drilling.subject, line, &runs->source)) {
         runs->path = text_chars(&drilling.subject.name);
         bool fine = runs_init(runs, line, &err) && check_shard(line->values, &err) &&
-                    take_settings(&drilling, line, &err) && plan_faults(&drilling, line, &err) &&
+                    take_settings(&drilling, line, &err) &&
+                    rdb_files_read(&runs->rdb, line->files.items, line->files.count, &err) &&
+                    plan_faults(&drilling, line, &err) &&
                     drill_outputs_open(&drilling.outputs, line->values, &err) &&
                     play_all(&drilling, line->values[OPTION_RESUME].given, &err);
         status = fine ? conclude(&drilling) : cli_refuse("%s", err.text);
@@ -315,6 +355,7 @@ int cmd_drill(const CommandLine *line)
     drill_scope_deinit(&drilling.scope);
     cluster_deinit(&drilling.cluster);
     drill_subject_deinit(&drilling.subject);
+    rdb_files_deinit(&runs->rdb);
     runs_deinit(runs);
     return status;
 }

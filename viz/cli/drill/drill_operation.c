@@ -6,7 +6,7 @@
 #include "viz/cli/cli.h"
 #include "viz/cli/drill/drill_survey.h"
 
-static Script *open_run(const Runs *runs, const char *fault, uint64_t seed,
+static Script *open_run(Runs *runs, const char *fault, uint64_t seed,
                         RunSetting settings[RUN_SETTINGS_MAX], Error *err)
 {
     RunSetting setting = {"fault", fault};
@@ -17,7 +17,10 @@ static Script *open_run(const Runs *runs, const char *fault, uint64_t seed,
                              .is_strict = true,
                              .settings = settings,
                              .setting_count = plan_settings(&runs->plan, &group, settings)};
-    return cli_open_run(runs->path, &runs->source, RUN_STREAMED, options, err);
+    Script *script = cli_open_run(runs->path, &runs->source, RUN_STREAMED, options, err);
+    if (!script || cli_import(&runs->rdb, script, err)) return script;
+    script_destroy(script);
+    return NULL;
 }
 
 /* An operation that begins within the limit may take any time, as long as it makes progress. */
@@ -37,8 +40,7 @@ static bool play_to_end(Script *script, Error *err)
     }
 }
 
-static void play(const Runs *runs, const SweepGroup *group, const char *fault, uint64_t seed,
-                 Text *line)
+static void play(Runs *runs, const SweepGroup *group, const char *fault, uint64_t seed, Text *line)
 {
     Error err = {{0}};
     RunSetting settings[RUN_SETTINGS_MAX];
@@ -50,7 +52,7 @@ static void play(const Runs *runs, const SweepGroup *group, const char *fault, u
     script_destroy(script);
 }
 
-static void read_undisturbed(const Runs *runs, uint64_t seed, Text *out)
+static void read_undisturbed(Runs *runs, uint64_t seed, Text *out)
 {
     const SweepGroup *group = &runs->plan.groups.items[0];
     for (uint32_t i = 0; i < runs->results.lines.count; i++) {
@@ -62,7 +64,7 @@ static void read_undisturbed(const Runs *runs, uint64_t seed, Text *out)
     play(runs, group, drill_fault_value(group), seed, out);
 }
 
-void drill_operation_run(const Runs *runs, const SweepGroup *group, uint64_t seed, Text *line)
+void drill_operation_run(Runs *runs, const SweepGroup *group, uint64_t seed, Text *line)
 {
     if (group == runs->plan.groups.items) {
         read_undisturbed(runs, seed, line);
@@ -81,7 +83,7 @@ void drill_operation_run(const Runs *runs, const SweepGroup *group, uint64_t see
 
 /* --- the plan --- */
 
-Script *drill_operation_probe(const Runs *runs, RunSetting settings[RUN_SETTINGS_MAX], Text *line,
+Script *drill_operation_probe(Runs *runs, RunSetting settings[RUN_SETTINGS_MAX], Text *line,
                               Error *err)
 {
     Script *script =
@@ -94,7 +96,7 @@ Script *drill_operation_probe(const Runs *runs, RunSetting settings[RUN_SETTINGS
     return script;
 }
 
-static bool survey_before(const Runs *runs, SimTime time, DrillCluster *cluster, Error *err)
+static bool survey_before(Runs *runs, SimTime time, DrillCluster *cluster, Error *err)
 {
     RunSetting settings[RUN_SETTINGS_MAX];
     Script *script =

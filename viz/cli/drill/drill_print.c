@@ -116,7 +116,8 @@ static void tell_place(const Drill *drill, const SweepPlan *plan, const DrillSub
     if (place->is_inferred)
         report_print(stdout, "\n   Inferred from the same failure of %s.",
                      drill->faults.items[place->fault].model);
-    drill_subject_command(subject, plan, place->fault, drill_place_example(drill, place), &command);
+    drill_subject_command(subject, drill->cluster, plan, place->fault,
+                          drill_place_example(drill, place), &command);
     report_print(stdout, "\n   Reproduce: %s\n", text_chars(&command));
     text_deinit(&command);
 }
@@ -218,7 +219,8 @@ static void print_during(const Drill *drill, const SweepPlan *plan, const DrillS
         tell_place(drill, plan, subject, i);
         has_repair |= drill->places.items[i].repair.title[0] != '\0';
     }
-    if (has_repair) printf("\nReplace view by explain to see the steps of a repair.\n");
+    if (has_repair && drill->cluster->rdb.count == 0)
+        printf("\nReplace view by explain to see the steps of a repair.\n");
     print_exceptions(drill);
     print_untried(&drill->cluster->untried);
     text_clear(&text);

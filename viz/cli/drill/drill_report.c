@@ -61,7 +61,7 @@ static void add_place(const DrillReport *report, uint32_t index, cJSON *item)
     if (place->runs > 0) cJSON_AddNumberToObject(item, "runs", place->runs);
     if (place->cause[0] != '\0') cJSON_AddStringToObject(item, "cause", place->cause);
     cJSON_AddBoolToObject(item, "inferred", place->is_inferred);
-    drill_subject_command(report->subject, report->plan, place->fault,
+    drill_subject_command(report->subject, drill->cluster, report->plan, place->fault,
                           drill_place_example(drill, place), &text);
     give_text(item, "reproduce", &text);
 }
@@ -175,7 +175,8 @@ static void describe_failed(const DrillReport *report, uint32_t index, Text *mes
         text_append(details, "\n");
     }
     text_append(details, "Reproduce: ");
-    drill_subject_command(report->subject, report->plan, index, &fault->example, details);
+    drill_subject_command(report->subject, drill->cluster, report->plan, index, &fault->example,
+                          details);
     text_append(details, "\n");
 }
 
@@ -219,6 +220,11 @@ void drill_write_junit(const DrillReport *report, Text *out)
                                        .result = is_error ? JUNIT_ERROR : JUNIT_SKIPPED,
                                        .message = note->text});
     }
+    for (uint32_t i = 0; i < cluster->unknown.count; i++)
+        junit_add(&suite, &(JunitCase){.group = cluster->unknown.items[i].id,
+                                       .name = "Unknown",
+                                       .result = JUNIT_ERROR,
+                                       .message = cluster->unknown.items[i].text});
     text_append(&name, "slotscope drill %s", report->plan->scenario);
     junit_write(&suite, text_chars(&name), out);
     text_deinit(&name);

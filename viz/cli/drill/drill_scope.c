@@ -65,6 +65,18 @@ static void keep_kinds(Choice *choice, uint32_t before)
     if (!(before >> DRILL_PAIRS & 1)) omit(choice, DRILL_PAIRS, why);
 }
 
+/* These failures would only show the persistence that the twin has assumed. */
+static void omit_restarts(Choice *choice, const char *why)
+{
+    static const DrillKind kinds[] = {DRILL_RESTART, DRILL_ROLLING, DRILL_ADDRESSES, DRILL_POWER};
+    for (size_t i = 0; i < ARRAY_LENGTH(kinds); i++) {
+        if (!(choice->kinds >> kinds[i] & 1)) continue;
+        if (kinds[i] == DRILL_ROLLING && !drill_has_lone_primary(choice->cluster)) continue;
+        choice->kinds &= ~(1u << kinds[i]);
+        drill_note(&choice->cluster->untried, drill_kind_word(kinds[i]), "%s", why);
+    }
+}
+
 static void limit_pairs(Choice *choice)
 {
     Choice pairs = *choice;
@@ -96,8 +108,8 @@ static void limit_rolling(Choice *choice, uint32_t played)
                enough, seeds, cluster->shards);
 }
 
-bool drill_scope_choose(DrillScope *scope, const CommandLine *line, DrillCluster *cluster,
-                        SweepPlan *plan, Error *err)
+bool drill_scope_choose(DrillScope *scope, const CommandLine *line, const char *unknown_persistence,
+                        DrillCluster *cluster, SweepPlan *plan, Error *err)
 {
     const OptionValue *values = line->values;
     const char *asked = values[OPTION_FAULTS].text, *folder = values[OPTION_OUTPUT].text;
@@ -108,6 +120,8 @@ bool drill_scope_choose(DrillScope *scope, const CommandLine *line, DrillCluster
     scope->is_down = cluster->state == DRILL_DOWN;
     scope->is_grouped = !wants_all && cluster->nodes.count > UNGROUPED_NODES_MAX;
     uint32_t before = folder && values[OPTION_RESUME].given ? follow_folder(scope, folder) : 0;
+    if (unknown_persistence[0] != '\0' && !(before >> DRILL_RESTART & 1))
+        omit_restarts(&choice, unknown_persistence);
     if (!asked && before != 0) keep_kinds(&choice, before);
     else if (!asked && !wants_all) limit_pairs(&choice);
     drill_note_inapplicable(cluster, choice.kinds);

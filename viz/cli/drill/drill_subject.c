@@ -87,12 +87,20 @@ void drill_subject_deinit(DrillSubject *subject)
     text_deinit(&subject->account);
 }
 
-void drill_subject_command(const DrillSubject *subject, const SweepPlan *plan, uint32_t fault,
-                           const DrillExample *example, Text *out)
+void drill_subject_command(const DrillSubject *subject, const DrillCluster *cluster,
+                           const SweepPlan *plan, uint32_t fault, const DrillExample *example,
+                           Text *out)
 {
     const char *path = text_chars(&subject->path);
     text_append(out, "%s", text_chars(&subject->pipe));
+    bool has_rdb = cluster->rdb.count > 0;
     if (fault == DRILL_NONE)
-        run_command_line(out, "explain", path, &plan->first, plan->fixed.items, plan->fixed.count);
-    else drill_example_command(plan, fault, example, "view", path, out);
+        run_command_line(out, has_rdb ? "run" : "explain", path, &plan->first, plan->fixed.items,
+                         plan->fixed.count);
+    else drill_example_command(plan, fault, example, has_rdb ? "run" : "view", path, out);
+    for (uint32_t i = 0; i < cluster->rdb.count; i++) {
+        text_append(out, " --rdb ");
+        quote_shell_path(out, cluster->rdb.items[i].text);
+    }
+    if (has_rdb) text_append(out, " --trace run.trace");
 }

@@ -20,8 +20,9 @@ bool drill_subject_read(DrillSubject *subject, const CommandLine *line, ByteWrit
 void drill_subject_deinit(DrillSubject *subject);
 
 /* Appends the shell command that shows an example of failure `fault`. For DRILL_NONE, the command explains the
- * cluster before any failure. */
-void drill_subject_command(const DrillSubject *subject, const SweepPlan *plan, uint32_t fault,
-                           const DrillExample *example, Text *out);
+ * cluster before any failure. With RDB files, it writes the trace of the run, since only `run` can load them. */
+void drill_subject_command(const DrillSubject *subject, const DrillCluster *cluster,
+                           const SweepPlan *plan, uint32_t fault, const DrillExample *example,
+                           Text *out);
 
 #endif

@@ -73,11 +73,16 @@ bool serve_scenario_start(Serving *serving, Error *err)
     serving->script = create_script(serving, options, err);
     if (!serving->script) return false;
     warnings_check_source(serving->script);
-    serve_scenario_run(serving, 1); /* afterwards, the scenario's first nodes exist */
+    RdbFiles rdb;
+    bool ok = rdb_files_read(&rdb, line->files.items, line->files.count, err);
+    script_expect_import(serving->script, rdb.slots);
+    if (ok) serve_scenario_run(serving, 1); /* afterwards, the scenario's first nodes exist */
     /* If the result is known already, the user's command need not run in vain. */
     bool has_finished = serving->scenario.is_over && serving->scenario.error.text[0] == '\0';
-    return (!has_finished || cli_check_settings(serving->script, RUN_FINISHED, err)) &&
-           cli_import(line, serving->script, err);
+    ok = ok && (!has_finished || cli_check_settings(serving->script, RUN_FINISHED, err)) &&
+         cli_import(&rdb, serving->script, err);
+    rdb_files_deinit(&rdb);
+    return ok;
 }
 
 void serve_scenario_run(void *state, SimTime until)

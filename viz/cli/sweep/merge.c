@@ -30,7 +30,7 @@ static bool wants_run(void *state, uint32_t group, uint64_t seed)
 
 /* Reads the cluster of a drill, and infers the failures that no part has played. A drill of version 1.1 or older has no
  * traits to infer from; it has no parts either, and is merged like a sweep. */
-static void read_drill(Merge *merge, const CommandLine *line)
+static bool read_drill(Merge *merge, const CommandLine *line, Error *err)
 {
     Runs *runs = &merge->runs;
     bool has_grouped = false, has_ungrouped = drill_layouts_differ(&runs->results);
@@ -38,10 +38,15 @@ static void read_drill(Merge *merge, const CommandLine *line)
         DrillCluster cluster;
         if (!folder_read_cluster(line->operands.items[i], &cluster, NULL)) continue;
         *(cluster.runs > 0 ? &has_grouped : &has_ungrouped) = true;
+        bool is_same = !is_drill(merge) || cluster_has_same_data(&cluster, &merge->cluster);
         if (!is_drill(merge) && cluster.nodes.items[0].traits != 0) merge->cluster = cluster;
         else cluster_deinit(&cluster);
+        if (!is_same)
+            return error_set(err,
+                             "%s was played with other files of --rdb; play it again with the same",
+                             line->operands.items[i]);
     }
-    if (!is_drill(merge)) return;
+    if (!is_drill(merge)) return true;
     drill_scope_restore(&merge->scope, &merge->cluster, &runs->plan);
     if (has_ungrouped) drill_scope_widen(&merge->scope, &merge->cluster);
     merge->needs_all = has_grouped && has_ungrouped;
@@ -50,6 +55,7 @@ static void read_drill(Merge *merge, const CommandLine *line)
     if (merge->scope.is_grouped)
         drill_infer(&merge->cluster, &runs->plan, &merge->scope.models, &runs->results);
     text_append(&merge->subject.account, "%s", text_chars(&runs->twin));
+    return true;
 }
 
 /* Writes the merged folder, prints the results, and returns the exit status. */
@@ -75,8 +81,8 @@ static int merge_parts(Merge *merge, const CommandLine *line)
     const OptionValue *values = line->values;
     Error err = {{0}};
     Text missing = {0};
-    if (!parts_read(&merge->runs, line, &err)) return cli_refuse("%s", err.text);
-    read_drill(merge, line);
+    if (!parts_read(&merge->runs, line, &err) || !read_drill(merge, line, &err))
+        return cli_refuse("%s", err.text);
     if (!is_drill(merge) && (values[OPTION_JSON].given || values[OPTION_JUNIT].given))
         return cli_refuse("%s writes the verdict of a drill, but %s is not a part of one",
                           values[OPTION_JSON].given ? "--json" : "--junit",

@@ -13,6 +13,7 @@
 #include "viz/os/files.h"
 #include "viz/os/options.h"
 #include "viz/os/progress.h"
+#include "viz/os/rdb_files.h"
 
 #define RUNS_MAX 100000000u
 
@@ -20,6 +21,7 @@ typedef struct Runs {
     const char *path, *folder; /* if `folder` is NULL, no results are saved */
     SweepPlan plan;
     ByteWriter source;     /* the scenario's Lua source, followed by a NUL */
+    RdbFiles rdb;          /* for a drill: the files that each run loads */
     uint64_t part, parts;  /* from --shard; `parts` is 0 if all runs are played */
     Text twin;             /* what the twin of a drill assumes; a part saves it for the merge */
     bool has_private_part; /* a folder that is being merged has a password */

@@ -2,6 +2,7 @@
 #include "viz/cli/twin/redis_cli.h"
 
 #include "sim/base/text/ip.h"
+#include "sim/base/text/scan.h"
 #include "viz/os/capture.h"
 #include "viz/os/options.h"
 
@@ -124,15 +125,27 @@ bool redis_cli_has_credentials(const RedisCli *cli)
 
 /* --- requests --- */
 
+static void write_connection(const RedisCli *cli, const Endpoint *endpoint, const char *format,
+                             Capture *capture)
+{
+    const char *first[] = {cli->program, format, "-h", endpoint->host, "-p", endpoint->port};
+    for (size_t i = 0; i < ARRAY_LENGTH(first); i++)
+        array_push(NULL, &capture->arguments, first[i]);
+    for (uint32_t i = 0; i < cli->option_count; i++) {
+        /* A redirection must not lead to a node that was not to be asked. */
+        if (strcmp(cli->options[i], "-c") == 0) continue;
+        array_push(NULL, &capture->arguments, cli->options[i]);
+        if (is_among(cli->options[i], with_value)) {
+            i++;
+            array_push(NULL, &capture->arguments, cli->options[i]);
+        }
+    }
+}
+
 static void write_arguments(const RedisCli *cli, const CliRequest *request, Capture *capture)
 {
     /* Without --no-raw, an empty value and an error reply could not be recognised. */
-    const char *first[] = {cli->program,           "--no-raw", "-h",
-                           request->endpoint.host, "-p",       request->endpoint.port};
-    for (size_t i = 0; i < ARRAY_LENGTH(first); i++)
-        array_push(NULL, &capture->arguments, first[i]);
-    for (uint32_t i = 0; i < cli->option_count; i++)
-        array_push(NULL, &capture->arguments, cli->options[i]);
+    write_connection(cli, &request->endpoint, "--no-raw", capture);
     for (uint32_t i = 0; i < REQUEST_WORDS && request->words[i]; i++)
         array_push(NULL, &capture->arguments, request->words[i]);
 }
@@ -203,4 +216,51 @@ bool redis_cli_send(RedisCli *cli, CliRequest *requests, uint32_t count, Error *
     return error_set(err,
                      "--connect needs valkey-cli or redis-cli, and neither is in PATH; install "
                      "one, or name it with --cli");
+}
+
+/* --- batches --- */
+
+/* Returns the first command of the batch, or else the others unless the first has failed. */
+static Slice commands_of(const CliBatch *batch, bool is_first)
+{
+    Slice all = {text_chars(&batch->commands), batch->commands.size};
+    uint32_t end = all.size > 0 ? scan_until(all, 0, "\n") + 1 : 0;
+    if (is_first) return (Slice){all.chars, end};
+    bool has_failed =
+        batch->replies.size == 0 || scan_starts(slice_of(batch->replies.chars), "ERROR");
+    return scan_from(all, has_failed ? all.size : end);
+}
+
+/* After a lost connection, a reply may be missing, and the later ones would be taken for those of other commands. */
+static void take_replies(const Capture *capture, CliBatch *batch)
+{
+    Text message = {0};
+    uint32_t size = append_message(&capture->errors, &message) ? 0 : capture->output.size;
+    while (size > 0 && capture->output.chars[size - 1] != '\n') size--;
+    text_append_bytes(&batch->replies, text_chars(&capture->output), size);
+    text_deinit(&message);
+}
+
+void redis_cli_send_batches(const RedisCli *cli, CliBatch *batches, uint32_t count)
+{
+    Capture *captures = mem_alloc(NULL, count * sizeof(*captures));
+    uint32_t *places = mem_alloc(NULL, count * sizeof(*places));
+    for (uint32_t i = 0; i < count; i++) text_clear(&batches[i].replies);
+    for (int round = 0; round < 2; round++) {
+        uint32_t used = 0;
+        for (uint32_t i = 0; i < count; i++) {
+            Slice commands = commands_of(&batches[i], round == 0);
+            if (commands.size == 0) continue;
+            captures[used] = (Capture){.input = commands};
+            write_connection(cli, &batches[i].endpoint, "--csv", &captures[used]);
+            places[used++] = i;
+        }
+        capture_run(captures, used, cli->timeout_s);
+        for (uint32_t i = 0; i < used; i++) {
+            take_replies(&captures[i], &batches[places[i]]);
+            capture_deinit(&captures[i]);
+        }
+    }
+    mem_free(NULL, places, count * sizeof(*places));
+    mem_free(NULL, captures, count * sizeof(*captures));
 }

@@ -29,6 +29,13 @@ typedef struct CliRequest {
     bool has_reply;           /* the server has replied, even if with an error */
 } CliRequest;
 
+/* Many commands for one node. They are sent one after another on one connection, until the timeout. */
+typedef struct CliBatch {
+    Endpoint endpoint;
+    Text commands; /* a line for each; the node is skipped if there is none */
+    Text replies;  /* a line of CSV for each command that was answered */
+} CliBatch;
+
 /* Reads "host:port" or "[::1]:port"; the brackets are optional. */
 bool endpoint_parse(const char *text, Endpoint *endpoint);
 void endpoint_append(const Endpoint *endpoint, Text *out);
@@ -39,5 +46,8 @@ bool redis_cli_check_options(const RedisCli *cli, Error *err);
 [[nodiscard]] bool redis_cli_has_credentials(const RedisCli *cli);
 /* Sends the requests and fills in their replies. Returns false and sets *err if the program cannot be started. */
 bool redis_cli_send(RedisCli *cli, CliRequest *requests, uint32_t count, Error *err);
+/* Fills in the replies. If the first command of a batch gets an error, the others are not sent. redis_cli_send must have
+ * found the program. */
+void redis_cli_send_batches(const RedisCli *cli, CliBatch *batches, uint32_t count);
 
 #endif

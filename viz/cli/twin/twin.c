@@ -1,8 +1,8 @@
 /* twin.c -- `slotscope twin FILE...`: the texts of a real cluster become a scenario (docs/howto/twin.md). */
 #include "sim/base/text/quote.h"
 #include "viz/cli/cli.h"
-#include "viz/cli/twin/twin_connect.h"
 #include "viz/cli/twin/twin_input.h"
+#include "viz/cli/twin/twin_measure.h"
 #include "viz/os/files.h"
 #include "viz/os/interrupt.h"
 
@@ -33,16 +33,19 @@ static void print_account(const Twin *twin, FILE *stream)
 static Twin *read_live(const CommandLine *line, TwinInput *input, Error *err)
 {
     Text transcript = {0};
+    TwinContacts contacts = {0};
     input->path_count -= line->trailing;
     RedisCli cli = {.program = line->values[OPTION_CLI].text,
                     .options = line->trailing > 0 ? input->paths + input->path_count : NULL,
                     .option_count = line->trailing,
                     .timeout_s = (uint32_t)line->values[OPTION_TIMEOUT].number};
-    bool fine = twin_connect(&cli, line->values[OPTION_CONNECT].text, &transcript, err);
+    bool fine = twin_connect(&cli, line->values[OPTION_CONNECT].text, &transcript, &contacts, err);
     input->name = "the live cluster";
     input->is_collected = true;
     input->text = (Slice){text_chars(&transcript), transcript.size};
     Twin *twin = fine ? twin_input_read(input, err) : NULL;
+    if (twin) twin_measure(&cli, &contacts, twin);
+    array_deinit(NULL, &contacts);
     text_deinit(&transcript);
     return twin;
 }
@@ -50,9 +53,7 @@ static Twin *read_live(const CommandLine *line, TwinInput *input, Error *err)
 static Twin *read_twin(const CommandLine *line, Error *err)
 {
     const OptionValue *values = line->values;
-    TwinInput input = {.paths = line->operands.items,
-                       .path_count = line->operands.count,
-                       .is_anonymous = values[OPTION_ANONYMOUS].given};
+    TwinInput input = {.paths = line->operands.items, .path_count = line->operands.count};
     if (values[OPTION_CONNECT].given) return read_live(line, &input, err);
     if (values[OPTION_CLI].given || values[OPTION_TIMEOUT].given)
         error_set(err, "--cli and --timeout require --connect HOST:PORT");
@@ -71,6 +72,7 @@ int cmd_twin(const CommandLine *line)
         twin_destroy(twin);
         return 128 + interrupt_signal;
     }
+    if (twin && line->values[OPTION_ANONYMOUS].given) twin_hide(twin);
     bool fine = twin && write_script(twin, output, &err);
     if (fine) print_account(twin, strcmp(output, "-") == 0 ? stderr : stdout);
     if (fine && strcmp(output, "-") != 0) {

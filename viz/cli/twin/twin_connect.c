@@ -14,7 +14,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The only commands that are sent to the real servers. The help of `twin` lists them. */
+/* The help of `twin` lists these commands, and those of twin_measure.c. */
 static const char *const list_command[REQUEST_WORDS] = {"CLUSTER", "NODES"};
 static const char *const detail_commands[][REQUEST_WORDS] = {
     {"CLUSTER", "INFO"}, {"INFO"}, {"CONFIG", "GET", "*"}};
@@ -249,7 +249,8 @@ static bool find_members(RedisCli *cli, Members *members, Error *err)
     return ok;
 }
 
-bool twin_connect(RedisCli *cli, const char *address, Text *transcript, Error *err)
+bool twin_connect(RedisCli *cli, const char *address, Text *transcript, TwinContacts *contacts,
+                  Error *err)
 {
     Members members = {0};
     Member first = {.list.words = list_command};
@@ -263,7 +264,12 @@ bool twin_connect(RedisCli *cli, const char *address, Text *transcript, Error *e
     if (ok && !members.items[0].has_list)
         ok = refuse_first(address, &members.items[0].list.reply, err);
     ok = ok && ask_details(cli, &members, transcript, err);
-    for (uint32_t i = 0; i < members.count; i++) text_deinit(&members.items[i].list.reply);
+    for (uint32_t i = 0; i < members.count; i++) {
+        TwinContact contact = {.endpoint = members.items[i].list.endpoint};
+        memcpy(contact.id, members.items[i].id, sizeof(contact.id));
+        if (detail_count(cli, &members, i) > 0) array_push(NULL, contacts, contact);
+        text_deinit(&members.items[i].list.reply);
+    }
     array_deinit(NULL, &members);
     return ok && !interrupt_signal;
 }

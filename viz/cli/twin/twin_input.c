@@ -74,6 +74,5 @@ Twin *twin_input_read(const TwinInput *input, Error *err)
         twin_destroy(twin);
         return NULL;
     }
-    if (input->is_anonymous) twin_hide(twin);
     return twin;
 }

@@ -13,7 +13,6 @@ typedef struct TwinInput {
     const char *name; /* the source of `text`, for messages; NULL if there are only files */
     Slice text;
     bool is_collected; /* `text` was collected from live servers by --connect */
-    bool is_anonymous;
 } TwinInput;
 
 /* Does any of these files hold the output of a real cluster? Pipes and "-" are skipped: they can be read only once. */

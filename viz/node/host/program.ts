@@ -8,7 +8,7 @@ import type { Exports, Memory } from "./memory.ts";
 
 export const SIGABRT = 6;
 const CAPTURE_SIZE_MAX = 16 << 20;
-const CAPTURE_ENDS: Record<string, number> = { ENOENT: 1, ETIMEDOUT: 3, ENOBUFS: 4 }; // CaptureEnd of viz/os/capture.h
+const CAPTURE_ENDS: Record<string, number> = { EPIPE: 0, ENOENT: 1, ETIMEDOUT: 3, ENOBUFS: 4 }; // CaptureEnd of viz/os/capture.h
 const CAPTURE_NOT_STARTED = 2;
 
 /** Unwinds the program's stack when it calls exit. */
@@ -88,13 +88,21 @@ export class Program {
     return result ? 0 : signal || -1;
   }
 
-  private capture(list: number, count: number, seconds: number, output: number, errors: number): number {
+  private capture(
+    list: number,
+    count: number,
+    input: number,
+    size: number,
+    seconds: number,
+    output: number,
+    errors: number,
+  ): number {
     const [program = "", ...words] = this.memory.texts(list, count);
     const { stdout, stderr, error } = spawnSync(program, words, {
       timeout: 1000 * seconds,
       killSignal: "SIGKILL",
       maxBuffer: CAPTURE_SIZE_MAX,
-      stdio: ["ignore", "pipe", "pipe"],
+      input: this.memory.bytes(input, size),
     });
     const end = error ? (CAPTURE_ENDS[codeOf(error) ?? ""] ?? CAPTURE_NOT_STARTED) : 0;
     if (stdout) this.memory.append(output, stdout);

@@ -3,6 +3,7 @@
 #include "sim/base/text/count.h"
 
 #include "sim/base/text/duration.h"
+#include "sim/base/text/redact.h"
 
 #define CLOCK_TOLERANCE_MS 1000
 
@@ -178,8 +179,13 @@ static void find_sync(Findings *findings, NodeId replica)
     const Nodes *pair = NODES(replica, primary);
     unsigned weight = LASTS | findings_weight(findings, NODES(replica));
     const ServerCondition *own = &survey_details(survey, replica)->server;
-    if (survey->nodes[primary].has_process &&
-        own->masterauth != survey_details(survey, primary)->server.password) {
+    if (own->masterauth == password_hash(slice_of(PASSWORD_LINK_DOWN))) {
+        findings_add(
+            findings, CAUSE_REPLICA_DISCONNECTED, weight, pair,
+            "%s has no link to its primary %s, as on the real cluster, whose log gives the reason.",
+            NAME(survey, replica), NAME(survey, primary));
+    } else if (survey->nodes[primary].has_process &&
+               own->masterauth != survey_details(survey, primary)->server.password) {
         bool is_linked = survey_state(survey, replica)->repl == REPL_CONNECTED;
         findings_add(findings, CAUSE_WRONG_MASTERAUTH, is_linked ? LASTS : weight, pair,
                      "%s %s: its `masterauth` is not the password of %s.", NAME(survey, replica),

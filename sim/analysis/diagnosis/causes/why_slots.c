@@ -252,7 +252,8 @@ static void find_full_disk(Findings *findings, NodeId node)
     findings->is_uncertain |= exits && member->runs && is_needed;
     findings_add(findings, CAUSE_DISK_FULL,
                  LASTS | (refuses ? DECISIVE : findings_weight(findings, NODES(node))), NODES(node),
-                 "The disk of %s is full. %s", NAME(survey, node), result);
+                 "The disk of %s %s. %s", NAME(survey, node),
+                 survey->input->has_twin ? "rejects writes" : "is full", result);
 }
 
 static void find_refusals(Findings *findings, NodeId node)
@@ -328,9 +329,8 @@ void find_slot_causes(Findings *findings)
             else find_full_disk(findings, node);
         } else if (survey->nodes[node].refuses & REFUSES_DISK) {
             findings_add(findings, CAUSE_DISK_FULL, LASTS | DECISIVE, NODES(node),
-                         "The last snapshot of %s failed on a full disk. It refuses writes until "
-                         "one succeeds.",
-                         NAME(survey, node));
+                         "The last snapshot of %s failed%s. It refuses writes until one succeeds.",
+                         NAME(survey, node), survey->input->has_twin ? "" : " on a full disk");
         }
     }
 }

@@ -6,6 +6,7 @@
 
 #include "sim/base/bitset.h"
 #include "sim/base/resp/resp.h"
+#include "sim/base/text/redact.h"
 #include "sim/cluster/announce.h"
 #include "sim/config/conffile.h"
 #include "sim/config/ports.h"
@@ -276,7 +277,8 @@ bool input_has_wrong_masterauth(const Trace *trace, HostId replica, HostId prima
     const HostSettings *hosts = reader->hosts.items;
     bool is_wrong = replica < reader->hosts.count && primary < reader->hosts.count &&
                     !hosts[replica].live.has_users && !hosts[primary].live.has_users &&
-                    hosts[replica].live.masterauth != hosts[primary].live.password;
+                    hosts[replica].live.masterauth != hosts[primary].live.password &&
+                    hosts[replica].live.masterauth != password_hash(slice_of(PASSWORD_LINK_DOWN));
     histories_deinit(&histories);
     return is_wrong;
 }

@@ -104,12 +104,30 @@ static void find_doubtful_addresses(const Survey *survey, Remarks *risks, Addres
     array_deinit(NULL, &nodes);
 }
 
+static void find_missing_masterauth(const Survey *survey, Remarks *risks)
+{
+    const Lists *lists = survey->input->lists;
+    Nodes nodes = {0};
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        if (lists->twin->nodes.items[node].lacks_masterauth) array_push(NULL, &nodes, node);
+    }
+    if (nodes.count > 0)
+        remarks_add(
+            risks, "no-masterauth",
+            "%s %s an empty `masterauth`, although %s shard requires a password. After a failover "
+            "or a lost connection, %s cannot replicate.",
+            LIST(survey, &nodes), VERB(&nodes, "has", "have"), VERB(&nodes, "its", "each"),
+            VERB(&nodes, "it", "they"));
+    array_deinit(NULL, &nodes);
+}
+
 void lists_find_risks(const Survey *survey)
 {
     ListDiagnosis *out = survey->input->lists->out;
     for (Exposure exposure = 0; exposure < EXPOSURE_NONE; exposure++)
         find_exposed(survey, &out->risks, exposure);
     find_fragile_majority(survey, &out->risks);
+    find_missing_masterauth(survey, &out->risks);
     find_doubtful_addresses(survey, &out->risks, DOUBT_PROMPT);
     find_doubtful_addresses(survey, &out->risks, DOUBT_RANGE);
 }
