@@ -62,34 +62,27 @@ static void changed_in(Cmd *cmd, Keyspace *keys, Key *key, const char *event)
 
 /* --- COPY source destination [DB n] [REPLACE] --- */
 
-/* Returns the database named by the DB option of COPY, or NULL after an error reply. */
-static Keyspace *read_copy_database(Cmd *cmd, Slice word)
-{
-    int32_t number = 0;
-    if (!database_read_number(word, cmd->reply, &number)) return NULL;
-    bool reports_range =
-        rule_on(cmd->rules, RULE_REPLIES_OF_REDIS) || rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY);
-    if (number == 0 || !is_in_cluster(cmd) || reports_range)
-        return database_find(cmd->keys, number, cmd->reply);
-    reply_error(cmd->reply, "ERR Copying to another database is not allowed in cluster mode");
-    return NULL;
-}
-
 /* Parses the options of COPY, and returns the database of the destination; NULL after an error reply. */
 static Keyspace *read_copy_options(Cmd *cmd, bool *replace)
 {
     Keyspace *target = cmd->keys;
+    int32_t number = 0;
+    /* In a cluster, Redis 7.0 refuses another database only after it has read all options. */
+    bool refuses_last = is_in_cluster(cmd) && rules_family(cmd->rules) == FAMILY_REDIS_7;
     for (uint32_t i = 3; target && i < cmd->argc; i++) {
         if (slice_is(cmd->argv[i], "replace")) {
             *replace = true;
         } else if (slice_is(cmd->argv[i], "db") && i + 1 < cmd->argc) {
-            target = read_copy_database(cmd, cmd->argv[++i]);
+            if (!database_read_number(cmd->argv[++i], cmd->reply, &number)) return NULL;
+            if (!refuses_last) target = database_find(cmd->keys, number, cmd->reply);
         } else {
             cmd_reply_syntax(cmd);
             return NULL;
         }
     }
-    return target;
+    if (!refuses_last || number == 0) return target;
+    reply_error(cmd->reply, "ERR Copying to another database is not allowed in cluster mode");
+    return NULL;
 }
 
 static void count_copy(Work *work, const Value *value)
@@ -134,6 +127,10 @@ void cmd_move(Cmd *cmd)
 {
     int32_t number = 0;
     Slice name = cmd->argv[1];
+    if (cmd->argc > 3) { /* Valkey 9.2, whose option REPLACE is not simulated */
+        cmd_reply_syntax(cmd);
+        return;
+    }
     if (is_in_cluster(cmd) && !rule_on(cmd->rules, RULE_CLUSTER_DATABASES)) {
         reply_error(cmd->reply, "ERR MOVE is not allowed in cluster mode");
         return;

@@ -210,7 +210,9 @@ static bool add_movable(CommandId id, const Slice *argv, uint32_t argc, KeyPosit
     case COMMAND_FCALL_RO: return add_counted(argv, argc, 2, out, mem);
     case COMMAND_LMPOP:
     case COMMAND_ZMPOP:
+    case COMMAND_SDIFFCARD:
     case COMMAND_SINTERCARD:
+    case COMMAND_SUNIONCARD:
     case COMMAND_ZINTERCARD:
     case COMMAND_ZDIFF:
     case COMMAND_ZINTER:

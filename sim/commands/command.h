@@ -39,6 +39,7 @@
 #define CF_NO_ASYNC_LOADING  0x100000
 #define CF_NEWER             0x400000 /* not in Redis 7.0; newer.h decides which versions have it */
 #define CF_NO_MANDATORY_KEYS 0x200000 /* the command may have no keys, as EVAL may */
+#define CF_SCRIPT_RUNNER     0x800000
 
 typedef struct Cmd Cmd;
 typedef struct CommandRow CommandRow;

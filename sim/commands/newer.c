@@ -2,7 +2,6 @@
 #include "sim/commands/newer.h"
 
 #include "sim/base/array.h"
-#include "sim/commands/command_about.h"
 #include "sim/config/release_ranges.h"
 #include "sim/config/rule.h"
 
@@ -43,7 +42,12 @@ static const Newcomer commands[] = {
 };
 
 /* The abbreviations of versions.def. */
-enum { R8 = 1 << FAMILY_REDIS_8, VK = 1 << FAMILY_VALKEY };
+enum {
+    R8 = 1 << FAMILY_REDIS_8,
+    VK = 1 << FAMILY_VALKEY,
+    R812 = 1 << FAMILY_COUNT,
+    VK92 = R812 << 1
+};
 
 static const struct {
     const char *name;
@@ -134,47 +138,109 @@ const CommandRow *newer_find(const Rules *rules, Slice name)
 
 /* --- how a version defines them --- */
 
-static const Change *change_of(Family version, const CommandRow *row)
+static uint32_t versions_of(const Rules *rules)
 {
-    static const Change none = {0};
-    uint32_t at;
-    if (version == FAMILY_REDIS_7) return &none;
-    array_search(at, 0, ARRAY_LENGTH(changes), strcmp(changes[at].name, row->name) < 0);
-    for (; at < ARRAY_LENGTH(changes) && strcmp(changes[at].name, row->name) == 0; at++) {
-        if (changes[at].versions >> version & 1) return &changes[at];
-    }
-    return &none;
+    Family family = rules_family(rules);
+    if (family == FAMILY_REDIS_8 && rule_on(rules, RULE_COMMANDS_OF_REDIS_8_12)) return R8 | R812;
+    if (family == FAMILY_VALKEY && rule_on(rules, RULE_COMMANDS_OF_VALKEY_9_2)) return VK | VK92;
+    return 1u << family;
 }
 
-CommandRow newer_definition(Family version, const CommandRow *row)
+static const Change *change_of(uint32_t versions, const CommandRow *row)
 {
-    const Change *change = change_of(version, row);
+    static const Change none = {0};
+    const Change *found = &none;
+    uint32_t at;
+    if (versions == 1 << FAMILY_REDIS_7) return found;
+    array_search(at, 0, ARRAY_LENGTH(changes), strcmp(changes[at].name, row->name) < 0);
+    for (; at < ARRAY_LENGTH(changes) && strcmp(changes[at].name, row->name) == 0; at++) {
+        if (changes[at].versions & versions) found = &changes[at];
+    }
+    return found;
+}
+
+static CommandRow changed_row(uint32_t versions, const CommandRow *row)
+{
+    const Change *change = change_of(versions, row);
     CommandRow defined = *row;
     if (change->arity != 0) defined.arity = change->arity;
     defined.flags = (row->flags | change->added) & ~change->removed;
     return defined;
 }
 
+CommandRow newer_definition(Family version, const CommandRow *row)
+{
+    return changed_row(1u << version, row);
+}
+
+CommandRow newer_definition_under(const Rules *rules, const CommandRow *row)
+{
+    return changed_row(versions_of(rules), row);
+}
+
 uint32_t newer_flags(const Rules *rules, const CommandRow *row)
 {
-    return newer_definition(rules_family(rules), row).flags;
+    return newer_definition_under(rules, row).flags;
 }
 
 bool newer_arity_ok(const Rules *rules, const CommandRow *row, uint32_t argc)
 {
     if (command_arity_ok(row, argc)) return true; /* versions only allow more */
-    CommandRow defined = newer_definition(rules_family(rules), row);
+    CommandRow defined = newer_definition_under(rules, row);
     return command_arity_ok(&defined, argc);
 }
 
-const char *newer_tips(Family version, const CommandRow *row)
+const char *newer_tips(const Rules *rules, const CommandRow *row)
 {
-    const char *tips = change_of(version, row)->tips;
+    const char *tips = change_of(versions_of(rules), row)->tips;
     return tips ? tips : command_tips(row);
 }
 
-const char *newer_key_flags(Family version, const CommandRow *row, uint32_t index)
+static bool has_keyword(const CommandRow *row)
 {
-    const char *flags = index == 0 ? change_of(version, row)->key_flags : NULL;
-    return flags ? flags : command_key_spec(row, index)->flags;
+    const KeySpec *spec;
+    for (uint32_t i = 0; (spec = command_key_spec(row, i)) != nullptr; i++)
+        if (spec->begin == KEY_BEGIN_KEYWORD) return true;
+    return false;
+}
+
+bool newer_key_spec(const Rules *rules, const CommandRow *row, uint32_t index, KeySpec *out)
+{
+    const char *flags = change_of(versions_of(rules), row)->key_flags;
+    const KeySpec *spec = command_key_spec(row, index);
+    if (!spec && (!flags || index > 0)) return false;
+    /* A command that has gained keys, such as EXEC, finds them itself. */
+    *out = spec ? *spec : (KeySpec){.command = row->name};
+    if (flags && (has_keyword(row) ? out->begin == KEY_BEGIN_KEYWORD : index == 0))
+        out->flags = flags;
+    return true;
+}
+
+/* --- ACL categories --- */
+
+const char *newer_category(Release release, uint32_t index)
+{
+    static const struct {
+        const char *name, *after;
+        ReleaseRange releases[PRODUCT_COUNT];
+    } added[] = {{"array", "string", {SINCE("8.8"), NEVER}},
+                 {"pathhash", "scripting", {NEVER, SINCE("9.2")}}};
+    const char *name;
+    for (uint32_t i = 0; (name = command_category(i)) != nullptr; i++) {
+        if (index-- == 0) return name;
+        for (size_t k = 0; k < ARRAY_LENGTH(added); k++) {
+            if (strcmp(added[k].after, name) == 0 && release_is_in(release, added[k].releases) &&
+                index-- == 0)
+                return added[k].name;
+        }
+    }
+    return nullptr;
+}
+
+const char *newer_find_category(Release release, Slice name)
+{
+    const char *category;
+    for (uint32_t i = 0; (category = newer_category(release, i)) != nullptr; i++)
+        if (slice_is(name, category)) break;
+    return category;
 }

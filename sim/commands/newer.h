@@ -5,6 +5,7 @@
 #define COMMANDS_NEWER_H
 
 #include "sim/commands/command.h"
+#include "sim/commands/command_about.h"
 #include "sim/config/rules.h"
 
 /* Does a server with these rules have this command? */
@@ -18,11 +19,19 @@ const CommandRow *newer_find(const Rules *rules, Slice name);
 /* Finds a command of the family's latest release by name; for configuration files and ACL rules. */
 const CommandRow *newer_find_in(Family version, Slice name);
 
-/* Returns a copy of the command's row with that version's arity and flags. Do not pass the copy to command_is. */
+/* These return a copy of the command's row with that version's arity and flags. Do not pass the copy to command_is.
+ * The family is enough for ACL categories, which are the same in all its releases. */
 CommandRow newer_definition(Family version, const CommandRow *row);
+CommandRow newer_definition_under(const Rules *rules, const CommandRow *row);
 uint32_t newer_flags(const Rules *rules, const CommandRow *row);
 bool newer_arity_ok(const Rules *rules, const CommandRow *row, uint32_t argc);
-const char *newer_tips(Family version, const CommandRow *row);
-const char *newer_key_flags(Family version, const CommandRow *row, uint32_t index);
+const char *newer_tips(const Rules *rules, const CommandRow *row);
+/* Copies the command's key specification at `index`. Returns false past the last one. */
+bool newer_key_spec(const Rules *rules, const CommandRow *row, uint32_t index, KeySpec *out);
+
+/* Returns the release's ACL category at `index`, in the order of COMMAND INFO; nullptr past the last one. */
+const char *newer_category(Release release, uint32_t index);
+/* Finds an ACL category, ignoring case; nullptr if the release does not have it. */
+const char *newer_find_category(Release release, Slice name);
 
 #endif

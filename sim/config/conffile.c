@@ -258,6 +258,8 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
     if (words->count == 3 && (slice_is(first, "replicaof") || slice_is(first, "slaveof")))
         return follow(reading, words);
     if (is_obsolete(reading->config->version, first) && words->count == 2) return true;
+    if (!setting && slice_is(first, "sanitize-dump-payload") && words->count == 2)
+        return true;                                              /* obsolete from Valkey 9.2 on */
     if (slice_is(first, "user") && words->count > 1) return true; /* sim/server/auth.c obeys it */
     if (slice_is(first, "loadmodule") && words->count > 1)
         return refuse(reading->problem, "Module loading failed",

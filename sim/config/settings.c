@@ -26,6 +26,7 @@ enum {
     R812 = R82 << 3,
     R_BUS = R82 << 4,
     VK92 = R82 << 5,
+    VK_OLD = R82 << 6,
     IMMUTABLE = SETTING_IMMUTABLE,
     PROTECTED = SETTING_PROTECTED,
     WORDS = SETTING_WORDS,
@@ -43,6 +44,7 @@ static const struct {
     {R812, {SINCE("8.12"), NEVER}},
     {R_BUS, {SINCE("8.2.10 8.4.7 8.6.7 8.8.3 8.10.2"), NEVER}},
     {VK92, {NEVER, SINCE("9.2")}},
+    {VK_OLD, {NEVER, BETWEEN("8.0", "9.2")}},
 };
 
 static const Setting settings[] = {
@@ -286,9 +288,10 @@ static bool check_announced(const char *name, const char *text, Error *err)
 }
 
 /* Texts that are more than any text. */
-static bool check_text(const char *name, const char *text, Error *err)
+static bool check_text(const Setting *setting, const char *text, Error *err)
 {
-    static const char events[] = "Ag$lshzxeKEtmdn";
+    const char *name = setting->name;
+    IpText ip;
     static const char letters[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-.";
     bool is_file = strcmp(name, "appendfilename") == 0 || strcmp(name, "dbfilename") == 0;
@@ -296,8 +299,14 @@ static bool check_text(const char *name, const char *text, Error *err)
         return error_set(err, "%s can't be a path, just a filename", name);
     if (strcmp(name, "appenddirname") == 0 && strchr(text, '/'))
         return error_set(err, "%s can't be a path, just a dirname", name);
-    if (strcmp(name, "notify-keyspace-events") == 0 && text[strspn(text, events)])
-        return error_set(err, "Invalid event class character. Use '%s'.", events);
+    if (strcmp(name, "notify-keyspace-events") == 0 && text[strspn(text, setting->words)])
+        return error_set(err, "Invalid event class character. Use '%s'.", setting->words);
+    if (strcmp(name, "cluster-announce-ip") == 0 && setting->words[0] &&
+        text[strspn(text, letters)] && ip_parse(slice_of(text), &ip) != IP_V6)
+        return error_set(err, "%s", setting->words);
+    /* Simplified: only the characters of the subnets are checked. */
+    if (strcmp(name, "priority-subnets") == 0 && text[strspn(text, "0123456789abcdefABCDEF.:/, ")])
+        return error_set(err, "Invalid IP address or CIDR subnet in priority-subnets");
     if (strcmp(name, "oom-score-adj-values") == 0) return check_scores(text, err);
     if (strcmp(name, "latency-tracking-info-percentiles") == 0)
         return check_percentiles(name, text, err);
@@ -356,7 +365,7 @@ bool setting_check(const Setting *setting, const char *text, Error *err)
     case SETTING_ENUM:
         if (are_known(setting, text)) return check_shutdown(setting, text, err);
         return error_set(err, "argument(s) must be one of the following: %s", setting->words);
-    case SETTING_TEXT: return check_text(setting->name, text, err);
+    case SETTING_TEXT: return check_text(setting, text, err);
     }
     SIM_ASSERT(setting->kind <= SETTING_TEXT);
     return false;

@@ -115,6 +115,9 @@ void do_exec(Request *request)
         reply_error(&client->reply, "EXECABORT Transaction discarded because of previous errors.");
     } else if (any_watch_is_dirty(request)) {
         reply_null_array(&client->reply);
+    } else if (request->argc > 1) { /* Valkey 9.2; unsimulated_option refuses valid conditions */
+        reply_error(&client->reply,
+                    "EXECABORT Transaction discarded because of: invalid check condition syntax");
     } else {
         PausedExec *exec = &server->scripting->exec;
         client_unwatch(client, server->mem); /* no longer of use */

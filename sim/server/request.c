@@ -80,7 +80,6 @@ static bool refuse_unknown(Request *request)
     Text words = {.mem = request->server->mem};
     Slice name = request->argv[0];
     if (request->row) return false;
-    if (unsimulated_name(request)) return true;
     if (newer_find(request->env->rules, name) && !request->is_old_name) {
         reply_unknown_subcommand(reply, request->argv[1], name);
         return true;

@@ -8,7 +8,5 @@ typedef struct Request Request;
 
 /* Replies with an error and returns true if the request uses an option that is not simulated. */
 bool unsimulated_option(Request *request);
-/* Replies with an error and returns true if the request names a real command that has no row in the tables. */
-bool unsimulated_name(Request *request);
 
 #endif

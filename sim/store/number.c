@@ -54,7 +54,8 @@ bool number_read_argument(Slice text, double *value, const Rules *rules)
 {
     if (!number_read_double(text, value)) return false;
     bool is_hexadecimal = memchr(text.chars, 'x', text.size) || memchr(text.chars, 'X', text.size);
-    return !is_hexadecimal || !rule_on(rules, RULE_ARGUMENTS_OF_VALKEY);
+    return !is_hexadecimal || !rule_on(rules, RULE_ARGUMENTS_OF_VALKEY) ||
+           rule_on(rules, RULE_COMMANDS_OF_VALKEY_9_2);
 }
 
 void number_append_double(Text *out, double value)

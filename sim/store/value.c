@@ -200,8 +200,8 @@ uint64_t value_bytes(const Value *value)
 
 static const ValueLimits *limits_of(const Value *value)
 {
-    static const ValueLimits usual = {512,   64, 128,   64, 512, 0, 0, FAMILY_REDIS_7,
-                                      false, 0,  {0, 0}};
+    static const ValueLimits usual = {512,   64, 128,    64,   512, 0, 0, FAMILY_REDIS_7,
+                                      false, 0,  {0, 0}, false};
     return value->limits ? value->limits : &usual;
 }
 
@@ -250,10 +250,11 @@ static bool is_small_set(const DictHistory *history, const ValueLimits *limits)
            is_small(history, limits->set_packed_entries, limits->set_packed_value);
 }
 
-/* Valkey has no compact encoding for fields that expire. */
+/* Valkey before 9.2 has no compact encoding for fields that expire. */
 static bool is_small_hash(const DictHistory *history, const ValueLimits *limits)
 {
-    if (history->expiries && limits->version == FAMILY_VALKEY) return false;
+    if (history->expiries && limits->version == FAMILY_VALKEY && !limits->has_newer_encodings)
+        return false;
     return is_small(history, limits->hash_entries, limits->hash_value);
 }
 
@@ -291,8 +292,11 @@ const char *value_encoding(const Value *value)
         return value_is_intset(value) ? "intset" : "listpack";
     case VALUE_HASH:
         if (value_is_loose(value)) return "hashtable";
+        if (limits_of(value)->has_newer_encodings) return "listpack";
         return dict_history(value->u.hash)->expiries ? "listpackex" : "listpack";
-    case VALUE_ZSET: return value_is_loose(value) ? "skiplist" : "listpack";
+    case VALUE_ZSET:
+        if (!value_is_loose(value)) return "listpack";
+        return limits_of(value)->has_newer_encodings ? "btree" : "skiplist";
     case VALUE_STREAM: return "stream";
     }
     return "none";

@@ -51,6 +51,8 @@ typedef struct ValueLimits {
     bool is_cluster;    /* in cluster mode, versions after Redis 7.0 have a table for each slot */
     uint64_t hash_seed; /* the hash seed of this process (hash_order.h) */
     ListLimit list;     /* from list-max-listpack-size; all zero means the default */
+    /* From Valkey 9.2 on, a listpack can hold fields that expire, and a large sorted set is a B-tree. */
+    bool has_newer_encodings;
 } ValueLimits;
 
 typedef struct Value {

@@ -71,11 +71,17 @@ void cmd_scard(Cmd *cmd)
     if (!wrong) reply_integer(cmd->reply, set ? dict_count(set) : 0);
 }
 
+/* SISMEMBER key member [XX]. With XX, which only Valkey 9.2 has, a missing key gives -1. */
 void cmd_sismember(Cmd *cmd)
 {
-    bool wrong;
+    bool wrong, needs_key = cmd->argc == 4 && slice_is(cmd->argv[3], "xx");
+    if (cmd->argc > 3 && !needs_key) {
+        cmd_reply_syntax(cmd);
+        return;
+    }
     const Dict *set = read_set(cmd, cmd->argv[1], &wrong);
-    if (!wrong) reply_integer(cmd->reply, set && dict_find(set, cmd->argv[2]));
+    if (wrong) return;
+    reply_integer(cmd->reply, !set && needs_key ? -1 : set && dict_find(set, cmd->argv[2]));
 }
 
 void cmd_smismember(Cmd *cmd)

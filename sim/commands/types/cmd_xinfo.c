@@ -173,7 +173,9 @@ void cmd_xinfo_stream(Cmd *cmd)
     reply_map(reply, (full ? 9 : 10) + producers);
     reply_field(reply, "length", xstream_count(stream));
     reply_field(reply, "radix-tree-keys", xstream_nodes(stream));
-    reply_field(reply, "radix-tree-nodes", xstream_tree_nodes(stream));
+    /* Redis 8.12 stores the leaves of the tree in their parents. */
+    uint32_t leaves = rule_on(cmd->rules, RULE_COMMANDS_OF_REDIS_8_12) ? xstream_nodes(stream) : 0;
+    reply_field(reply, "radix-tree-nodes", xstream_tree_nodes(stream) - leaves);
     reply_id_field(reply, "last-generated-id", history->last);
     reply_id_field(reply, "max-deleted-entry-id", history->max_deleted);
     reply_field(reply, "entries-added", (int64_t)history->added);

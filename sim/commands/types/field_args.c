@@ -152,7 +152,9 @@ static bool redis_hexpire(Cmd *cmd, FieldArgs *args)
 /* Parses the option of HSETEX or HGETEX at argv[*at] as Redis does, and moves *at to the option's last argument. */
 static bool redis_read_option(Cmd *cmd, uint32_t *at, uint32_t allowed, SetOptions *options)
 {
-    uint32_t option = set_option_named(cmd->argv[*at]) & (HGETEX_OPTIONS | HSETEX_OPTIONS);
+    bool is_strict = rule_on(cmd->rules, RULE_COMMANDS_OF_REDIS_8_12);
+    uint32_t known = is_strict ? allowed : HGETEX_OPTIONS | HSETEX_OPTIONS;
+    uint32_t option = set_option_named(cmd->argv[*at]) & known;
     uint32_t conditions = SET_FNX | SET_FXX;
     if (option == 0) return redis_refuse_word(cmd, cmd->argv[*at]);
     if (option & conditions && options->given & conditions)

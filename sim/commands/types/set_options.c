@@ -23,7 +23,7 @@ uint32_t set_option_named(Slice word)
 /* Returns the options that must not precede `option` in a request. Redis before 8.10 accepts NX or XX after IFEQ. */
 static uint32_t excluded_by(const Cmd *cmd, uint32_t option)
 {
-    uint32_t only_valkey = rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY) ? SET_IFEQ : 0;
+    uint32_t only_valkey = rule_on(cmd->rules, RULE_REPLIES_OF_VALKEY) ? SET_IFEQ | SET_IFNE : 0;
     if (option & LIFETIMES) return LIFETIMES & ~option;
     if (option & SET_COMPARISONS)
         return SET_NX | SET_XX | (SET_COMPARISONS & ~option) | only_valkey;

@@ -37,6 +37,12 @@ void stream_lag_advance(XGroup *group, Stream *stream, StreamId id, const Rules 
     group->last = id;
 }
 
+static bool is_behind_first(const XGroup *group, Stream *stream)
+{
+    const StreamEntry *first = xstream_first(stream);
+    return !first || is_before(group->last, first->id);
+}
+
 /* True if the group has read none of the entries in the stream, and no entry after the first one was deleted. */
 static bool is_all_unread(const XGroup *group, Stream *stream)
 {
@@ -54,6 +60,8 @@ bool stream_lag(const XGroup *group, Stream *stream, const Rules *rules, int64_t
     }
     if (read == XGROUP_READ_UNKNOWN || has_gap(stream, group->last, rules))
         read = ordinal(stream, group->last, rules);
+    else if (rule_on(rules, RULE_COMMANDS_OF_VALKEY_9_2) && is_behind_first(group, stream))
+        read = added - xstream_count(stream);
     *lag = added - read;
     return read != XGROUP_READ_UNKNOWN;
 }

@@ -273,19 +273,12 @@ static void set_all_commands(AclUser *user, bool all, Mem *mem)
     user->all_commands = all;
 }
 
-bool acl_knows_category(Slice name)
-{
-    for (uint32_t i = 0; command_category(i); i++) {
-        if (slice_is(name, command_category(i))) return true;
-    }
-    return false;
-}
-
 /* A command, a sub-command, or a command without sub-commands with its first argument. */
 static bool knows_rule(Family version, Slice name, bool allows)
 {
+    Release latest = profile_row(profile_of_family(version))->release;
     if (name.size > 0 && name.chars[0] == '@')
-        return acl_knows_category((Slice){name.chars + 1, name.size - 1});
+        return newer_find_category(latest, (Slice){name.chars + 1, name.size - 1}) != NULL;
     if (newer_find_in(version, name)) return true;
     const char *bar = name.size ? memchr(name.chars, '|', name.size) : NULL;
     if (acl_names_slotscope(name)) return !bar || allows;

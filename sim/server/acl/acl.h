@@ -54,7 +54,6 @@ bool acl_password_fits(const AclUser *user, Slice password);
 void acl_describe(const AclUser *user, Text *out);
 void acl_describe_patterns(const AclUser *user, bool channels, Text *out);
 void acl_describe_rules(const AclUser *user, Text *out); /* appends "+@all -debug" or the like */
-bool acl_knows_category(Slice name);
 
 typedef struct AclDatabase { /* the database in which a command runs, and the number of databases */
     uint32_t number, count;

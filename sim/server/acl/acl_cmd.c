@@ -109,19 +109,18 @@ void acl_cat(Request *request)
         reply_wrong_form(request);
         return;
     }
+    Release release = rules_commands(request->env->rules);
     if (request->argc == 2) {
-        for (; command_category(count); count++) reply_bulk_text(reply, command_category(count));
+        for (; newer_category(release, count); count++)
+            reply_bulk_text(reply, newer_category(release, count));
         reply_array_at(reply, mark, count);
         return;
     }
-    if (!acl_knows_category(request->argv[2])) {
+    const char *category = newer_find_category(release, request->argv[2]);
+    if (!category) {
         reply_error(reply, "ERR Unknown category '%.*s'", (int)request->argv[2].size,
                     request->argv[2].chars);
         return;
-    }
-    const char *category = "";
-    for (uint32_t i = 0; command_category(i); i++) {
-        if (slice_is(request->argv[2], command_category(i))) category = command_category(i);
     }
     const CommandRow *row;
     for (uint32_t i = 0; (row = newer_at(request->env->rules, i)) != NULL; i++)

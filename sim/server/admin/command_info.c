@@ -35,6 +35,7 @@ static const struct {
     {CF_NO_MULTI, "no_multi"},
     {CF_MOVABLE, "movablekeys"},
     {CF_ALLOW_BUSY, "allow_busy"},
+    {CF_SCRIPT_RUNNER, "script_runner"},
 };
 
 static void reply_flags(Reply *reply, uint32_t flags, Family version)
@@ -72,14 +73,14 @@ static void reply_words(Reply *reply, const char *words, WordKind kind)
     }
 }
 
-static void reply_categories(Reply *reply, const CommandRow *row)
+static void reply_categories(Reply *reply, const CommandRow *row, Release release)
 {
     const char *category;
     uint32_t count = 0;
-    for (uint32_t i = 0; (category = command_category(i)) != NULL; i++)
+    for (uint32_t i = 0; (category = newer_category(release, i)) != NULL; i++)
         count += command_in_category(row, category);
     reply_set(reply, count);
-    for (uint32_t i = 0; (category = command_category(i)) != NULL; i++) {
+    for (uint32_t i = 0; (category = newer_category(release, i)) != NULL; i++) {
         Text word = {.mem = reply->out.mem};
         text_append(&word, "@%s", category);
         if (command_in_category(row, category)) reply_status(reply, text_chars(&word));
@@ -140,18 +141,18 @@ static void reply_find(Reply *reply, const KeySpec *spec)
     }
 }
 
-static void reply_key_specs(Reply *reply, const CommandRow *row, Family version)
+static void reply_key_specs(Reply *reply, const CommandRow *row, const Rules *rules)
 {
-    const KeySpec *spec;
+    KeySpec spec;
     uint32_t count = 0;
-    while (command_key_spec(row, count)) count++;
+    while (newer_key_spec(rules, row, count, &spec)) count++;
     reply_set(reply, count);
-    for (uint32_t i = 0; (spec = command_key_spec(row, i)) != NULL; i++) {
+    for (uint32_t i = 0; newer_key_spec(rules, row, i, &spec); i++) {
         reply_map(reply, 3);
         reply_bulk_text(reply, "flags");
-        reply_words(reply, newer_key_flags(version, row, i), AS_STATUS);
-        reply_begin(reply, spec);
-        reply_find(reply, spec);
+        reply_words(reply, spec.flags, AS_STATUS);
+        reply_begin(reply, &spec);
+        reply_find(reply, &spec);
     }
 }
 
@@ -169,18 +170,18 @@ static void reply_command(const Request *request, const CommandRow *row)
     if (!rule_on(request->env->rules, RULE_REPLIES_CACHED)) price_add(request, PRICE_COMMAND, 1);
     Reply *reply = &request->client->reply;
     uint32_t subs = count_subs(request, row);
-    Family version = rules_family(request->env->rules);
-    CommandRow defined = newer_definition(version, row);
+    const Rules *rules = request->env->rules;
+    CommandRow defined = newer_definition_under(rules, row);
     reply_array(reply, 10);
     reply_bulk_text(reply, row->name);
     reply_integer(reply, defined.arity);
-    reply_flags(reply, defined.flags, version);
+    reply_flags(reply, defined.flags, rules_family(rules));
     reply_integer(reply, row->first);
     reply_integer(reply, row->last);
     reply_integer(reply, row->step);
-    reply_categories(reply, &defined);
-    reply_words(reply, newer_tips(version, row), AS_BULK);
-    reply_key_specs(reply, row, version);
+    reply_categories(reply, &defined, rules_commands(rules));
+    reply_words(reply, newer_tips(rules, row), AS_BULK);
+    reply_key_specs(reply, row, rules);
     if (subs == 0) reply_set(reply, 0);
     else reply_array(reply, subs);
     for (uint32_t i = 0; i < subs; i++)
@@ -227,7 +228,7 @@ void command_info(Request *request)
 
 typedef enum ListFilter { FILTER_NONE, FILTER_MODULE, FILTER_CATEGORY, FILTER_PATTERN } ListFilter;
 
-static bool is_in_list(const CommandRow *row, ListFilter filter, Slice word)
+static bool is_in_list(const Rules *rules, const CommandRow *row, ListFilter filter, Slice word)
 {
     const char *category;
     switch (filter) {
@@ -235,10 +236,8 @@ static bool is_in_list(const CommandRow *row, ListFilter filter, Slice word)
     case FILTER_MODULE: return false; /* there are none */
     case FILTER_PATTERN: return glob_matches(word, slice_of(row->name));
     case FILTER_CATEGORY:
-        for (uint32_t i = 0; (category = command_category(i)) != NULL; i++) {
-            if (slice_is(word, category)) return command_in_category(row, category);
-        }
-        return false;
+        category = newer_find_category(rules_commands(rules), word);
+        return category && command_in_category(row, category);
     }
     return false;
 }
@@ -249,7 +248,7 @@ static uint32_t list_row(const Request *request, const CommandRow *row, ListFilt
     uint32_t count = 0;
     const CommandRow *sub;
     CommandRow defined = newer_definition(rules_family(request->env->rules), row);
-    if (is_in_list(&defined, filter, word)) {
+    if (is_in_list(request->env->rules, &defined, filter, word)) {
         reply_bulk_text(&request->client->reply, row->name);
         count++;
     }
@@ -321,12 +320,25 @@ static const char *flags_of_key(const CommandRow *row, const Slice *argv, uint32
     return spec ? spec->flags : "";
 }
 
+/* The latest releases distrust some specifications, such as those of GEORADIUS: Valkey always, and Redis if they have
+ * found a key. */
+static bool is_trusted(const Rules *rules, const CommandRow *row, const SpecifiedKeys *found)
+{
+    KeySpec spec;
+    for (uint32_t i = 0; newer_key_spec(rules, row, i, &spec); i++) {
+        if (strstr(spec.flags, "variable_flags")) return false;
+        for (uint32_t k = 0; strstr(spec.flags, "incomplete") && k < found->count; k++)
+            if (strstr(spec.flags, found->items[k].flags)) return false;
+    }
+    return true;
+}
+
 /* What the specifications say, or else the command itself (getKeysFromCommandWithSpecs). */
-static void find_keys(const CommandRow *row, const Slice *argv, uint32_t argc, SpecifiedKeys *out,
-                      Mem *mem)
+static void find_keys(const Rules *rules, const CommandRow *row, const Slice *argv, uint32_t argc,
+                      SpecifiedKeys *out, Mem *mem)
 {
     KeyPositions keys = {0};
-    if (command_specified_keys(row, argv, argc, out, mem)) return;
+    if (command_specified_keys(row, argv, argc, out, mem) && is_trusted(rules, row, out)) return;
     array_clear(out);
     if (command_keys(row, argv, argc, &keys, mem)) {
         for (uint32_t i = 0; i < keys.count; i++) {
@@ -342,7 +354,7 @@ static void reply_keys(Request *request, const CommandRow *row, bool with_flags)
     SpecifiedKeys keys = {0};
     Reply *reply = &request->client->reply;
     const Slice *argv = request->argv + 2;
-    find_keys(row, argv, request->argc - 2, &keys, request->server->mem);
+    find_keys(request->env->rules, row, argv, request->argc - 2, &keys, request->server->mem);
     if (keys.count == 0 && !(row->flags & CF_NO_MANDATORY_KEYS))
         reply_error(reply, "ERR Invalid arguments specified for command");
     else reply_array(reply, keys.count);

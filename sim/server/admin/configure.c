@@ -308,6 +308,8 @@ void configure_keyspaces(Server *server)
                           .is_cluster = server_in_cluster(server),
                           .hash_seed = hash_seed_of(server)};
     limits.list = list_limit_of((int64_t)kept_number(server, "list-max-listpack-size"));
+    limits.has_newer_encodings =
+        rule_is_standard(RULE_COMMANDS_OF_VALKEY_9_2, server->parts.node->cfg.release);
     keyspace_set_limits(server->parts.keys, &limits);
 }
 
