@@ -25,11 +25,11 @@ TITLES = {
 
 INTRODUCTION = """# Coverage
 
-This page lists the commands, options, directives and INFO fields of Redis 7.0.15, Redis 8.6.2 and Valkey 9.1.0 that are not fully
+This page lists the commands, options, directives and INFO fields of Redis 7.0.15, Redis 8.12.2 and Valkey 9.2.2 that are not fully
 simulated. [Fidelity](fidelity.md) describes how closely the others follow the real servers.
 
-`make coverage-tables` generates the page from the tables in `tests/real/coverage/tables`, which have every entry of each version and
-the default of each directive. A test compares the tables with the recorded replies of real servers, and with those of simulated nodes.
+`make coverage-tables` generates the page from the tables in `tests/real/coverage/tables`, which also cover Redis 8.6.2 and Valkey 9.1.0,
+and have every entry and default. A test compares the tables with the recorded replies of real servers, and with those of simulated nodes.
 """
 
 # Kind, title, introduction, and which rows are listed.

@@ -8,10 +8,14 @@ A survey maps each entry to these fields:
 """
 
 import re
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "bin"))
+
 from coverage_nodes import RealServer, Reply, Request, lua_words, real_server, run_virtual
+from real_release import bus_options
 
 Entry = tuple[str, str]  # kind and name
 Survey = dict[Entry, list[str]]
@@ -124,7 +128,7 @@ def info_in(texts: list[str]) -> Iterator[tuple[Entry, list[str]]]:
 
 def real_info(program: str, port: int) -> list[str]:
     """Of a primary with a key, of its replica, and of the replica after the primary has crashed."""
-    options = ["--cluster-enabled", "yes", "--appendonly", "yes", "--repl-diskless-sync-delay", "0"]
+    options = ["--cluster-enabled", "yes", "--appendonly", "yes", "--repl-diskless-sync-delay", "0", *bus_options(program)]
     with real_server(program, port, *options) as primary, real_server(program, port + 1, *options) as replica:
         primary.call("CLUSTER", "ADDSLOTSRANGE", "0", "16383")
         primary.call("CLUSTER", "MEET", "127.0.0.1", str(replica.port))
@@ -159,7 +163,7 @@ def survey_real(program: str, port: int, oldest: Survey | None) -> Survey:
     with real_server(program, port) as server:
         names = directive_names(server)
         survey = dict(directives_in(names, [server.call(*request) for request in directive_requests(names)]))
-    with real_server(program, port, "--cluster-enabled", "yes") as server:
+    with real_server(program, port, "--cluster-enabled", "yes", *bus_options(program)) as server:
         survey.update(commands_in(server.call("COMMAND")))
         server.call("CLUSTER", "ADDSLOTSRANGE", "0", "16383")
         server.wait_for("cluster_state:ok", "CLUSTER", "INFO")

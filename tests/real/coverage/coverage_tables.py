@@ -1,9 +1,9 @@
 #!/usr/bin/env -S python3 -B
 """The coverage tables: is each command, option, directive and INFO field of a real server simulated?
 
-    coverage_tables.py record [--port PORT] REDIS_7_0 REDIS_8_6 VALKEY_9_1    writes recorded/ from real servers
-    coverage_tables.py write BUILD                                            writes tables/ and the manual's page
-    coverage_tables.py check BUILD                                            fails if they are not current
+    coverage_tables.py record [--port PORT] REDIS_7_0 SERVER...    writes recorded/ from real servers
+    coverage_tables.py write BUILD                                 writes tables/ and the manual's page
+    coverage_tables.py check BUILD                                 fails if they are not current
 
 A status is not edited in a table. It follows from what a virtual node does, from sim/config/settings.def for a directive, and from
 exceptions.tsv for what cannot be observed. Both write and check fail if a virtual node differs from the recording.
@@ -18,8 +18,12 @@ from pathlib import Path
 from coverage_nodes import run_virtual
 from coverage_page import ABSENT, NO_EFFECT, SIMULATED, Row, Table, page_text
 from coverage_survey import HERE, KINDS, NOT_SIMULATED, Entry, Survey, read_rows, survey_real, survey_virtual, try_commands
+from real_release import line_of, release_of
 
-PROFILES = ["redis-7.0", "redis-8.6.2", "valkey-9.1.0"]
+PROFILES = ["redis-7.0", "redis-8.6.2", "redis-8.12.2", "valkey-9.1.0", "valkey-9.2.2"]
+ON_PAGE = ["redis-7.0", "redis-8.12.2", "valkey-9.2.2"]
+# These directives need a build option that the recorded server lacked: compression or TLS. A virtual node must still accept them.
+OPTIONAL = {"redis-8.12.2": ["repl-compression", "repl-compression-max-latency"], "valkey-9.2.2": ["tls-groups"]}
 ROOT = HERE.parents[2]
 PAGE = ROOT / "docs/reference/coverage.md"
 STATUSES = {"SIMULATED": SIMULATED, "NO_EFFECT": NO_EFFECT, "HARMLESS": NO_EFFECT, "REFUSED": ABSENT}
@@ -30,6 +34,7 @@ OTHER_VALUES = {
     "cluster-announce-client-ipv6": "::1",
     "enable-debug-command": "local",
     "oom-score-adj-values": "1 2 3",
+    "priority-subnets": "10.0.0.0/8",
     "supervised": "auto",
     "syslog-facility": "user",
 }
@@ -41,7 +46,11 @@ def in_order(entry: Entry) -> tuple[int, str]:
 
 def record(programs: list[str], port: int) -> None:
     oldest = None
-    for profile, program in zip(PROFILES, programs, strict=True):
+    for program in programs:
+        release = release_of(program)
+        profile = next((name for name in PROFILES if name in (release, line_of(release))), None)
+        if not profile or (oldest is None and profile != PROFILES[0]):
+            sys.exit(f"{program} is {release}; name the server of {PROFILES[0]}, and then any of {', '.join(PROFILES[1:])}")
         survey = survey_real(program, port, oldest)
         oldest = oldest or survey
         lines = [f"# Recorded from {profile} by `make record-coverage`; coverage_survey.py describes the fields."]
@@ -80,7 +89,7 @@ class Comparison:
         known = {entry: fields for survey in recordings.values() for entry, fields in survey.items()} | self.real
         self.virtual = survey_virtual(program, profile, self.real, sorted(name for kind, name in known if kind == "directive"))
         self.replies = try_commands(program, profile, {name: int(fields[0]) for (kind, name), fields in known.items() if kind == "command"})
-        for entry in sorted(self.virtual.keys() - self.real.keys()):
+        for entry in sorted(self.virtual.keys() - self.real.keys() - {("directive", name) for name in OPTIONAL.get(profile, [])}):
             self.problems.append(f"{entry[0]} {entry[1]}: the real server does not have it")
         for entry in sorted(self.exceptions.keys() - known.keys()):
             self.problems.append(f"{entry[0]} {entry[1]}: exceptions.tsv has it, but no real server")
@@ -174,7 +183,7 @@ def update(build: str, writes: bool) -> int:
         tables[profile] = comparison.table()
         problems += [f"{profile}: {problem}" for problem in comparison.problems]
     texts: dict[Path, str] = {HERE / "tables" / f"{profile}.tsv": table_text(profile, table) for profile, table in tables.items()}
-    for path, text in (texts | {PAGE: page_text(tables)}).items():
+    for path, text in (texts | {PAGE: page_text({name: tables[name] for name in ON_PAGE})}).items():
         if writes:
             path.write_text(text)
         elif changes := list(difflib.unified_diff(path.read_text().splitlines(), text.splitlines(), n=0, lineterm=""))[2:]:
@@ -189,8 +198,8 @@ def main() -> int:
     parser.add_argument("paths", nargs="+")
     parser.add_argument("--port", type=int, default=22900)
     arguments = parser.parse_args()
-    if len(arguments.paths) != (len(PROFILES) if arguments.task == "record" else 1):
-        parser.error("record takes the three server programs; write and check take the build folder")
+    if arguments.task != "record" and len(arguments.paths) != 1:
+        parser.error("write and check take the build folder")
     if arguments.task != "record":
         return update(arguments.paths[0], arguments.task == "write")
     record(arguments.paths, arguments.port)
