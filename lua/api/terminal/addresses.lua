@@ -1,7 +1,7 @@
 -- This module finds the node for an address or a folder that the user has typed, and writes the error messages for wrong ones.
 local core = require "core"
 local errors, tables = require "base.errors", require "base.tables"
-local registry = require "hosts.registry"
+local containers, registry = require "terminal.containers", require "hosts.registry"
 local format = string.format
 
 local addresses = { LOOPBACK = "127.0.0.1", DEFAULT_PORT = 6379, FIRST_PID = 1001 }
@@ -27,12 +27,29 @@ local function named(name)
   return registry.is_node(node) and node or nil
 end
 
+---Returns the node that a container stands for: the one with that name or folder, or else as terminal/containers.lua finds it.
+---@param name string
+---@return Node?
+function addresses.container(name)
+  local owners = addresses.in_folder(name)
+  return #owners == 1 and owners[1] or containers.find(name, addresses.nodes())
+end
+
+-- A host name that a node announces comes before that of a container.
+local function resolve(host)
+  local node = named(host)
+  if node or not host then return node end
+  node = containers.find(host, addresses.nodes())
+  local function announces(each) return core.parse_ip(host) and registry.by_host[core.look_up(host, each.port)] end
+  return node and not tables.find(addresses.nodes(), announces) and node or nil
+end
+
 ---Returns the node at this host and port, even if it is stopped.
----@param host string? an IP address, a host name, or the name of a node
+---@param host string? an IP address, a host name, or the name of a node or a container
 ---@param port integer? by default that of the named node, or 6379
 ---@return Node?
 function addresses.find(host, port)
-  local node = named(host)
+  local node = resolve(host)
   local ip = node and node.ip or host ~= "localhost" and host or addresses.LOOPBACK
   port = port or node and node.port or addresses.DEFAULT_PORT
   if port < 1 or port > 65535 or not core.parse_ip(ip) then return nil end
@@ -75,7 +92,7 @@ end
 ---@return string
 function addresses.refusal(program, host, port)
   local kind = core.parse_ip(host)
-  local resolves = kind == "ipv4" or kind == "ipv6" or host == "localhost" or named(host) or addresses.find(host, port)
+  local resolves = kind == "ipv4" or kind == "ipv6" or host == "localhost" or resolve(host) or addresses.find(host, port)
   return format("Could not connect to %s at %s:%d: %s\n", program == "valkey-cli" and "Valkey" or "Redis", host, port,
     resolves and "Connection refused" or "Name or service not known")
 end
@@ -92,7 +109,7 @@ function addresses.advice(host, port, is_at_prompt, follows)
   if ip then return format("Give the host and the port separately: -h %s -p %s", errors.shortened(ip, 60), errors.shortened(digits, 10)) end
   if not other then return format("No server is running; start one with redis-server %s/redis.conf", addresses.example(node).folder) end
   local same_port = tables.find(addresses.in_folder(tostring(port)), addresses.listens)
-  local example = addresses.example(not node and (named(host) or same_port) or nil)
+  local example = addresses.example(not node and (resolve(host) or same_port) or nil)
   return format("%s; %s is at %s (%s).", node and node.name .. " is not running" or "No node has this address", example.name, example.address,
     (is_at_prompt and "exit, then redis-cli " or "") .. (follows and "-c " or "") .. example.options)
 end

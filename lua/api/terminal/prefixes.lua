@@ -1,6 +1,7 @@
 -- This module handles what hand-outs put before redis-cli: docker exec, kubectl exec, and the variable REDISCLI_AUTH.
 local errors, tables = require "base.errors", require "base.tables"
-local addresses, words = require "terminal.addresses", require "terminal.words"
+local addresses, containers = require "terminal.addresses", require "terminal.containers"
+local servers, words = require "terminal.servers", require "terminal.words"
 local refuse, shown = require("terminal.process").refuse, errors.shown
 
 local prefixes = {}
@@ -55,26 +56,17 @@ local function skip_options(stage, at, variables)
   return at
 end
 
----Returns the node that a container stands for: the one of that name, or else by the port or the number at the end of the name, or else the first.
----@param runner string
----@param name string
----@return Node?
-local function node_of(runner, name)
-  local nodes, digits = addresses.nodes(), name:match "(%d%d?%d?%d?%d?)$"
-  local named, by_port = addresses.in_folder(name), addresses.in_folder(digits or "")
-  return #named == 1 and named[1] or #by_port == 1 and by_port[1]
-    or digits and nodes[tonumber(digits) + (COUNTS_FROM_ZERO[runner] and 1 or 0)] or nodes[1]
-end
-
----Removes `docker exec NAME` or the like from the start of a command.
+---Removes `docker exec NAME` or the like from the start of a command. `podman stop` and the like become `docker stop`.
 ---@param process table
 ---@param stage string[]
 ---@return string[]
 local function enter_container(process, stage)
   local runner, variables, example = words.program(stage[1]), {}, addresses.example()
   local at = skip_options(stage, stage[2] == "compose" and 3 or 2, variables)
+  if servers.CONTAINER_ACTIONS[stage[at]] and not COUNTS_FROM_ZERO[runner] then return table.move(stage, at, #stage, 2, { "docker" }) end
   if stage[at] ~= "exec" then
-    refuse("This terminal has only %s exec. To list, stop and start servers, use ps, pkill -f %s and redis-server %s/redis.conf.", runner, example.name, example.folder)
+    refuse("This terminal has only %s exec%s. To list, stop and start servers, use ps, pkill -f %s and redis-server %s/redis.conf.", runner,
+      COUNTS_FROM_ZERO[runner] and "" or ", stop, kill, start, restart, pause and unpause", example.name, example.folder)
   end
   at = skip_options(stage, at + 1, variables)
   local name, command = stage[at], table.move(stage, skip_options(stage, at + 1, variables), #stage, 1, {})
@@ -84,7 +76,8 @@ local function enter_container(process, stage)
       COUNTS_FROM_ZERO[runner] and "-- " or "")
   end
   for variable, value in pairs(variables) do process.variables[variable] = value end
-  process.container = { name = name, node = node_of(runner, name) }
+  containers.enter(name, COUNTS_FROM_ZERO[runner] or false)
+  process.container = { name = name, node = addresses.container(name) }
   return command
 end
 
@@ -94,6 +87,7 @@ end
 ---@return string[]
 function prefixes.strip(process, stage)
   process.variables = {}
+  containers.read_names(stage)
   local at = 1
   while stage[at] and stage[at]:find "^[%a_][%w_]*=" do
     assign(process.variables, stage[at])

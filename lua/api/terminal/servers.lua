@@ -1,4 +1,4 @@
--- redis-server, and the commands that list and signal the processes of nodes.
+-- redis-server, and the commands that list and signal the processes of nodes or their containers.
 local core = require "core"
 local duration, errors = require "base.duration", require "base.errors"
 local resp, tables = require "base.resp", require "base.tables"
@@ -10,6 +10,7 @@ local refuse, shown, format = require("terminal.process").refuse, errors.shown, 
 local servers = {}
 local PORT_MAX = 55535 -- the bus port is 10000 higher
 local START_POLL, START_POLLS = 5 * duration.MILLISECOND, 200
+local STOP_POLL, STOP_POLLS = 20 * duration.MILLISECOND, 500
 local SIGNALS = { KILL = "kill", ["9"] = "kill", TERM = "terminate", ["15"] = "terminate", INT = "terminate", ["2"] = "terminate",
   STOP = "freeze", ["19"] = "freeze", CONT = "thaw", ["18"] = "thaw" }
 local DIRECTIVES_STAY = "The directives were added to %s/redis.conf, so later starts also use them; a real server would use them only once."
@@ -198,6 +199,51 @@ function servers.kill(process, arguments)
     end
     signal(process, action, node)
   end
+end
+
+-- What `docker stop` and its relatives do to a node. `stop` kills a server that has not exited after ten seconds.
+local function stop(process, node)
+  signal(process, "thaw", node)
+  signal(process, "terminate", node)
+  for _ = 1, STOP_POLLS do
+    if not addresses.listens(node) then return end
+    process.sleep(STOP_POLL)
+  end
+  signal(process, "kill", node)
+end
+
+local function start(process, node) return not addresses.listens(node) and restart(process, node, {}) or nil end
+
+servers.CONTAINER_ACTIONS = {
+  stop = stop,
+  start = start,
+  restart = function(process, node) return addresses.listens(node) and stop(process, node) or start(process, node) end,
+  kill = function(process, node) signal(process, "kill", node) end,
+  pause = function(process, node) signal(process, "freeze", node) end,
+  unpause = function(process, node) signal(process, "thaw", node) end,
+}
+
+---@param process table
+---@param arguments string[] "docker", a key of CONTAINER_ACTIONS, and names
+---@return integer status
+function servers.control_containers(process, arguments)
+  local names, status = table.move(arguments, 3, #arguments, 1, {}), 0
+  if #names == 0 or tables.find(names, function(name) return name:find "^%-" end) then
+    refuse("Give only the names of containers, as in docker %s %s.", arguments[2], addresses.example().name)
+  end
+  for _, name in ipairs(names) do
+    local node = addresses.container(name)
+    if not node then
+      process.warn(format("Error response from daemon: No such container: %s\n", name))
+      process.note("A container has the name of a node, such as %s, or a name that ends with its number.", addresses.example().name)
+      status = 1
+    else
+      if node.name ~= name then process.note("The container %s is taken to be %s.", shown(name), node.name) end
+      status = servers.CONTAINER_ACTIONS[arguments[2]](process, node) or status
+      process.write(name .. "\n")
+    end
+  end
+  return status
 end
 
 return servers
