@@ -39,6 +39,13 @@ struct TwinProblem {
 void twin_add_problem(Twin *twin, const TwinProblem *problem);
 bool twin_has_problem(const Twin *twin, TwinProblemKind kind); /* ignores resolved problems */
 const char *twin_problem_meaning(TwinProblemKind kind);
+
+/* Whether the error says why a reshard, an upgrade or a start has failed, and so is not one of a client's request. */
+static inline bool twin_problem_ends_operation(TwinProblemKind kind)
+{
+    return kind >= PROBLEM_MIGRATE_TIMEOUT && kind <= PROBLEM_LOAD_FAILED;
+}
+
 /* Normalises an address from a node list or prompt to "host:port". Returns "" if it is invalid or has no host. */
 TwinEndpoint twin_endpoint(Slice address);
 /* Adds the problems that the INFO and CLUSTER INFO fields of twin->views[index] show. */

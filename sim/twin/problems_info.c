@@ -69,6 +69,11 @@ void twin_find_info_problems(Twin *twin, uint32_t index)
         shows[PROBLEM_SLOTS_UNASSIGNED] && twin_view_number(view, "cluster_known_nodes") == 1;
     shows[PROBLEM_SLOTS_FAILING] = twin_view_number(view, "cluster_slots_fail") > 0 ||
                                    twin_view_number(view, "cluster_slots_pfail") > 0;
+    shows[PROBLEM_ATOMIC_MIGRATION] =
+        twin_view_number(view, "cluster_slot_migration_active_tasks") > 0 ||
+        twin_view_number(view, "cluster_slot_migration_active_trim_running") > 0;
+    shows[PROBLEM_RESHARD] = field(view, "errorstat_IOERR").size > 0 ||
+                             twin_view_number(view, "migrate_cached_sockets") > 0;
     shows[PROBLEM_BUS_SILENT] = shows[PROBLEM_STATE_FAIL] &&
                                 twin_view_number(view, "cluster_stats_messages_sent") > 0 &&
                                 twin_view_number(view, "cluster_stats_messages_received") == 0;

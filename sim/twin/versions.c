@@ -13,8 +13,7 @@ static bool is_newer(Release a, Release b)
     return a.major > b.major || (a.major == b.major && a.minor > b.minor);
 }
 
-/* Returns whether a replica can load the RDB file of its primary. */
-static bool can_follow(Release replica, Release primary)
+bool versions_can_follow(Release replica, Release primary)
 {
     uint8_t own = profile_row(profile_nearest(replica))->rdb_version;
     Rules rules = rules_of_release(release_nearest(primary));
@@ -151,7 +150,7 @@ static Release collect(Twin *twin, Release *versions)
                 "that the versions differ, because their nodes could not be identified; add "
                 "each node's prompt",
                 NULL);
-        if (stray.major == 0 || !can_follow(stray, version)) stray = version;
+        if (stray.major == 0 || !versions_can_follow(stray, version)) stray = version;
     }
     return stray.major > 0 ? stray : most_common(versions, twin->nodes.count);
 }
@@ -200,7 +199,7 @@ static void check_replicas(Twin *twin, const Release *versions)
         if (node->follows == TWIN_NO_NODE || twin_is_dead(node)) continue;
         node->cannot_sync = versions[i].product == PRODUCT_VALKEY &&
                             versions[node->follows].product == PRODUCT_REDIS &&
-                            !can_follow(versions[i], versions[node->follows]);
+                            !versions_can_follow(versions[i], versions[node->follows]);
         if (node->cannot_sync) bitset_add(empty.bits, i);
     }
     account_nodes(twin, TWIN_ASSUMED, "no data on ", &empty,

@@ -7,5 +7,7 @@
 
 /* Chooses the simulated server version (profile) of each node. twin_finish calls it after twin_views_resolve. */
 void versions_settle(Twin *twin);
+/* Returns whether a replica can load the RDB file of its primary. */
+bool versions_can_follow(Release replica, Release primary);
 
 #endif

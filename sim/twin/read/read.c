@@ -39,6 +39,17 @@ bool reading_refuse(Reading *reading, uint32_t line, const char *why)
     return true;
 }
 
+/* redis-cli --cluster prints # for each slot that it has moved, and its next message follows on the same line. */
+static void skip_progress_marks(Reading *reading)
+{
+    Slice line = paste_line(&reading->paste, reading->at);
+    uint32_t marks = scan_over(line, 0, "#");
+    if (marks > 0 && !reading->is_conf &&
+        (scan_at(line, marks, SCAN_UPPER "[*^") ||
+         scan_starts(scan_from(line, marks), "clusterManager")))
+        paste_skip(&reading->paste, reading->at, marks);
+}
+
 static bool read_comment(Reading *reading)
 {
     if (!scan_starts(reading->words.items[0], "#")) return false;
@@ -82,13 +93,13 @@ static void read_line(Reading *reading)
 {
     /* In this order: JSON can resemble a node line, and a node line can stand in a comment. */
     static bool (*const readers[])(Reading *) = {
-        read_punctuation, reading_log,          reading_topology,
-        reading_check,    reading_node_line,    reading_pod,
-        reading_prompt,   reading_info,         reading_heading,
-        read_comment,     reading_error,        reading_config,
-        reading_dbsize,   reading_damaged_line, reading_unknown_directive,
+        read_punctuation, reading_log,       reading_migrations,   reading_topology,
+        reading_check,    reading_node_line, reading_pod,          reading_prompt,
+        reading_info,     reading_heading,   read_comment,         reading_error,
+        reading_config,   reading_dbsize,    reading_damaged_line, reading_unknown_directive,
         reading_syslog,   read_other_text};
     reading_follow_origin(reading);
+    skip_progress_marks(reading);
     for (size_t i = 0; i < ARRAY_LENGTH(readers); i++) {
         Slice line = paste_line(&reading->paste, reading->at);
         line_split(line, &reading->words);

@@ -1,4 +1,4 @@
-/* read_check.c -- This file parses the pasted output of `redis-cli --cluster check` (reading.h). */
+/* read_check.c -- This file parses the pasted output of `redis-cli --cluster`, above all of `check` (reading.h). */
 #include "sim/base/text/scan.h"
 #include "sim/trace/state/state.h"
 #include "sim/twin/read/reading.h"
@@ -148,8 +148,37 @@ static bool read_message(Reading *reading)
     return true;
 }
 
+/* Parses the progress of reshard and rebalance: "Moving slot 5 from A to B: ...". An error can follow on that line. */
+static bool read_progress(Reading *reading)
+{
+    Slice line = paste_line(&reading->paste, reading->at);
+    if (!scan_starts(line, "Moving ") || !scan_has(line, " slot")) return false;
+    reading_add_problem(reading, PROBLEM_RESHARD);
+    uint32_t target = scan_find(line, 0, " to ") + 4;
+    uint32_t end = scan_over(line, scan_until(line, target, ": "), ":." SCAN_DIGITS);
+    reading_find_problem(reading, scan_from(line, end), SEVERITY_UNKNOWN, 0);
+    reading->is_understood = true;
+    account_cite_diagnostic(reading->twin, reading_place(reading, reading->at, reading->at),
+                            "progress messages of redis-cli", NULL);
+    return true;
+}
+
+/* Parses "Node 10.0.0.1:6379 replied with error:" and the reply on the next line. */
+static bool read_refusal(Reading *reading)
+{
+    Slice reply = paste_line(&reading->paste, reading->at + 1);
+    if (!scan_ends(paste_line(&reading->paste, reading->at), " replied with error:") ||
+        !scan_at(reply, 0, SCAN_UPPER))
+        return false;
+    uint32_t first = reading->at++;
+    reading_find_problem(reading, reply, SEVERITY_ERROR, 0);
+    account_cite_diagnostic(reading->twin, reading_place(reading, first, reading->at),
+                            "errors and warnings of redis-cli", NULL);
+    return true;
+}
+
 bool reading_check(Reading *reading)
 {
     return read_entry(reading) || read_open_slots(reading) || read_key_count(reading) ||
-           read_message(reading);
+           read_refusal(reading) || read_progress(reading) || read_message(reading);
 }

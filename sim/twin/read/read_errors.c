@@ -12,6 +12,8 @@ static const char *const asked_names[] = {[ASKED_UNKNOWN] = "commands",
                                           [ASKED_INFO] = "INFO",
                                           [ASKED_CONFIG] = "CONFIG GET",
                                           [ASKED_DBSIZE] = "DBSIZE",
+                                          [ASKED_MIGRATIONS] = "lists of atomic migrations",
+                                          [ASKED_HIDDEN_KEYS] = "counts of hidden keys",
                                           [ASKED_OTHER] = "commands"};
 
 /* Returns the error code with which the line begins, or NULL. The rest of an error is never shown, because it can
@@ -49,10 +51,13 @@ static bool append_silence(Reading *reading, Slice line, Text *out)
     return true;
 }
 
-/* Whether the line refuses CONFIG (managed services do) or CLUSTER SHARDS (old versions do), which is no fault. */
+/* Whether the line refuses a command that managed services, ACL users or some releases lack, which is no fault. */
 static bool is_optional_command_refused(const Reading *reading, Slice line)
 {
-    return (reading->asked == ASKED_CONFIG || reading->asked == ASKED_SHARDS) &&
+    if (reading->asked == ASKED_HIDDEN_KEYS && scan_has(line, "ERR ")) return true;
+    return (reading->asked == ASKED_CONFIG || reading->asked == ASKED_SHARDS ||
+            reading->asked == ASKED_CLUSTER_INFO || reading->asked == ASKED_MIGRATIONS ||
+            reading->asked == ASKED_HIDDEN_KEYS) &&
            (scan_has(line, "ERR unknown") || scan_has(line, "ERR Unknown") ||
             scan_has(line, "NOPERM"));
 }
@@ -64,12 +69,15 @@ bool reading_error(Reading *reading)
     if (find_error(line)) text_append(&cause, "%s", find_error(line));
     else if (!append_silence(reading, line, &cause)) return false;
     TwinPlace place = reading_place(reading, reading->at, reading->at);
+    bool is_optional = is_optional_command_refused(reading, line);
     if (reading->asked != ASKED_UNKNOWN) place.view = reading->view;
     reading_view(reading)->has_data = true;
     text_append(&topic, reading_view(reading)->is_silent ? "unanswered %s" : "failed %s",
                 asked_names[reading->asked]);
-    if (!is_optional_command_refused(reading, line) &&
-        reading_find_problem(reading, line, SEVERITY_ERROR, 0))
+    /* The loop of a diagnosis sends Valkey's command to every server. */
+    if (is_optional && reading->asked == ASKED_MIGRATIONS && !scan_has(line, "NOPERM"))
+        account_routine(reading->twin, "prompts and headings");
+    else if (!is_optional && reading_find_problem(reading, line, SEVERITY_ERROR, 0))
         account_cite_diagnostic(reading->twin, place, text_chars(&topic), text_chars(&cause));
     else account_cite(reading->twin, TWIN_UNUSED, place, text_chars(&topic), text_chars(&cause));
     text_deinit(&topic);

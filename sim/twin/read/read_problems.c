@@ -32,6 +32,7 @@ static const char *const harmless[] = {"Using a password with",
                                        "does not require authentication",
                                        "configEpoch collision",
                                        "WARNING: the cluster bus port is not authenticated",
+                                       "Failed to write PID file",
                                        "GOSSIP ",
                                        NULL};
 

@@ -71,6 +71,9 @@ static Asked find_command(const Words *words, uint32_t first)
         if (slice_is(word, "cluster") && slice_is(next, "shards")) return ASKED_SHARDS;
         if (slice_is(word, "cluster") && slice_is(next, "slots")) return ASKED_SLOTS;
         if (slice_is(word, "cluster") && slice_is(next, "info")) return ASKED_CLUSTER_INFO;
+        if (slice_is(word, "cluster") && scan_is_one_of(next, "migration getslotmigrations"))
+            return ASKED_MIGRATIONS;
+        if (slice_is(word, "eval_ro") && next.size == 0) return ASKED_HIDDEN_KEYS;
         if (slice_is(word, "config") && slice_is(next, "get")) return ASKED_CONFIG;
         if (slice_is(word, "info")) return ASKED_INFO;
         if (slice_is(word, "dbsize")) return ASKED_DBSIZE;

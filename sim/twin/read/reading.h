@@ -24,6 +24,8 @@ typedef enum Asked {
     ASKED_INFO,
     ASKED_CONFIG,
     ASKED_DBSIZE,
+    ASKED_MIGRATIONS,  /* CLUSTER MIGRATION STATUS or CLUSTER GETSLOTMIGRATIONS */
+    ASKED_HIDDEN_KEYS, /* the EVAL_RO of the loop that a diagnosis prints (list_collection.c) */
     ASKED_OTHER,
 } Asked;
 
@@ -115,7 +117,7 @@ void reading_cite(Reading *reading, TwinNoteKind kind, uint32_t first, uint32_t 
 /* Rejects the whole input because of this line. Always returns true, which a reader passes on as "line handled". */
 bool reading_refuse(Reading *reading, uint32_t line, const char *why);
 
-/* --- read_nodes.c, read_check.c, read_topology.c, read_config.c, read_info.c, read_pods.c --- */
+/* --- read_nodes.c, read_check.c, read_topology.c, read_config.c, read_info.c, read_pods.c, read_migrations.c --- */
 
 Break reading_find_break(Reading *reading);
 bool reading_node_line(Reading *reading);
@@ -128,5 +130,6 @@ bool reading_unknown_directive(Reading *reading);
 bool reading_info(Reading *reading);
 bool reading_dbsize(Reading *reading);
 bool reading_pod(Reading *reading);
+bool reading_migrations(Reading *reading);
 
 #endif

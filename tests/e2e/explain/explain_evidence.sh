@@ -316,8 +316,8 @@ mkdir bin
 ln -s "$program" bin/slotscope
 cat >bin/redis-cli <<END
 #!/bin/sh
-case "\$2 \$5" in
-'10.1.0.1 cluster') sed 1d minority.txt ;;
+case "\$2 \$6" in
+'10.1.0.1 nodes') sed 1d minority.txt ;;
 10.1.0.2*) echo '$(refused 2)' >&2; exit 1 ;;
 10.1.0.3*) exec sleep 600 ;;
 esac
@@ -351,8 +351,8 @@ for case in fail.txt:2 noaddr.txt:2 handshake.txt:4 cut.txt:2; do
     sed -n '/^    sh -fc/,/>cluster-state/s/^    //p' out >collect.sh
     : >calls.txt
     PATH=$PWD/bin:$PATH REDISCLI_AUTH=SECRET VALKEYCLI_AUTH=SECRET CLI_OPTIONS='-a SECRET' sh collect.sh
-    sends 10.1.0.1 4 4
-    sends "10.1.0.${case#*:}" 4 0
+    sends 10.1.0.1 7 7
+    sends "10.1.0.${case#*:}" 7 0
 done
 
 verdict "explain"

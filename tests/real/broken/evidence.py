@@ -2,14 +2,17 @@
 
 import json
 import re
+import shlex
 import subprocess
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Any
 
 from broken_cluster import TIMEOUT_S, Cluster
 from operator_shell import Operator
 
 Json = dict[str, Any]
+MANUAL = Path(__file__).resolve().parents[3] / "docs/howto/explain.md"
 COMMANDS = ("cluster nodes", "info", "config get cluster-*", "config get min-replicas-*")
 
 
@@ -52,10 +55,27 @@ def read_all(cluster: Cluster, commands: Sequence[str] = COMMANDS) -> str:
         for command in commands:
             text += f"{node.address}> {command}\n"
             if node.answers:
-                text += node.call(*command.split()) + "\n"
+                words = [command, manual_loop()[0].split('count="')[1].split('"')[0], "0"] if command == "eval_ro" else command.split()
+                text += node.call(*words).removeprefix("-") + "\n"
             elif not node.is_frozen:
                 text += f"Could not connect to Redis at {node.address}: Connection refused\n"
     return text
+
+
+def manual_loop() -> tuple[str, list[str]]:
+    """Returns the collection loop of the manual without its addresses, and the commands that it sends."""
+    loop = re.search(r"^(sh -fc '[^']*?for command in ([^']*?); do[^']*' sh) ", MANUAL.read_text(), re.MULTILINE)
+    if not loop:
+        raise RuntimeError(f"{MANUAL} has no collection loop")
+    return loop[1], shlex.split(loop[2].replace("\\\n", ""))
+
+
+def run_loop(operator: Operator) -> str:
+    """Runs the loop of the manual at all nodes."""
+    addresses = " ".join(node.address for node in operator.cluster.nodes)
+    command = ["sh", "-c", f"{manual_loop()[0]} {addresses} >cluster-state.txt 2>/dev/null"]
+    subprocess.run(command, cwd=operator.cluster.folder, env=operator.environment, stdin=subprocess.DEVNULL, timeout=200, check=False)
+    return (operator.cluster.folder / "cluster-state.txt").read_text()
 
 
 def read_check(operator: Operator, address: str) -> str:

@@ -1,14 +1,11 @@
 """Diagnoses a generated state as the manual says, runs the printed scripts, and has the oracle judge each of them."""
 
 import re
-import shlex
-import subprocess
 import time
 from collections import Counter
 from dataclasses import dataclass, field
-from pathlib import Path
 
-from evidence import Json, diagnose, read_all, slotscope
+from evidence import Json, diagnose, manual_loop, read_all, run_loop, slotscope
 from operator_shell import Operator, Outcome, PrintedRepair
 from state_client import Client
 from state_cluster import Member, View
@@ -16,7 +13,6 @@ from state_faults import Plan
 from state_oracle import UNKNOWN, Census, Harm, Violation, find_harm, judge
 from state_traffic import Traffic
 
-MANUAL = Path(__file__).resolve().parents[3] / "docs/howto/explain.md"
 ROUNDS = 3
 LINES_MAX = 40  # of the default output
 RECOVERY_S = 6  # for a cluster that still refuses reads after a script has succeeded
@@ -50,15 +46,9 @@ class StateOperator(Operator):
     def collect(self) -> str:
         """Runs the loop of the manual at all nodes. Its processes cost more than the rest of a state, so most seeds send its
         commands through a socket instead. With a frozen node, the loop itself must report the timeout."""
-        loop = re.search(r"^(sh -fc '[^']*?for command in ([^']*?); do[^']*' sh) ", MANUAL.read_text(), re.MULTILINE)
-        if not loop:
-            raise RuntimeError(f"{MANUAL} has no collection loop")
         if self.report.plan.seed % 5 and not any(node.is_frozen for node in self.cluster.nodes):
-            return read_all(self.cluster, shlex.split(loop[2]))
-        addresses = " ".join(node.address for node in self.cluster.nodes)
-        command = ["sh", "-c", f"{loop[1]} {addresses} >cluster-state.txt 2>/dev/null"]
-        subprocess.run(command, cwd=self.cluster.folder, env=self.environment, stdin=subprocess.DEVNULL, timeout=200, check=False)
-        return (self.cluster.folder / "cluster-state.txt").read_text()
+            return read_all(self.cluster, manual_loop()[1])
+        return run_loop(self)
 
     def follow(self, instruction: str) -> None:
         cluster = self.client.cluster

@@ -166,6 +166,8 @@ static void each_cause_has_a_state(void)
         /* These causes need node lists (tests/e2e/explain/explain_lists.sh) or a server defect (explain_defects.sh). */
         if (kind == CAUSE_SEPARATE_CLUSTERS || kind == CAUSE_WRONG_OWNER ||
             kind == CAUSE_NOT_PROMOTED || kind == CAUSE_UNREACHABLE ||
+            kind == CAUSE_MIXED_RELEASES || kind == CAUSE_REPLICA_OPEN_SLOT ||
+            kind == CAUSE_ATOMIC_MIGRATION || kind == CAUSE_OPERATION_FAILED ||
             kind == CAUSE_CONTRADICTION || kind == CAUSE_REPORTED_ERROR)
             continue;
         if (!has_state(cause_id((CauseKind)kind)))

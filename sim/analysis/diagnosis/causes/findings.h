@@ -64,6 +64,10 @@ void find_unmet_nodes(Findings *findings);
 bool find_returning_handshake(Findings *findings, NodeId node, const HandshakeState *handshake);
 bool has_returning_handshake(const Diagnosis *diagnosis);
 void find_list_causes(Findings *findings);
+/* Adds causes for running atomic migrations, and for open slots that only a replica marks. */
+void find_list_migrations(Findings *findings);
+/* Adds a cause if releases that differ can explain the causes found so far. */
+void find_mixed_releases(Findings *findings);
 /* Reports node lists that disagree, if the diagnosis has no other cause. Call it after all other causes are found. */
 void find_unexplained_disagreement(Findings *findings);
 void find_standalone(Findings *findings, const uint64_t *hosts);

@@ -299,6 +299,9 @@ void find_defects(Findings *findings)
             find_sub_replica(survey, &history, cause);
             find_unelected(survey, &history, cause);
         }
+        if (cause->kind == CAUSE_REPLICA_OPEN_SLOT)
+            text_append(name_defect(cause, "This is consistent with", DEFECT_STALE_OPEN_SLOT),
+                        "The replica has missed a SETSLOT, or applied one that failed.");
         if (cause->kind == CAUSE_WRONG_OWNER) find_slot_on_replica(survey, &history, cause);
         if (cause->kind == CAUSE_OPEN_SLOT && survey->input->operations == 0) {
             if (!survey->input->lists && !has_warned) has_warned = find_unsafe_fix(survey, cause);

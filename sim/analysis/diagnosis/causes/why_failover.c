@@ -179,9 +179,13 @@ static void find_bars(Findings *findings, NodeId replica, NodeId primary, bool i
     const Member *member = &survey->nodes[replica];
     const Nodes *pair = NODES(replica, primary);
     if (member->bars & BAR_NO_FAILOVER) {
-        findings_add(findings, CAUSE_NO_FAILOVER, LASTS | DECISIVE, pair,
-                     "%s has `cluster-replica-no-failover yes`, so it never asks to replace %s.",
-                     NAME(survey, replica), NAME(survey, primary));
+        findings_add(
+            findings, CAUSE_NO_FAILOVER, LASTS | DECISIVE, pair,
+            survey_details(survey, replica)->config.replica_no_failover == NO_FAILOVER_YES
+                ? "%s has `cluster-replica-no-failover yes`, so it never asks to replace %s."
+                : "%s has no data and `cluster-replica-no-failover if-empty`, so it does "
+                  "not ask to replace %s. Promoting it would erase the shard.",
+            NAME(survey, replica), NAME(survey, primary));
     }
     if (member->bars & BAR_NEVER_SYNCED) {
         findings_add(

@@ -266,8 +266,10 @@ void find_list_causes(Findings *findings)
         if (survey->input->lists->nodes[node].own) find_wrong_owners(findings, node);
     }
     find_lone_marks(findings);
+    find_list_migrations(findings);
     find_uncertainty(findings);
     find_contradiction(findings);
+    find_mixed_releases(findings);
 }
 
 void find_unexplained_disagreement(Findings *findings)

@@ -14,18 +14,33 @@
 static constexpr uint16_t DOUBTFUL_FLAGS = FLAG_FAIL | FLAG_NOADDR | FLAG_HANDSHAKE;
 
 /* The shell loop that queries each node. It needs its own sh: zsh does not split $command, and an interactive shell
- * reports each job. It has its own timer, as macOS lacks `timeout` and redis-cli waits forever for a frozen server. */
+ * reports each job. It has its own timer, as macOS lacks `timeout` and redis-cli waits forever for a frozen server.
+ *
+ * The Lua script subtracts the keys of a primary's own slots from those in INFO, because Redis 8.4 and later count none
+ * in other slots. Only a script gets both numbers at one moment. */
 #define LOOP                                                                                       \
     "sh -fc 'client=\"%s%s $CLI_OPTIONS\"\n"                                                       \
+    "count=\"local call, hidden = redis.call, 0\n"                                                 \
+    "  local own = call([[cluster]], [[nodes]]):match([[myself,master.-connected(%%C*)]])\n"       \
+    "  if not own then return {} end\n"                                                            \
+    "  for db, keys in call([[info]], [[keyspace]]):gmatch([[db(%%d+):keys=(%%d+)]]) do\n"         \
+    "    call([[select]], db); hidden = hidden + keys\n"                                           \
+    "    for first, last in own:gmatch([[ (%%d+)%%-?(%%d*)]]) do\n"                                \
+    "      for slot = first + 0, tonumber(last) or first + 0 do\n"                                 \
+    "        hidden = hidden - call([[cluster]], [[countkeysinslot]], slot)\n"                     \
+    "  end end end\n"                                                                              \
+    "  return [[" HIDDEN_KEYS_FIELD ":]] .. hidden\"\n"                                            \
     "for node do\n"                                                                                \
     "  if [ \"$node\" = " NO_LOGIN " ]; then\n"                                                    \
     "    unset REDISCLI_AUTH VALKEYCLI_AUTH; client=%s; continue\n"                                \
     "  fi\n"                                                                                       \
     "  for command in \"cluster nodes\" info \"config get cluster-*\" \"config get "               \
-    "min-replicas-*\"; do\n"                                                                       \
+    "min-replicas-*\" \\\n"                                                                        \
+    "    \"cluster info\" \"cluster getslotmigrations\" eval_ro; do\n"                             \
     "    echo \"$node> $command\"\n"                                                               \
     "    set -- -h \"${node%%:*}\" -p \"${node##*:}\" $command\n"                                  \
-    "    eval \"exec $client \\$*\" 2>&1 & cli=$!\n"                                               \
+    "    [ \"$command\" != eval_ro ] || set -- \"$@\" \"$count\" 0\n"                              \
+    "    eval \"exec $client \\\"\\$@\\\"\" 2>&1 & cli=$!\n"                                       \
     "    (sleep 5; kill $cli) >/dev/null & timer=$!\n"                                             \
     "    wait $cli; result=$?; kill $timer\n"                                                      \
     "    [ $result -lt 128 ] || { echo \"Error: no answer in 5 s\"; break; }\n"                    \

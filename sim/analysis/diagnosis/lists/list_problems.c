@@ -18,7 +18,30 @@ NodeId list_problems_node(const Lists *lists, const TwinProblem *problem)
     return found == TWIN_NO_NODE ? NODE_NONE : (NodeId)found;
 }
 
+bool list_problems_has(const Lists *lists, TwinProblemKind kind, NodeId node)
+{
+    for (EACH_PROBLEM(problem, lists->twin)) {
+        if (problem->kind == kind && problem->end_line == 0 &&
+            list_problems_node(lists, problem) == node)
+            return true;
+    }
+    return false;
+}
+
 /* --- whether the node lists explain a problem --- */
+
+/* Valkey also replies NOREPLICAS to SETSLOT, which is the only source of it if no node has min-replicas-to-write. */
+static TwinProblemKind kind_of(const Lists *lists, const TwinProblem *problem)
+{
+    if (problem->kind != PROBLEM_NOREPLICAS || !lists ||
+        lists->twin->release.product != PRODUCT_VALKEY ||
+        !twin_has_directive(lists->twin, "min-replicas-to-write"))
+        return problem->kind;
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        if (lists->input.details[node].config.min_replicas_to_write > 0) return problem->kind;
+    }
+    return PROBLEM_SETSLOT_UNACKNOWLEDGED;
+}
 
 /* Returns the kind of cause that an error or log line in the pasted text proves without further evidence. */
 static CauseKind cause_of(TwinProblemKind kind)
@@ -47,11 +70,14 @@ static CauseKind cause_of(TwinProblemKind kind)
                 {PROBLEM_NO_CLUSTER_MODE, CAUSE_NO_CLUSTER_MODE},
                 {PROBLEM_OPEN_SLOTS, CAUSE_OPEN_SLOT},
                 {PROBLEM_NOREPLICAS, CAUSE_MIN_REPLICAS},
+                {PROBLEM_ATOMIC_MIGRATION, CAUSE_ATOMIC_MIGRATION},
+                {PROBLEM_JOB_FAILED, CAUSE_OPERATION_FAILED},
+                {PROBLEM_RESHARD, CAUSE_UNKNOWN},
                 {PROBLEM_BUSY, CAUSE_BUSY}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         if (rows[i].problem == kind) return rows[i].cause;
     }
-    return CAUSE_REPORTED_ERROR;
+    return twin_problem_ends_operation(kind) ? CAUSE_OPERATION_FAILED : CAUSE_REPORTED_ERROR;
 }
 
 static bool has_node_in_state_fail(const Lists *lists)
@@ -112,10 +138,25 @@ static bool is_silence_explained(const Lists *lists, const TwinProblem *problem,
            diagnosis_has(diagnosis, CAUSE_UNREACHABLE);
 }
 
+/* A cause that the node lists show accounts for an error, whichever node the error names. */
+static const struct {
+    TwinProblemKind problem;
+    CauseKind cause;
+} EXPLANATIONS[] = {{PROBLEM_LOOPBACK, CAUSE_WRONG_ADDRESS},
+                    {PROBLEM_LOOPBACK, CAUSE_OLD_OWN_ADDRESS},
+                    {PROBLEM_LOOPBACK, CAUSE_MIXED_RELEASES},
+                    {PROBLEM_UNREAD_ADDRESS, CAUSE_MIXED_RELEASES},
+                    {PROBLEM_UNKNOWN_PRIMARY, CAUSE_UNREACHABLE},
+                    {PROBLEM_NOT_EMPTY, CAUSE_SEPARATE_CLUSTERS},
+                    {PROBLEM_NOT_EMPTY, CAUSE_FORGOTTEN},
+                    {PROBLEM_OPEN_SLOTS, CAUSE_IMPORT_BLOCKED},
+                    {PROBLEM_OPEN_SLOTS, CAUSE_REPLICA_OPEN_SLOT},
+                    {PROBLEM_SETSLOT_UNACKNOWLEDGED, CAUSE_MIN_REPLICAS}};
+
 static bool is_explained(const Lists *lists, const TwinProblem *problem)
 {
     const Diagnosis *diagnosis = &lists->out->diagnosis;
-    TwinProblemKind kind = problem->kind;
+    TwinProblemKind kind = kind_of(lists, problem);
     NodeId node = list_problems_node(lists, problem);
     bool has_fault = !diagnosis_is_healthy(diagnosis);
     if (problem->pod.name[0] && lists_pod_is_unrelated(lists, &problem->pod)) return true;
@@ -138,13 +179,14 @@ static bool is_explained(const Lists *lists, const TwinProblem *problem)
         return node != NODE_NONE ? has_fault
                                  : diagnosis_has(diagnosis, CAUSE_UNREACHABLE) ||
                                        diagnosis_has(diagnosis, CAUSE_REPLICA_DISCONNECTED);
-    if (kind == PROBLEM_DISAGREEMENT)
-        return lists->out->disagreements.count > 0 && diagnosis->impact != IMPACT_NONE;
-    if (kind == PROBLEM_LOOPBACK)
-        return diagnosis_has(diagnosis, CAUSE_WRONG_ADDRESS) ||
-               diagnosis_has(diagnosis, CAUSE_OLD_OWN_ADDRESS);
-    /* This error names the replica, but its cause is about the primary, so accept a cause about any node. */
-    if (kind == PROBLEM_UNKNOWN_PRIMARY) node = NODE_NONE;
+    if (kind == PROBLEM_DISAGREEMENT) return lists->out->disagreements.count > 0 && has_fault;
+    if (kind == PROBLEM_RESHARD)
+        return lists_count_hidden_keys(lists) || diagnosis->needs_repair ||
+               diagnosis_has(diagnosis, CAUSE_ATOMIC_MIGRATION);
+    for (size_t i = 0; i < ARRAY_LENGTH(EXPLANATIONS); i++) {
+        if (EXPLANATIONS[i].problem == kind && diagnosis_has(diagnosis, EXPLANATIONS[i].cause))
+            return true;
+    }
     return diagnosis_find_about(diagnosis, cause_of(kind), node) != NULL;
 }
 
@@ -166,7 +208,7 @@ static Cause describe_kind(const Twin *twin, const Lists *lists, TwinProblemKind
     uint64_t named[BITSET_WORDS(TWIN_NODES_MAX)] = {0};
     uint32_t count = 0;
     for (EACH_PROBLEM(problem, twin)) {
-        if (problem->kind != kind || problem->end_line != 0 ||
+        if (kind_of(lists, problem) != kind || problem->end_line != 0 ||
             (lists && is_explained(lists, problem)))
             continue;
         NodeId node = lists ? list_problems_node(lists, problem) : NODE_NONE;
@@ -184,16 +226,28 @@ static Cause describe_kind(const Twin *twin, const Lists *lists, TwinProblemKind
     return cause;
 }
 
-/* Adds causes for the errors in the pasted text that the diagnosis does not explain, and returns whether there are any.
- * They are collected first and added together, so that one new cause cannot count as explaining another error. */
-static bool add_causes(ListDiagnosis *out, const Twin *twin, const Lists *lists)
+static bool has_failed_operation(const Twin *twin)
+{
+    for (EACH_PROBLEM(problem, twin)) {
+        if (twin_problem_ends_operation(problem->kind) && problem->end_line == 0) return true;
+    }
+    return false;
+}
+
+/* Adds causes for the errors in the pasted text that the diagnosis does not explain. They are collected first and added
+ * together, so that one new cause cannot count as explaining another error. */
+static void add_causes(ListDiagnosis *out, const Twin *twin, const Lists *lists)
 {
     Cause causes[PROBLEM_KIND_COUNT] = {0};
     uint32_t count = 0;
     for (TwinProblemKind kind = 0; kind < PROBLEM_KIND_COUNT; kind++) {
+        if (kind == PROBLEM_RESHARD && has_failed_operation(twin)) continue;
         Cause cause = describe_kind(twin, lists, kind);
         if (cause.text.size == 0) continue;
-        if (lists && (kind == PROBLEM_MOVED || kind == PROBLEM_CROSSSLOT)) {
+        if (lists && kind == PROBLEM_JOB_FAILED) { /* a server lists it long after it has ended */
+            array_push(NULL, &out->risks, (Remark){"failed-migration", cause.text});
+            array_deinit(NULL, &cause.hosts);
+        } else if (lists && (kind == PROBLEM_MOVED || kind == PROBLEM_CROSSSLOT)) {
             array_push(NULL, &out->limits, (Remark){"client-error", cause.text});
             array_deinit(NULL, &cause.hosts);
         } else {
@@ -201,7 +255,6 @@ static bool add_causes(ListDiagnosis *out, const Twin *twin, const Lists *lists)
         }
     }
     for (uint32_t i = 0; i < count; i++) array_push(NULL, &out->diagnosis.causes, causes[i]);
-    return count > 0;
 }
 
 static void note_ended_problems(ListDiagnosis *out, const Twin *twin)
@@ -278,8 +331,21 @@ void list_problems_review(const Lists *lists)
     note_ended_problems(out, lists->twin);
     note_removed_nodes(lists);
     note_error_counters(out, lists->twin);
-    if (!add_causes(out, lists->twin, lists)) return;
-    if (out->diagnosis.impact == IMPACT_NONE)
+    uint32_t first = out->diagnosis.causes.count;
+    bool has_fault = !diagnosis_is_healthy(&out->diagnosis), concerns_requests = false;
+    add_causes(out, lists->twin, lists);
+    if (out->diagnosis.causes.count == first) return;
+    for (uint32_t i = first; i < out->diagnosis.causes.count; i++) {
+        CauseKind kind = out->diagnosis.causes.items[i].kind;
+        concerns_requests |= kind != CAUSE_OPERATION_FAILED && kind != CAUSE_UNKNOWN;
+    }
+    if (!concerns_requests && has_fault) return;
+    if (!concerns_requests && lists_count_hidden_keys(lists))
+        conclude(out, IMPACT_NONE, "Every slot has a primary that answers, and no key is hidden.");
+    else if (!concerns_requests)
+        conclude_unknown(out, "The node lists show no fault, but they cannot show whether the "
+                              "operation has left keys that clients do not see.");
+    else if (out->diagnosis.impact == IMPACT_NONE)
         conclude_unknown(out, "The input does not show whether requests succeed: it has errors "
                               "that its node lists do not explain.");
     else if (out->diagnosis.impact == IMPACT_DEGRADED)
@@ -305,7 +371,8 @@ void list_problems_diagnose(ListDiagnosis *out, const Twin *twin)
     bool is_ok = reports_state_ok(twin);
     note_ended_problems(out, twin);
     note_error_counters(out, twin);
-    if (!add_causes(out, twin, NULL)) {
+    add_causes(out, twin, NULL);
+    if (out->diagnosis.causes.count == 0) {
         Cause cause = {.kind = CAUSE_UNKNOWN};
         text_append(&cause.text,
                     "The input shows no present fault, but it has no node list. Failed replicas, "

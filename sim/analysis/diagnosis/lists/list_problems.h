@@ -14,6 +14,9 @@ void list_problems_diagnose(ListDiagnosis *out, const Twin *twin);
 /* Returns the node that an error or log line in the pasted text is about, or NODE_NONE. */
 NodeId list_problems_node(const Lists *lists, const TwinProblem *problem);
 
+/* Returns whether the input shows this problem at the node, and not its end. */
+bool list_problems_has(const Lists *lists, TwinProblemKind kind, NodeId node);
+
 /* Usage: for (EACH_PROBLEM(problem, twin)) */
 #define EACH_PROBLEM(problem, twin) EACH_ITEM(TwinProblem, problem, &(twin)->problems)
 

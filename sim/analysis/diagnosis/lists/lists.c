@@ -299,14 +299,34 @@ bool lists_field(const Lists *lists, NodeId node, const char *name, Slice *value
     return false;
 }
 
-Release lists_release(const Lists *lists, NodeId node)
+Release lists_own_release(const Lists *lists, NodeId node)
 {
     Release found = {0};
     for (EACH_VIEW(view, lists->twin)) {
-        Release release = twin_view_release(view);
-        if (release.major > 0 && (found.major == 0 || is_about(lists, view, node))) found = release;
+        if (is_about(lists, view, node) && twin_view_release(view).major > 0)
+            found = twin_view_release(view);
     }
     return found;
+}
+
+Release lists_release(const Lists *lists, NodeId node)
+{
+    Release found = lists_own_release(lists, node);
+    for (uint32_t i = 0; found.major == 0 && i < lists->twin->views.count; i++)
+        found = twin_view_release(&lists->twin->views.items[i]);
+    return found;
+}
+
+bool lists_count_hidden_keys(const Lists *lists)
+{
+    int64_t count;
+    for (NodeId node = 0; node < lists->node_count; node++) {
+        if (!lists_runs(lists, node)) return false;
+        if (lists_own_belief(lists, node).primary == NODE_NONE &&
+            !lists_number(lists, node, HIDDEN_KEYS_FIELD, &count))
+            return false;
+    }
+    return true;
 }
 
 bool lists_keys(const Lists *lists, NodeId node, uint64_t *keys)

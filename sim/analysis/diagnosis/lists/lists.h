@@ -15,6 +15,12 @@
  * too long for the fixed buffers in which sentences are built. */
 #define NAME_MARK '\x1F'
 
+/* The loop of list_collection.c prints this like a field of INFO: a primary's keys in slots that it does not own. */
+#define HIDDEN_KEYS_FIELD "hidden_keys"
+
+/* The allowance for pasted times, which are rounded and were not read at one moment. */
+#define LISTS_TOLERANCE_S 2
+
 /* What a pasted node list says about the link from the node that printed it to one listed node. */
 typedef enum Contact {
     CONTACT_UNLISTED,
@@ -83,6 +89,10 @@ bool lists_field_is(const Lists *lists, NodeId node, const char *name, const cha
 bool lists_number(const Lists *lists, NodeId node, const char *name, int64_t *number);
 /* Returns the node's release, else the first one in the input. Its major number is 0 if there is none. */
 Release lists_release(const Lists *lists, NodeId node);
+/* Returns the release that the node itself reports. Its major number is 0 if the input does not show it. */
+Release lists_own_release(const Lists *lists, NodeId node);
+/* Returns whether the input has the count of hidden keys of every primary. */
+bool lists_count_hidden_keys(const Lists *lists);
 /* Gets the number of keys that the node reports in all its databases. Returns false if the input does not show it. */
 bool lists_keys(const Lists *lists, NodeId node, uint64_t *keys);
 /* Returns the entry about the node that has the highest epoch in any pasted node list, or NULL if none has the node. */
@@ -117,6 +127,10 @@ bool lists_is_new_pod(const Lists *lists, const TwinPod *pod);
 void lists_infer_state(Lists *lists);
 void lists_infer_open_slots(Lists *lists);
 void lists_infer_network(Lists *lists);
+/* Returns whether the primary has been started since its replica lost the link. */
+bool lists_has_restarted_alone(const Lists *lists, NodeId primary, NodeId replica);
+/* Returns whether the primary has just restarted with the data of its replica, which is already fetching a copy. */
+bool lists_copies_reloaded_primary(const Lists *lists, NodeId replica, NodeId primary);
 /* Returns the table entry that a running node has for itself. */
 Belief lists_own_belief(const Lists *lists, NodeId node);
 

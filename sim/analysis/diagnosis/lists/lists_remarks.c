@@ -247,10 +247,11 @@ static void note_settings(const Survey *survey, Remarks *limits)
             "`INFO` shows that `min-replicas-to-write` is set. It is taken to be 1; add the "
             "output of `CONFIG GET min-replicas-\\*` if it is higher.");
     remarks_add(limits, "scope",
-                "A node list does not show memory, disks, passwords, replication lag, keys that a "
-                "migration has left behind, or whether "
+                "A node list does not show memory, disks, passwords, replication lag, %s keys, "
+                "or whether "
                 "clients reach the listed addresses. These are taken to be in order unless `INFO` "
-                "or an error in the input shows otherwise.");
+                "or an error in the input shows otherwise.",
+                lists_count_hidden_keys(lists) ? "lost" : "lost or hidden");
 }
 
 static void note_unused(const Lists *lists, Remarks *limits)

@@ -121,6 +121,22 @@ static void find_missing_masterauth(const Survey *survey, Remarks *risks)
     array_deinit(NULL, &nodes);
 }
 
+/* ASK shows that keys have been migrated, but not whether that migration ended well. */
+static void find_uncounted_keys(const Survey *survey, Remarks *risks)
+{
+    const Lists *lists = survey->input->lists;
+    Slice value;
+    if (!diagnosis_is_healthy(&lists->out->diagnosis) || lists_count_hidden_keys(lists)) return;
+    for (EACH_NODE(node, &survey->members)) {
+        if (!lists_field(lists, node, "errorstat_ASK", &value)) continue;
+        remarks_add(risks, "hidden-keys",
+                    "%s has migrated keys (`errorstat_ASK`). If that was interrupted, clients may "
+                    "not see some. The loop in docs/howto/explain.md counts them.",
+                    NAME(survey, node));
+        return;
+    }
+}
+
 void lists_find_risks(const Survey *survey)
 {
     ListDiagnosis *out = survey->input->lists->out;
@@ -130,4 +146,5 @@ void lists_find_risks(const Survey *survey)
     find_missing_masterauth(survey, &out->risks);
     find_doubtful_addresses(survey, &out->risks, DOUBT_PROMPT);
     find_doubtful_addresses(survey, &out->risks, DOUBT_RANGE);
+    find_uncounted_keys(survey, &out->risks);
 }

@@ -1,6 +1,8 @@
 /* lists_state.c -- This file infers from pasted node lists each node's process, node table and cluster_state. */
 #include "sim/analysis/diagnosis/lists/list_problems.h"
+#include "sim/base/text/scan.h"
 #include "sim/cluster/clusterstate.h"
+#include "sim/twin/versions.h"
 
 #define FLAGS_FAILING (FLAG_PFAIL | FLAG_FAIL)
 #define PAUSE_MAX_MS  (INT64_C(365) * 86400 * 1000) /* a longer client pause has no known end */
@@ -86,19 +88,57 @@ static bool tolerates_gaps(const Lists *lists)
 
 /* --- processes --- */
 
+/* Returns whether the primary's INFO shows that it prepares or sends a copy for the replica. */
+static bool sends_copy(const Lists *lists, NodeId primary, NodeId replica)
+{
+    const TwinNode *node = &lists->twin->nodes.items[replica];
+    Words address = words_format("ip=%s,port=%u,", node->ip, node->port);
+    Slice value;
+    for (uint32_t i = 0; lists_field(lists, primary, words_format("slave%u", i).chars, &value); i++)
+        if (scan_starts(value, address.chars)) return !scan_has(value, "state=online");
+    return false;
+}
+
+bool lists_has_restarted_alone(const Lists *lists, NodeId primary, NodeId replica)
+{
+    int64_t uptime_s, down_s;
+    return lists_number(lists, primary, "uptime_in_seconds", &uptime_s) &&
+           lists_number(lists, replica, "master_link_down_since_seconds", &down_s) &&
+           uptime_s <= down_s + LISTS_TOLERANCE_S;
+}
+
+/* An append-only file has every write that the replica received, unless it is an old one. A key count that differs by
+ * at most 1% is put down to the last deletions. */
+bool lists_copies_reloaded_primary(const Lists *lists, NodeId replica, NodeId primary)
+{
+    uint64_t own, loaded;
+    return lists_has_restarted_alone(lists, primary, replica) &&
+           lists_field_is(lists, primary, "aof_enabled", "1") &&
+           sends_copy(lists, primary, replica) && lists_keys(lists, replica, &own) &&
+           lists_keys(lists, primary, &loaded) && loaded >= own - own / 100;
+}
+
 static void find_replication(Lists *lists, NodeId node, NodeId primary)
 {
     NodeFacts *link = &lists->input.details[node].replication;
     uint32_t now_s = input_clock(&lists->input, node, 0) / 1000;
-    int64_t down_s;
+    const TwinNode *nodes = lists->twin->nodes.items;
+    int64_t down_s, offset;
     /* A replica that its primary rejects can report a sync in progress too, but it has read no bytes. */
     bool is_syncing = lists_field_is(lists, node, "master_sync_in_progress", "1") &&
                       !lists_field_is(lists, node, "master_sync_read_bytes", "0");
+    /* A replica that cannot load the copy retries for ever, so it counts as syncing between its attempts too. */
+    if (lists_field_is(lists, node, "master_link_status", "down"))
+        is_syncing |= lists_copies_reloaded_primary(lists, node, primary) ||
+                      !versions_can_follow(nodes[node].release, nodes[primary].release);
     lists_host(lists, node)->repl = is_syncing ? REPL_SYNC : REPL_CONNECTED;
     lists_host(lists, node)->repl_primary = primary;
-    *link = (NodeFacts){.repl_link_up = true, .repl_last_io_s = now_s};
+    /* The offset only says whether the replica has data. INFO shows 1 for a replica without any. */
+    *link = (NodeFacts){.repl_link_up = true, .repl_last_io_s = now_s, .repl_offset = 1};
     if (!lists_number(lists, node, "master_link_down_since_seconds", &down_s)) return;
-    *link = (NodeFacts){0}; /* stays 0 if the replica has never been connected (down_s is -1) */
+    bool is_empty = lists_number(lists, node, "slave_repl_offset", &offset) && offset <= 1;
+    *link = (NodeFacts){.repl_offset = !is_empty};
+    /* The time stays 0 if the replica has never been connected (down_s is -1). */
     if (down_s >= 0) link->repl_down_since_s = down_s < now_s ? now_s - (uint32_t)down_s : 1;
 }
 
@@ -112,6 +152,15 @@ static void find_good_replicas(Lists *lists, NodeId node)
     if (config->min_replicas_to_write == 0) config->min_replicas_to_write = 1;
     if (good < config->min_replicas_to_write && lists_own_belief(lists, node).primary == NODE_NONE)
         lists_host(lists, node)->observed.condition |= CONDITION_NOREPLICAS;
+}
+
+/* An atomic migration also keeps keys in slots of other nodes, but removes them itself. */
+static void find_hidden_keys(Lists *lists, NodeId node)
+{
+    int64_t count;
+    if (lists_number(lists, node, HIDDEN_KEYS_FIELD, &count) && count > 0 &&
+        !list_problems_has(lists, PROBLEM_ATOMIC_MIGRATION, node))
+        lists_host(lists, node)->observed.stranded_keys = (uint64_t)count;
 }
 
 static void find_process(Lists *lists, NodeId node, bool has_tolerance)
@@ -139,6 +188,7 @@ static void find_process(Lists *lists, NodeId node, bool has_tolerance)
     else if (details->config.replica_no_failover == NO_FAILOVER_YES)
         details->config.replica_no_failover = NO_FAILOVER_NO;
     if (self.primary != NODE_NONE) find_replication(lists, node, self.primary);
+    else find_hidden_keys(lists, node);
     find_state(lists, node);
     find_good_replicas(lists, node);
 }

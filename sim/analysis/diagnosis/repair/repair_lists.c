@@ -14,7 +14,9 @@
 static void restore_network(Proposal *proposal)
 {
     const TraceState *state = proposal->planner.state;
-    if (proposal->approach != APPROACH_RESTORE) return;
+    if (proposal->approach != APPROACH_RESTORE ||
+        diagnosis_has(proposal->planner.diagnosis, CAUSE_MIXED_RELEASES))
+        return;
     remedy_begin(&proposal->planner, HARM_NONE, "repair the network");
     for (uint32_t i = 0; i < state->rules.count; i++)
         remedy_add(

@@ -362,6 +362,10 @@ static void list_for(Planner *planner, const Cause *cause, HostId subject)
     case CAUSE_STRANDED_KEYS:
     case CAUSE_UNKNOWN:
     /* These causes occur only in the diagnosis of a real cluster's node lists. */
+    case CAUSE_MIXED_RELEASES:
+    case CAUSE_REPLICA_OPEN_SLOT:
+    case CAUSE_ATOMIC_MIGRATION:
+    case CAUSE_OPERATION_FAILED:
     case CAUSE_SEPARATE_CLUSTERS:
     case CAUSE_NOT_PROMOTED:
     case CAUSE_UNREACHABLE:

@@ -6,9 +6,6 @@
 #include "sim/base/hash/hash.h"
 #include "sim/world/branch.h"
 
-#define CLOCK_TOLERANCE_S                                                                          \
-    2 /* allowance for pasted times, which are rounded and were not read at one moment */
-
 /* --- reading a copy --- */
 
 /* The replication ID and offset of a node's data, and the previous ID and offset. An ID of 0 matches no other. */
@@ -109,7 +106,7 @@ int64_t shard_copy_disconnected_s(const Survey *survey, NodeId replica, NodeId p
     int64_t down_s;
     if (!lists || !lists_number(lists, replica, "master_link_down_since_seconds", &down_s))
         return 0;
-    int64_t explained_s = (int64_t)(lists->nodes[primary].silent_ms / 1000) + CLOCK_TOLERANCE_S;
+    int64_t explained_s = (int64_t)(lists->nodes[primary].silent_ms / 1000) + LISTS_TOLERANCE_S;
     if (shard_copy_may_be_frozen(survey, primary))
         explained_s -= survey_details(survey, replica)->config.repl_timeout_s / 2;
     return down_s > explained_s ? down_s : 0;
@@ -135,22 +132,14 @@ static bool continues(const History *kept, const History *erased)
            kept->previous_offset >= erased->offset;
 }
 
-/* Returns whether the primary has been started since its replica lost the link. */
-static bool has_restarted_alone(const Survey *survey, CopyComparison pair)
-{
-    const Lists *lists = survey->input->lists;
-    int64_t uptime_s, down_s;
-    return lists && lists_number(lists, pair.kept, "uptime_in_seconds", &uptime_s) &&
-           lists_number(lists, pair.erased, "master_link_down_since_seconds", &down_s) &&
-           uptime_s <= down_s + CLOCK_TOLERANCE_S;
-}
-
 static CopyVerdict compare_running(const Survey *survey, CopyComparison pair)
 {
+    const Lists *lists = survey->input->lists;
     uint64_t kept_keys, erased_keys;
     History kept, erased;
     if (!shard_copy_keys(survey, pair.kept, &kept_keys) ||
-        !shard_copy_keys(survey, pair.erased, &erased_keys))
+        !shard_copy_keys(survey, pair.erased, &erased_keys) ||
+        (lists && lists_copies_reloaded_primary(lists, pair.erased, pair.kept)))
         return COPY_UNCOMPARED;
     bool has_histories =
         read_history(survey, pair.kept, &kept) && read_history(survey, pair.erased, &erased);
@@ -160,8 +149,8 @@ static CopyVerdict compare_running(const Survey *survey, CopyComparison pair)
     if (is_continued) return COPY_CONTAINED;
     /* Different replication IDs alone prove no divergence: a primary also gets a new ID when it frees its backlog. */
     bool has_forked = kept.has_previous && erased.id == kept.previous_id;
-    bool may_differ =
-        has_forked || erased.offset > kept.offset || has_restarted_alone(survey, pair);
+    bool may_differ = has_forked || erased.offset > kept.offset ||
+                      (lists && lists_has_restarted_alone(lists, pair.kept, pair.erased));
     return may_differ ? COPY_DIVERGED : COPY_UNCOMPARED;
 }
 
