@@ -557,7 +557,7 @@ static void announce_scale_model(Sim *sim, const FormPlan *plan)
     if (placeholder_describe_model(plan->real_keys, &text)) {
         text_append(&text, ".");
         TraceRecord record = {.type = TRACE_SAY, .u.SAY.text = {text.chars, text.size}};
-        world_note(sim, HOST_NONE, &record);
+        sim->story.say = world_note(sim, HOST_NONE, &record);
     }
     text_deinit(&text);
 }
