@@ -100,10 +100,11 @@ void data_note_slots(Twin *twin)
     }
     account_nodes(twin, TWIN_TAKEN, "the number and the size of the keys in each slot of ",
                   &measured, "");
-    account_nodes(twin, TWIN_ASSUMED, "the measurement of ", &partly,
-                  " has not found all of the memory, which may be in big keys; the rest is spread "
-                  "over all keys, "
-                  "so a rehearsal may not tell whether it fits; drill with --rdb");
+    account_nodes(
+        twin, TWIN_ASSUMED, "the measurement of ", &partly,
+        " has not found all of the memory, which may be in big keys; the rest is spread "
+        "over all keys, "
+        "so a rehearsal may not tell whether it fits; raise --timeout, or drill with --rdb");
     account_nodes(
         twin, TWIN_ASSUMED, "the data of ", &even,
         " is spread evenly over the slots, so a rehearsal may not tell whether it fits; measure it "

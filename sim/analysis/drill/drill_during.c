@@ -252,16 +252,15 @@ void drill_undisturbed_text(const Drill *drill, Text *out)
     text_append(out, ".");
     if (drill->cluster->method[0]) text_append(out, " It moves slots %s.", drill->cluster->method);
     append_clients(fault, out);
-    const DrillNotes *unknown = &drill->cluster->unknown;
     if (stopped == 0 && fault->memory_percent > 0)
         text_append(out, " %s fullest primary then uses %.0f%% of its memory limit.",
-                    unknown->count > 0 ? "In the twin, the" : "The", fault->memory_percent);
+                    drill->cluster->unknown.count > 0 ? "In the twin, the" : "The",
+                    fault->memory_percent);
     else if (stopped == 0) text_append(out, " No memory limit is set.");
     if (fault->evicted_keys > 0)
         text_append(out, " Up to %.0f keys are evicted.", fault->evicted_keys);
     else if (fault->counts.evicting > 0)
         text_append(out, " Keys are evicted in %u.", fault->counts.evicting);
-    for (uint32_t i = 0; i < unknown->count; i++) text_append(out, " %s", unknown->items[i].text);
 }
 
 void during_failure_text(const Drill *drill, Text *out)

@@ -22,7 +22,7 @@ repeats() {
     PATH=${program%/*}:$PATH sh again.sh >again 2>&1
     holds "$(cat again.sh): status $?, not $1" test $? = "$1"
 }
-echo 'cluster-node-timeout 1000' >redis.conf
+printf 'cluster-enabled yes\ncluster-node-timeout 1000\n' >redis.conf
 
 # --- machines ---
 six 10.0.0.1 10.0.0.2 10.0.0.3 10.0.0.1 10.0.0.3 10.0.0.2 >'my nodes.txt'
@@ -36,7 +36,7 @@ wants 1 drill 'my nodes.txt' redis.conf --seeds 1 --faults machines -o 'my drill
 repeats 1
 holds "the folder does not hold the twin" grep -q 'survives when machine 10.0.0.1 is lost' again
 holds "no failed test case" grep -q 'name="Machine 10.0.0.1 is lost"><failure' 'my drill/drill.xml'
-"$program" drill - --seeds 1 --faults restart <'my nodes.txt' >out 2>&1
+"$program" drill - --seeds 1 --faults rolling <'my nodes.txt' >out 2>&1
 says '^The cluster survives the failures that were tried'
 says '^  zones, machines, nodes, .*: not named in --faults'
 

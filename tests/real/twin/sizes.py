@@ -7,6 +7,7 @@ tests/real/twin/sizes.py BUILD REDIS_7_0 REDIS VALKEY
 """
 
 import binascii
+import operator
 import os
 import random
 import re
@@ -36,11 +37,15 @@ LOOPBACK = 'link = { latency = "5us", jitter = "0us" },'
 REHEARSAL = """
 local function report() for i = 1, 3 do say("used %s", c[i]:call("INFO memory"):match "used_memory:(%d+)") end end
 report()
-local result, err = c:rebalance { weights = { [c.n4] = 0 } }
+local start = now()
+local _, err = c:rebalance { weights = { [c.n4] = 0 } }
+local took = now() - start
+wait "2s"
 local evicted = 0
 for i = 1, 3 do evicted = evicted + c[i]:call("INFO stats"):match "evicted_keys:(%d+)" end
 say("evicted %d", evicted)
-say(result and ("took %.0f ms"):format(result.took:ms()) or err)
+-- The tool can fail after the last slot, if the drained node is loading as a replica by then.
+say(c.n4:slots() == 0 and ("took %.0f ms"):format(took:ms()) or err)
 report()
 """
 
@@ -83,13 +88,19 @@ class Outcome:
     after: list[int]
     seconds: float | None  # None if the operation has stopped with OOM
     evicted: int
+    limits: list[int]
 
     def __str__(self) -> str:
-        return "OOM" if self.seconds is None else f"{self.seconds:.1f} s" + f" with {self.evicted} evictions" * (self.evicted > 0)
+        return self.kind + f" {self.evicted} keys" * (self.evicted > 0) + (f" in {self.seconds:.1f} s" if self.seconds else "")
 
     @property
     def kind(self) -> str:
-        return "OOM" if self.seconds is None else "evicts" if self.evicted > 0 else "fits"
+        if self.seconds is None:
+            return "stops with OOM"
+        if self.evicted > 0:
+            return "evicts"
+        # An atomic migration does not stop at the limit.
+        return "exceeds the limit" if any(map(operator.gt, self.after, self.limits)) else "fits"
 
 
 def run(*command: str, given: bytes = b"") -> str:
@@ -144,7 +155,7 @@ def build(cluster: Cluster, case: Case) -> list[Server]:
     return primaries
 
 
-def rehearse(cluster: Cluster) -> Outcome:
+def rehearse(cluster: Cluster, limits: list[int]) -> Outcome:
     path = cluster.folder / "twin.lua"
     run(PROGRAM, "twin", "--connect", cluster.servers[0].address, "--cli", CLI, "-o", str(path))
     if "unmeasured" in path.read_text() or "slots = {" not in path.read_text():
@@ -156,24 +167,28 @@ def rehearse(cluster: Cluster) -> Outcome:
     if len(used) != 2 * (PRIMARIES - 1) or not (took or "OOM" in output):
         sys.exit(output[-2000:])
     evicted = int(re.findall(r"^evicted (\d+)", output, re.MULTILINE)[0])
-    return Outcome(used[: PRIMARIES - 1], used[PRIMARIES - 1 :], int(took[1]) / 1000 if took else None, evicted)
+    return Outcome(used[: PRIMARIES - 1], used[PRIMARIES - 1 :], int(took[1]) / 1000 if took else None, evicted, limits)
 
 
-def drain(primaries: list[Server]) -> Outcome:
+def drain(primaries: list[Server], limits: list[int], cli: str) -> Outcome:
     before, weight = [used_memory(each) for each in primaries[:-1]], primaries[-1].call("CLUSTER", "MYID") + "=0"
     start = time.monotonic()
-    output = run(CLI, "--cluster", "rebalance", primaries[0].address, "--cluster-weight", weight)
+    output = run(cli, "--cluster", "rebalance", primaries[0].address, "--cluster-weight", weight)
     seconds, has_fitted = time.monotonic() - start, "OOM" not in output
+    time.sleep(2)  # a node evicts in steps
     if has_fitted and primaries[-1].call("DBSIZE") != "0" and "master" in primaries[-1].call("ROLE")[:6]:
         sys.exit(output[-2000:])
     evicted = sum(int(re.findall(r"evicted_keys:(\d+)", each.call("INFO", "stats"))[0]) for each in primaries[:-1])
-    return Outcome(before, [used_memory(each) for each in primaries[:-1]], seconds if has_fitted else None, evicted)
+    return Outcome(before, [used_memory(each) for each in primaries[:-1]], seconds if has_fitted else None, evicted, limits)
 
 
 def compare(case: Case) -> bool:
     with tempfile.TemporaryDirectory() as folder, Cluster(Path(folder), SERVERS[case.server], CLI, False) as cluster:
         primaries = build(cluster, case)
-        twin, real = rehearse(cluster), drain(primaries)
+        limits = [int(each.call("CONFIG", "GET", "maxmemory").split()[1]) for each in primaries[:-1]]
+        server = Path(SERVERS[case.server])
+        tool = CLI if case.server == "system" else str(server.with_name(server.name.replace("server", "cli")))
+        twin, real = rehearse(cluster, limits), drain(primaries, limits, tool)
     # The two tools may fill the targets in different orders, so the fullest target is compared with the fullest.
     pairs = [*zip(twin.before, real.before, strict=True), *zip(sorted(twin.after), sorted(real.after), strict=True)]
     error = max(abs(ours / theirs - 1) for ours, theirs in pairs)
@@ -185,13 +200,13 @@ def compare(case: Case) -> bool:
 
 
 def time_measurement(server: str, big_keys: int) -> None:
-    """A big key that the first sample misses makes the measurement take its second one."""
+    """A sample is likely to miss the big keys, and the twin must then say so."""
     with tempfile.TemporaryDirectory() as folder, Cluster(Path(folder), SERVERS[server], CLI, False) as cluster:
         primary = cluster.start("127.0.0.1")
         cluster.join([primary])
         wait_until("the cluster is up", lambda: "cluster_state:ok" in primary.call("CLUSTER", "INFO"))
-        store(primary, (b"user:%d" % number for number in range(1_000_000)), 100)
         store(primary, (b"big:%d" % number for number in range(big_keys)), 10 * BIG_SIZE)
+        store(primary, (b"user:%d" % number for number in range(1_000_000)), 100)
         command = [PROGRAM, "twin", "--connect", primary.address, "--cli", CLI, "-o", f"{folder}/twin.lua"]
         longest, start = 0.0, time.monotonic()
         with socket.create_connection((primary.ip, primary.port)) as client:

@@ -213,6 +213,10 @@ static void print_during(const Drill *drill, const SweepPlan *plan, const DrillS
     Text text = {0};
     drill_undisturbed_text(drill, &text);
     report_line("%s", text_chars(&text));
+    for (uint32_t i = 0; i < drill->cluster->unknown.count; i++) {
+        printf("\n");
+        report_line("%s", drill->cluster->unknown.items[i].text);
+    }
     if (drill->faults.count > 1) print_parts(drill);
     bool has_repair = false;
     for (uint32_t i = 0; i < drill->places.count; i++) {

@@ -120,7 +120,7 @@ bool drill_scope_choose(DrillScope *scope, const CommandLine *line, const char *
     scope->is_down = cluster->state == DRILL_DOWN;
     scope->is_grouped = !wants_all && cluster->nodes.count > UNGROUPED_NODES_MAX;
     uint32_t before = folder && values[OPTION_RESUME].given ? follow_folder(scope, folder) : 0;
-    if (unknown_persistence[0] != '\0' && !(before >> DRILL_RESTART & 1))
+    if (unknown_persistence[0] != '\0' && !scope->is_down && !(before >> DRILL_RESTART & 1))
         omit_restarts(&choice, unknown_persistence);
     if (!asked && before != 0) keep_kinds(&choice, before);
     else if (!asked && !wants_all) limit_pairs(&choice);

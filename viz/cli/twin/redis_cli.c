@@ -241,7 +241,8 @@ static void take_replies(const Capture *capture, CliBatch *batch)
     text_deinit(&message);
 }
 
-void redis_cli_send_batches(const RedisCli *cli, CliBatch *batches, uint32_t count)
+void redis_cli_send_batches(const RedisCli *cli, CliBatch *batches, uint32_t count,
+                            uint32_t seconds)
 {
     Capture *captures = mem_alloc(NULL, count * sizeof(*captures));
     uint32_t *places = mem_alloc(NULL, count * sizeof(*places));
@@ -255,7 +256,7 @@ void redis_cli_send_batches(const RedisCli *cli, CliBatch *batches, uint32_t cou
             write_connection(cli, &batches[i].endpoint, "--csv", &captures[used]);
             places[used++] = i;
         }
-        capture_run(captures, used, cli->timeout_s);
+        capture_run(captures, used, seconds);
         for (uint32_t i = 0; i < used; i++) {
             take_replies(&captures[i], &batches[places[i]]);
             capture_deinit(&captures[i]);

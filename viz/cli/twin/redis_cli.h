@@ -29,7 +29,7 @@ typedef struct CliRequest {
     bool has_reply;           /* the server has replied, even if with an error */
 } CliRequest;
 
-/* Many commands for one node. They are sent one after another on one connection, until the timeout. */
+/* Many commands for one node. They are sent one after another on one connection, until the time is up. */
 typedef struct CliBatch {
     Endpoint endpoint;
     Text commands; /* a line for each; the node is skipped if there is none */
@@ -48,6 +48,7 @@ bool redis_cli_check_options(const RedisCli *cli, Error *err);
 bool redis_cli_send(RedisCli *cli, CliRequest *requests, uint32_t count, Error *err);
 /* Fills in the replies. If the first command of a batch gets an error, the others are not sent. redis_cli_send must have
  * found the program. */
-void redis_cli_send_batches(const RedisCli *cli, CliBatch *batches, uint32_t count);
+void redis_cli_send_batches(const RedisCli *cli, CliBatch *batches, uint32_t count,
+                            uint32_t seconds);
 
 #endif

@@ -13,9 +13,16 @@
 
 constexpr uint32_t GROUP = 16; /* the primaries that are measured together */
 constexpr uint32_t STATS_SLOTS = 1024;
-/* The keys of a primary's first sample, and of a second one if the first does not account for its memory. */
-static const uint32_t sample_sizes[] = {20'000, 200'000};
-constexpr uint32_t SLOT_SHARE = 20; /* one slot gets at most this fraction of a sample */
+
+typedef struct Sample {
+    uint32_t keys, slot_keys; /* the most of a primary, and of one slot */
+    uint32_t timeouts;        /* how many of them its sizes may take */
+} Sample;
+
+static constexpr Sample FIRST_SAMPLE = {20'000, 1'000, 1};
+/* If that leaves memory unexplained, a primary with few enough keys for the timeout has all of them measured. */
+static constexpr Sample ALL_KEYS = {UINT32_MAX, 10'000, 6};
+constexpr uint64_t ALL_KEYS_PER_SECOND = 40'000;
 
 typedef enum Step : uint8_t { STEP_STATS, STEP_COUNTS, STEP_NAMES, STEP_SIZES, STEP_COUNT } Step;
 
@@ -37,6 +44,8 @@ typedef struct Primary {
 
 typedef struct Measuring {
     const RedisCli *cli;
+    Progress progress;
+    uint32_t done, total; /* nodes */
     uint32_t count;
     Primary primaries[GROUP];
     CliBatch batches[GROUP];
@@ -77,9 +86,10 @@ static bool read_amount(Slice field, uint64_t most, uint64_t *amount)
 }
 
 /* Sends the batches, and notes the primaries that have refused a command or not answered all. */
-static void send(Measuring *self, Step step)
+static void send(Measuring *self, Step step, uint32_t timeouts)
 {
-    redis_cli_send_batches(self->cli, self->batches, self->count);
+    progress_count(&self->progress, self->done, self->total, "nodes measured", step_commands[step]);
+    redis_cli_send_batches(self->cli, self->batches, self->count, timeouts * self->cli->timeout_s);
     for (uint32_t i = 0; i < self->count; i++) {
         Slice replies = slice_of(text_chars(&self->batches[i].replies)), line;
         uint32_t count = 0, index = self->primaries[i].index;
@@ -128,7 +138,7 @@ static void ask_stats(Measuring *self)
             array_push(nullptr, &self->primaries[i].asked, (uint16_t)slot);
         }
     }
-    send(self, STEP_STATS);
+    send(self, STEP_STATS, 1);
     for (uint32_t i = 0; i < self->count; i++) {
         Primary *primary = &self->primaries[i];
         primary->has_counts = has_all_replies(self, STEP_STATS, primary);
@@ -148,7 +158,7 @@ static void ask_counts(Measuring *self)
             array_push(nullptr, &primary->asked, (uint16_t)slot);
         }
     }
-    send(self, STEP_COUNTS);
+    send(self, STEP_COUNTS, 1);
     for (uint32_t i = 0; i < self->count; i++) {
         Primary *primary = &self->primaries[i];
         Slice replies = slice_of(text_chars(&self->batches[i].replies)), line;
@@ -169,7 +179,7 @@ static int compare_counts(const void *left, const void *right)
 }
 
 /* The fullest slots come first, because the timeout can end the batch. */
-static void write_names(Primary *primary, uint32_t sample_size, Text *commands)
+static void write_names(Primary *primary, Sample sample, Text *commands)
 {
     ARRAY_OF(SlotCount) counts = {};
     uint64_t total = 0;
@@ -180,8 +190,9 @@ static void write_names(Primary *primary, uint32_t sample_size, Text *commands)
     }
     if (counts.count > 0) qsort(counts.items, counts.count, sizeof(*counts.items), compare_counts);
     for (uint32_t i = 0; i < counts.count; i++) {
-        uint64_t share = (counts.items[i].keys * sample_size + total - 1) / total;
-        if (share > sample_size / SLOT_SHARE) share = sample_size / SLOT_SHARE;
+        uint64_t share = counts.items[i].keys;
+        if (total > sample.keys) share = (share * sample.keys + total / 2) / total;
+        share = share < 1 ? 1 : share > sample.slot_keys ? sample.slot_keys : share;
         text_append(commands, "%s %u %u\n", step_commands[STEP_NAMES], counts.items[i].slot,
                     (unsigned)share);
         array_push(nullptr, &primary->asked, counts.items[i].slot);
@@ -234,23 +245,23 @@ static void estimate(Primary *primary)
     primary->is_done |= unmeasured == 0;
 }
 
-static void take_sample(Measuring *self, uint32_t sample_size)
+static void take_sample(Measuring *self, Sample sample)
 {
     for (uint32_t i = 0; i < self->count; i++) {
         Primary *primary = &self->primaries[i];
         array_clear(&primary->asked);
         if (primary->has_counts && !primary->is_done)
-            write_names(primary, sample_size, &self->batches[i].commands);
+            write_names(primary, sample, &self->batches[i].commands);
     }
-    send(self, STEP_NAMES);
+    send(self, STEP_NAMES, 1);
     for (uint32_t i = 0; i < self->count; i++) write_sizes(&self->primaries[i], &self->batches[i]);
-    send(self, STEP_SIZES);
+    send(self, STEP_SIZES, sample.timeouts);
     for (uint32_t i = 0; i < self->count; i++) {
         Primary *primary = &self->primaries[i];
         read_sizes(primary, slice_of(text_chars(&self->batches[i].replies)));
         if (primary->measured.samples.count > 0) estimate(primary);
-        /* A larger sample would be refused too, or end at the same timeout. */
-        primary->is_done |= !has_all_replies(self, STEP_SIZES, primary);
+        primary->is_done |= primary->measured.samples.count == 0 ||
+                            primary->node->size.keys > ALL_KEYS_PER_SECOND * self->cli->timeout_s;
     }
 }
 
@@ -262,7 +273,8 @@ static void measure_group(Measuring *self)
     ask_counts(self);
     for (uint32_t i = 0; i < self->count; i++)
         if (self->primaries[i].has_counts) estimate(&self->primaries[i]);
-    for (size_t i = 0; i < ARRAY_LENGTH(sample_sizes); i++) take_sample(self, sample_sizes[i]);
+    take_sample(self, FIRST_SAMPLE);
+    take_sample(self, ALL_KEYS);
     for (uint32_t i = 0; i < self->count; i++) {
         array_deinit(nullptr, &self->primaries[i].asked);
         array_deinit(nullptr, &self->primaries[i].measured.samples);
@@ -288,7 +300,8 @@ static void note_failure(Twin *twin, TwinSet nodes, Step step, bool is_late)
 void twin_measure(const RedisCli *cli, const TwinContacts *contacts, Twin *twin)
 {
     Measuring *self = mem_alloc(nullptr, sizeof(*self));
-    Progress progress = progress_begin();
+    self->progress = progress_begin();
+    self->total = contacts->count;
     self->cli = cli;
     for (uint32_t i = 0; i < contacts->count; i++) {
         uint32_t index = twin_find(twin, contacts->items[i].id);
@@ -300,9 +313,9 @@ void twin_measure(const RedisCli *cli, const TwinContacts *contacts, Twin *twin)
         }
         if (self->count < GROUP && i + 1 < contacts->count) continue;
         measure_group(self);
-        progress_count(&progress, i + 1, contacts->count, "nodes measured", "");
+        self->done = i + 1;
     }
-    progress_clear(&progress);
+    progress_clear(&self->progress);
     for (Step step = STEP_COUNTS; step < STEP_COUNT; step++) {
         note_failure(twin, self->refused[step], step, false);
         note_failure(twin, self->late[step], step, true);
