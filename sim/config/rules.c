@@ -83,6 +83,7 @@ static Rules rules_of_first_edition(Release release)
         set_rule(&rules, RULE_OWN_COMMANDS, false);
         set_rule(&rules, RULE_BUS_AFTER_REPLIES, false);
         set_rule(&rules, RULE_AOF_RESTORES_OFFSET, false);
+        set_rule(&rules, RULE_SLOT_HISTOGRAMS, rules_family(&rules) == FAMILY_REDIS_8);
         if (profile_nearest(release) != PROFILE_REDIS_8_4) return rules;
         set_rule(&rules, RULE_ROLE_TOLD, true);
         set_rule(&rules, RULE_EPOCH_BROADCAST, true);

@@ -18,13 +18,14 @@
 #define INTSET_HEADER       8
 #define PACKED_TIME_SIZE    10 /* bytes of a field's expiry in a listpack; 2 if it has none */
 #define PACKED_SCORE_SIZE   3  /* the mean bytes of a score in a listpack (range: 2 to 26) */
+#define HISTOGRAMS_SIZE     2500
 #define STREAM_SIZE         180
 #define STREAM_NODE_SIZE    60 /* radix tree bytes for each listpack of a stream */
 
 /* The memory overheads of one server version, in bytes. */
 typedef struct Layout {
     uint32_t key;  /* bytes per key in the table of keys, and again in the table of expiries */
-    uint32_t slot; /* bytes per non-empty slot, for its table of keys and (Redis) its statistics */
+    uint32_t slot; /* bytes per non-empty slot, for its table of keys */
     uint32_t slot_expiry; /* bytes of one slot's table of expiry times */
     uint32_t table;       /* bytes of a hash table without its buckets */
     uint32_t chain;       /* bytes per element of a hash table for handling collisions */
@@ -35,7 +36,7 @@ typedef struct Layout {
 } Layout;
 
 static const Layout layouts[FAMILY_COUNT] = {
-    [FAMILY_REDIS_8] = {15, 2600, 120, 96, 6, 39, 560, 18, 6, 24},
+    [FAMILY_REDIS_8] = {15, 100, 120, 96, 6, 39, 560, 18, 6, 24},
     [FAMILY_VALKEY] = {16, 150, 150, 96, 2, 41, 560, 8, 10, 40},
 };
 
@@ -222,7 +223,8 @@ uint64_t footprint_of_tables(Family version, TableUse use)
     if (version == FAMILY_REDIS_7) return 0;
     const Layout *layout = &layouts[version];
     uint64_t expiring_slots = use.expires < use.slots ? use.expires : use.slots;
-    return (uint64_t)use.slots * layout->slot + expiring_slots * layout->slot_expiry +
+    uint64_t slot = layout->slot + (use.has_histograms ? HISTOGRAMS_SIZE : 0);
+    return use.slots * slot + expiring_slots * layout->slot_expiry +
            (uint64_t)use.expires * (EXPIRY_SIZE + layout->key);
 }
 

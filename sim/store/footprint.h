@@ -13,8 +13,9 @@
 uint64_t footprint_of_key(const Key *key);
 
 typedef struct TableUse {
-    uint32_t slots;   /* the number of slots with keys; 0 without cluster mode */
-    uint32_t expires; /* keys with an expiry */
+    uint32_t slots;      /* the number of slots with keys; 0 without cluster mode */
+    uint32_t expires;    /* keys with an expiry */
+    bool has_histograms; /* RULE_SLOT_HISTOGRAMS */
 } TableUse;
 /* The memory for expiry times, and for the separate tables of each slot. */
 uint64_t footprint_of_tables(Family version, TableUse use);

@@ -991,7 +991,7 @@ uint64_t keyspace_memory(const Keyspace *keyspace)
 {
     const Shared *shared = keyspace->shared;
     TableUse use = {shared->limits.is_cluster ? shared->used_slots : 0,
-                    keyspace_total_expires(keyspace)};
+                    keyspace_total_expires(keyspace), shared->limits.has_slot_histograms};
     return shared->memory + footprint_of_tables(shared->limits.version, use);
 }
 

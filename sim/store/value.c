@@ -200,8 +200,8 @@ uint64_t value_bytes(const Value *value)
 
 static const ValueLimits *limits_of(const Value *value)
 {
-    static const ValueLimits usual = {512,   64, 128,    64,   512, 0, 0, FAMILY_REDIS_7,
-                                      false, 0,  {0, 0}, false};
+    static const ValueLimits usual = {512,   64, 128,    64,    512,  0, 0, FAMILY_REDIS_7,
+                                      false, 0,  {0, 0}, false, false};
     return value->limits ? value->limits : &usual;
 }
 

@@ -10,6 +10,7 @@
  * start, learn what all know, and die in the same instant: so their disk has a nodes.conf. */
 #include "sim/base/text/format.h"
 #include "sim/base/keyslot.h"
+#include "sim/config/rule.h"
 #include "sim/server/persistence/persist.h"
 #include "sim/store/footprint.h"
 #include "sim/trace/record.h"
@@ -37,6 +38,7 @@ typedef struct Followers {
 typedef struct Spread {
     uint32_t count, added; /* its placeholders; equal before a node's first one */
     uint32_t slots, expiring;
+    uint32_t used; /* how many of its slots get placeholders; 0 for as many as possible */
     uint32_t rank; /* how many of its slots precede Filling.slot */
     uint64_t keys;
     uint64_t memory; /* without the tables that the simulated server counts by itself */
@@ -434,9 +436,15 @@ static void begin_spread(const Host *host, const FormPlan *plan, Filling *fillin
         spread.slots += bitset_has(node->slots, slot);
     spread.keys = range.keys;
     spread.expiring = count_expiring(&node->real, spread.count);
-    TableUse use = {spread.count < spread.slots ? spread.count : spread.slots, spread.expiring};
+    TableUse use = {spread.count < spread.slots ? spread.count : spread.slots, spread.expiring,
+                    rule_on(&host->rules, RULE_SLOT_HISTOGRAMS)};
     uint64_t tables = footprint_of_tables(host->config.version, use);
     uint64_t least = range.keys * PLACEHOLDER_MEMORY_MIN;
+    /* Real keys share slots by chance, and so need fewer tables than evenly spread ones. */
+    while (node->ranges.count > 0 && use.slots > 1 && tables + least > range.memory) {
+        spread.used = --use.slots;
+        tables = footprint_of_tables(host->config.version, use);
+    }
     spread.memory = range.memory > tables + least ? range.memory - tables : least;
     filling->spread = spread;
     filling->slot = bitset_next(node->slots, SLOT_COUNT, range.first);
@@ -451,7 +459,8 @@ static void add_placeholder(Sim *sim, const FormPlan *plan, Filling *filling, Te
     Spread *spread = &filling->spread;
     if (spread->added == spread->count) begin_spread(host, plan, filling);
     uint64_t index = spread->added++;
-    for (; spread->rank < index * spread->slots / spread->count; spread->rank++)
+    uint64_t places = spread->used > 0 ? spread->used : spread->count;
+    for (; spread->rank < index * places / spread->count * spread->slots / places; spread->rank++)
         filling->slot = bitset_next(node->slots, SLOT_COUNT, filling->slot + 1);
     Text value = {0};
     placeholder_append(share_of(spread->keys, index, spread->count),

@@ -310,6 +310,7 @@ void configure_keyspaces(Server *server)
     limits.list = list_limit_of((int64_t)kept_number(server, "list-max-listpack-size"));
     limits.has_newer_encodings =
         rule_is_standard(RULE_COMMANDS_OF_VALKEY_9_2, server->parts.node->cfg.release);
+    limits.has_slot_histograms = server->parts.has_slot_histograms;
     keyspace_set_limits(server->parts.keys, &limits);
 }
 

@@ -14,6 +14,16 @@ for name, profile in pairs { a = "redis-7.0", b = "redis-8.6", c = "valkey-9.1" 
   expect(info(c:replicas_of(c[1])[1], "used_memory") == info(c[1], "used_memory"), "so does its replica")
 end
 
+-- A measured node has its memory even if that is too little for a table in each slot. Real servers took these bytes for 4,000 keys.
+for name, measured in pairs { ["redis-8.6"] = 10552000, ["redis-8.8"] = 732000, ["redis-8.12"] = 732000 } do
+  local prefix = "few" .. name:match "%d+$" .. "n"
+  local c = cluster { name = prefix, profile = name,
+    keys = { [prefix .. 1] = { count = 4500, memory = measured, overhead = "3MB", slots = { { 0, 5460, 4500, measured } } },
+      [prefix .. 2] = 4000 } }
+  expect(is_near(info(c[1], "used_memory"), 3 * MB + measured, 0.01), "%s has the measured memory", name)
+  expect(is_near(info(c[2], "used_memory") - info(c[3], "used_memory"), measured, 0.3), "%s has tables of the real size", name)
+end
+
 -- A scale model takes as long as the cluster that it represents, and as long as its forecast says.
 local size = { count = 400000, memory = 400000 * 500 }
 local whole = cluster { name = "w", keys = { w1 = size } }
@@ -60,7 +70,7 @@ local function refused(name, keys, part)
   local ok, why = pcall(cluster, { name = name, keys = keys })
   expect(not ok and tostring(why):find(part, 1, true), "refused with \"%s\": %s", part, why)
 end
-refused("g", { count = 10 }, "keys: memory must be from 320 bytes to 4 TB")
+refused("g", { count = 10, memory = "5TB" }, "keys: memory must be from 320 bytes to 4 TB")
 refused("h", { count = 1000, memory = "1kb" }, "keys: memory must be from 32000 bytes")
 refused("i", { memory = "1GB" }, "keys: count must be an integer")
 refused("j", { j1 = { count = 5, memory = "1MB", expiring = 6 } }, "j1: expiring must be an integer from 0 to 5")
