@@ -106,6 +106,7 @@ alone 'unknown operation-failed' "$replied" 'IOERR error or timeout reading to t
 alone 'unknown reported-error' "$replied" 'NEWCODE SECRET'
 alone 'unknown unknown reported-error' "$moving: ..ERR SECRET"
 alone 'unknown memory-full' "####$replied" 'ERR Target instance replied with error: OOM command not allowed'
+alone 'unknown memory-full' "$moving: .." "$replied" 'ERR Target instance replied with error: OOM command not allowed'
 alone 'unknown reported-error' '####Error: Server closed the connection'
 with redis.txt 'unknown operation-failed' "$replied" 'IOERR error or timeout reading to target instance'
 with counted.txt 'none operation-failed' "$replied" 'IOERR error or timeout reading to target instance'

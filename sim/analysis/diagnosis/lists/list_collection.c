@@ -213,7 +213,7 @@ void list_collection_write(Collection *out, const Twin *twin, const Survey *surv
         "These commands change nothing on the servers. %s Export `REDISCLI_AUTH` for a password, "
         "and `CLI_OPTIONS` for options such as `--user` or `--cacert`.",
         endpoints.count == 0
-            ? "The input has no address: replace the one at the end with those of your nodes."
+            ? "Replace the address at the end with those of your nodes."
             : "Add the present address of each node that is missing or has moved.");
     if (has_doubtful(&endpoints))
         text_append(&out->text,

@@ -60,6 +60,7 @@ static CauseKind cause_of(TwinProblemKind kind)
                 {PROBLEM_PAUSED, CAUSE_WRITES_PAUSED},
                 {PROBLEM_REPLICA_PAUSED, CAUSE_WRITES_PAUSED},
                 {PROBLEM_OOM, CAUSE_MEMORY_FULL},
+                {PROBLEM_TARGET_FULL, CAUSE_MEMORY_FULL},
                 {PROBLEM_AOF_FAILED, CAUSE_DISK_FULL},
                 {PROBLEM_SAVE_FAILED, CAUSE_DISK_FULL},
                 {PROBLEM_MISCONF, CAUSE_DISK_FULL},
