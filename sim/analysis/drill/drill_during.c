@@ -243,7 +243,8 @@ void drill_undisturbed_text(const Drill *drill, Text *out)
         return;
     }
     uint32_t stopped = fault->counts.stopped, harmful = stopped ? stopped : fault->failed;
-    text_append(out, "Undisturbed, the operation %s in %u of %u runs",
+    text_append(out, "Undisturbed%s, the operation %s in %u of %u runs",
+                drill->cluster->unknown.count > 0 ? " and with the data that the twin assumes" : "",
                 stopped   ? "fails"
                 : harmful ? "completes, but does harm"
                           : "succeeds",
@@ -253,8 +254,7 @@ void drill_undisturbed_text(const Drill *drill, Text *out)
     if (drill->cluster->method[0]) text_append(out, " It moves slots %s.", drill->cluster->method);
     append_clients(fault, out);
     if (stopped == 0 && fault->memory_percent > 0)
-        text_append(out, " %s fullest primary then uses %.0f%% of its memory limit.",
-                    drill->cluster->unknown.count > 0 ? "In the twin, the" : "The",
+        text_append(out, " The fullest primary then uses %.0f%% of its memory limit.",
                     fault->memory_percent);
     else if (stopped == 0) text_append(out, " No memory limit is set.");
     if (fault->evicted_keys > 0)
