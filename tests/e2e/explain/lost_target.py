@@ -197,7 +197,9 @@ class LostTarget(unittest.TestCase):
         self.assertRegex(repair.title, "Bring back")
         hidden = f"The keys of slot {SLOT} on {self.cluster.all[3].address} (20) stay hidden"
         self.assertIn(hidden, " ".join(self.operator.run(repair, False).losses))
-        self.assertEqual((self.repair("Give the remaining", accepts=True).status, self.read(NAMES)), (0, ["old"] * 20))
+        self.assertEqual(self.repair("Give the remaining", accepts=True).status, 0)
+        self.cluster.settle()  # the source learns the new owner from a heartbeat
+        self.assertEqual(self.read(NAMES), ["old"] * 20)
 
 
 if __name__ == "__main__":

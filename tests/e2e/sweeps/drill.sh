@@ -8,7 +8,7 @@ suite=drill
 . tests/e2e/wants.sh
 
 # With the default of 15 s, a split vote in the loss of a zone would make the outage longer than a minute.
-echo 'cluster-node-timeout 5000' >redis.conf
+printf 'cluster-node-timeout 5000\nappendonly no\nsave 3600 1 300 100 60 10000\n' >redis.conf
 wants 0 twin "$text" redis.conf -o twin.lua
 echo 'cluster { primaries = 3, formed = true }' >plain.lua
 wants 2 run plain.lua --set 'fault=zone a'

@@ -59,7 +59,7 @@ open_window
 xdotool key m # without motion, each node is in its place at once
 
 # The setup: Valkey with a node timeout of 15 s. Then the speed 1/100, so that the picture waits for the next action.
-click 250 27 && click 588 281 && click 472 331 && click 779 431
+click 250 27 && click 588 281 && click 472 331 && click 905 431
 began=$(date +%s)
 click 120 696 && click 140 362
 
@@ -96,7 +96,7 @@ drag 100 164 1086 290
 prints "Dragged slots" '(reshard|move).*n7'
 
 # Only the setup of five shards has a node n10, which is the last host before the client.
-click 250 27 && click 430 82 && click 779 431
+click 250 27 && click 430 82 && click 905 431
 xdotool key shift+Tab sleep 0.3 key shift+Tab sleep 0.3 key k
 prints "A setup of five shards" 'n10:kill'
 # SDL reports Super as it does Cmd on a Mac.
