@@ -83,7 +83,7 @@ static Rules rules_of_first_edition(Release release)
         set_rule(&rules, RULE_OWN_COMMANDS, false);
         set_rule(&rules, RULE_BUS_AFTER_REPLIES, false);
         set_rule(&rules, RULE_AOF_RESTORES_OFFSET, false);
-        set_rule(&rules, RULE_SLOT_HISTOGRAMS, rules_family(&rules) == FAMILY_REDIS_8);
+        set_rule(&rules, RULE_OWN_SLOT_TABLES, false);
         if (profile_nearest(release) != PROFILE_REDIS_8_4) return rules;
         set_rule(&rules, RULE_ROLE_TOLD, true);
         set_rule(&rules, RULE_EPOCH_BROADCAST, true);
@@ -133,6 +133,12 @@ Release rules_commands(const Rules *rules)
 bool rules_have_option(const Rules *rules, const char *redis, const char *valkey)
 {
     return release_is_in(rules_commands(rules), (ReleaseRange[]){SINCE(redis), SINCE(valkey)});
+}
+
+bool rules_have_slot_histograms(const Rules *rules)
+{
+    if (!rule_on(rules, RULE_OWN_SLOT_TABLES)) return rules_family(rules) == FAMILY_REDIS_8;
+    return release_is_in(rules_release(rules), (ReleaseRange[]){BETWEEN("8.0", "8.8"), NEVER});
 }
 
 bool rules_equal(const Rules *a, const Rules *b)

@@ -37,6 +37,8 @@ Release rules_release(const Rules *rules);
 Release rules_commands(const Rules *rules);
 /* Returns whether a node with these rules has an option of a command that begins with these releases (release.h). */
 bool rules_have_option(const Rules *rules, const char *redis, const char *valkey);
+/* Returns whether each slot with keys has histograms of their sizes (protocol.md §13.3). */
+bool rules_have_slot_histograms(const Rules *rules);
 bool rules_equal(const Rules *a, const Rules *b);
 /* The buffer size for a set of rules as traces write it: the name of the release, then each rule that differs from it,
  * with + for on and - for off: "redis-7.0.15 -rank-delay +light-publish". */

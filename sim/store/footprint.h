@@ -15,7 +15,7 @@ uint64_t footprint_of_key(const Key *key);
 typedef struct TableUse {
     uint32_t slots;      /* the number of slots with keys; 0 without cluster mode */
     uint32_t expires;    /* keys with an expiry */
-    bool has_histograms; /* RULE_SLOT_HISTOGRAMS */
+    bool has_histograms; /* rules_have_slot_histograms */
 } TableUse;
 /* The memory for expiry times, and for the separate tables of each slot. */
 uint64_t footprint_of_tables(Family version, TableUse use);

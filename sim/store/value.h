@@ -53,7 +53,7 @@ typedef struct ValueLimits {
     ListLimit list;     /* from list-max-listpack-size; all zero means the default */
     /* From Valkey 9.2 on, a listpack can hold fields that expire, and a large sorted set is a B-tree. */
     bool has_newer_encodings;
-    bool has_slot_histograms; /* RULE_SLOT_HISTOGRAMS */
+    bool has_slot_histograms; /* rules_have_slot_histograms */
 } ValueLimits;
 
 typedef struct Value {

@@ -437,11 +437,12 @@ static void begin_spread(const Host *host, const FormPlan *plan, Filling *fillin
     spread.keys = range.keys;
     spread.expiring = count_expiring(&node->real, spread.count);
     TableUse use = {spread.count < spread.slots ? spread.count : spread.slots, spread.expiring,
-                    rule_on(&host->rules, RULE_SLOT_HISTOGRAMS)};
+                    rules_have_slot_histograms(&host->rules)};
     uint64_t tables = footprint_of_tables(host->config.version, use);
     uint64_t least = range.keys * PLACEHOLDER_MEMORY_MIN;
     /* Real keys share slots by chance, and so need fewer tables than evenly spread ones. */
-    while (node->ranges.count > 0 && use.slots > 1 && tables + least > range.memory) {
+    while (rule_on(&host->rules, RULE_OWN_SLOT_TABLES) && use.slots > 1 &&
+           tables + least > range.memory) {
         spread.used = --use.slots;
         tables = footprint_of_tables(host->config.version, use);
     }

@@ -72,7 +72,7 @@ CASES = [
     Case("redis", keys=12_000, size=50_000, room=1.2, has_replicas=True),
     Case("valkey", keys=100_000, size=100, room=0.9, fields=10, has_replicas=True),
     Case("valkey", keys=1_000_000, size=300, room=1.1),
-    Case("redis", keys=24_000, size=200, room=1.3),  # few keys for each slot
+    Case("redis", keys=24_000, size=200, room=2.0),  # few keys for each slot
     # Even data would fit in each of these.
     Case("system", keys=80_000, size=1_000, room=1.4, hot_keys=10_000, fits=False),
     Case("redis", keys=600_000, size=200, room=1.4, hot_keys=80_000, policy="allkeys-lru", fits=False),
