@@ -74,7 +74,7 @@ static bool simulate_part(void *state)
 static bool still_reproduces(Replay *replay, const Trace *recorded)
 {
     uint64_t count = trace_count(sim_trace(replay->sim));
-    if (count <= replay->compared + replay->compared / 4) return true;
+    if (replay->is_own || count <= replay->compared + replay->compared / 4) return true;
     replay->compared = count;
     return reproduces(replay->sim, recorded);
 }
@@ -89,6 +89,40 @@ void replay_advance(Replay *replay, const Trace *recorded, SimTime until, uint64
     if (is_safe && simulate_part(&advance) && still_reproduces(replay, recorded)) return;
     sim_destroy(replay->sim);
     replay->sim = NULL;
+}
+
+typedef struct Reach {
+    Replay *replay;
+    const Trace *recorded;
+    Moment until;
+} Reach;
+
+static bool simulate_instant(void *state)
+{
+    const Reach *reach = state;
+    return sim_replay_records(reach->replay->sim, reach->recorded, &reach->replay->command,
+                              reach->until.seq, reach->until.time);
+}
+
+bool replay_reach(Replay *replay, const Trace *recorded, Moment until, uint64_t events_max)
+{
+    Reach reach = {replay, recorded, until};
+    bool is_within = until.time > 0 && until.seq < trace_last_at(recorded, until.time);
+    SimTime time = until.time - is_within;
+    if (replay->sim && sim_now(replay->sim) <= time)
+        replay_advance(replay, recorded, time, events_max);
+    if (!replay->sim) return true;
+    if (sim_now(replay->sim) < time) return false;
+    bool is_safe = !is_within || !replay->guard || replay->guard(simulate_instant, &reach);
+    if (is_safe && (!is_within || simulate_instant(&reach))) {
+        uint64_t count = trace_count(sim_trace(replay->sim));
+        if (replay->is_own ? count >= until.seq && count <= trace_last_at(recorded, until.time)
+                           : reproduces(replay->sim, recorded))
+            return true;
+    }
+    sim_destroy(replay->sim);
+    replay->sim = NULL;
+    return true;
 }
 
 Sim *replay_until(const Trace *recorded, SimTime until, ReplayGuard *guard)

@@ -3,6 +3,7 @@
 #ifndef RUN_REPLAY_H
 #define RUN_REPLAY_H
 
+#include "sim/trace/moment.h"
 #include "sim/world/sim.h"
 
 /* Replaying a trace of another Slotscope version can fail an assertion. To survive that, a ReplayGuard calls `step` in
@@ -10,7 +11,8 @@
 typedef bool ReplayGuard(bool (*step)(void *state), void *state);
 
 typedef struct Replay {
-    Sim *sim; /* NULL: this version does not reproduce the trace */
+    Sim *sim;    /* NULL: this version does not reproduce the trace */
+    bool is_own; /* this process has recorded the trace, so the number of records is check enough */
     /* The fields below are private to replay.c. */
     ReplayGuard *guard;
     bool has_begun;
@@ -23,6 +25,9 @@ typedef struct Replay {
 Replay replay_create(const Trace *recorded, ReplayGuard *guard);
 /* Advances towards `until` by about `events_max` events. If the replay diverges, replay->sim is freed and set NULL. */
 void replay_advance(Replay *replay, const Trace *recorded, SimTime until, uint64_t events_max);
+/* Like replay_advance, but stops at the end of the event that writes record until.seq, even within an instant. Returns
+ * true once it is there, or has diverged. */
+bool replay_reach(Replay *replay, const Trace *recorded, Moment until, uint64_t events_max);
 /* Replays the trace's commands up to `until`. Returns the simulator, or NULL if its run differs from the trace. */
 Sim *replay_until(const Trace *recorded, SimTime until, ReplayGuard *guard);
 /* Returns true if this Slotscope reproduces the whole trace. `guard` runs the simulation in a copy of the process. */

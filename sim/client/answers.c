@@ -60,7 +60,7 @@ void workload_flush(Workload *workload)
     }
 }
 
-typedef enum LineEnd { END_UNREACHED, END_BY_SERVER, END_BY_CLIENT } LineEnd;
+typedef enum LineEnd { END_REFUSED, END_UNREACHED, END_BY_SERVER, END_BY_CLIENT } LineEnd;
 
 /* A library with a pool closes only the connection of the command that is late. The others stay on theirs, which
  * are stalled too. Simplified: they get no reply, even if the node resumes before their own time-outs. */
@@ -68,13 +68,18 @@ static void lose_request(Workload *workload, uint32_t place, LineEnd end, bool w
 {
     Request *request = &workload->requests.items[place];
     bool is_plain = workload->config.policy == POLICY_PLAIN;
-    if (end != END_UNREACHED && (was_up || is_plain)) request->unanswered++;
+    if (end >= END_BY_SERVER && (was_up || is_plain)) request->unanswered++;
     if (end == END_BY_CLIENT && workload->policy->late == LATE_POOLED &&
         request->due > workload->now) {
         request->is_detached = true;
         request->is_dialing = !was_up;
         return;
     }
+    workload_note_attempt(workload, place,
+                          end == END_REFUSED     ? ATTEMPT_REFUSED
+                          : end == END_BY_SERVER ? ATTEMPT_CLOSED
+                                                 : ATTEMPT_TIMED_OUT,
+                          (Slice){0});
     workload_request_lost(workload, place, was_up);
 }
 
@@ -198,6 +203,7 @@ static void on_reply(Workload *workload, uint32_t place, const RespValues *value
 {
     const RespValue *root = &values->items[0];
     Request *request = &workload->requests.items[place];
+    workload_note_attempt(workload, place, ATTEMPT_REPLIED, bytes);
     if (root->kind != RESP_ERROR) {
         workload_request_ended(workload, place, from, bytes);
         return;
@@ -260,7 +266,10 @@ void workload_on_news(Workload *workload, uint16_t node, ConnNews news, Slice by
         if (news == CONN_REFUSED) counts->refused++;
         else if (news == CONN_TIMED_OUT) counts->timeouts++;
         else counts->closed++;
-        lose_line(workload, node, news == CONN_CLOSED ? END_BY_SERVER : END_UNREACHED);
+        lose_line(workload, node,
+                  news == CONN_CLOSED    ? END_BY_SERVER
+                  : news == CONN_REFUSED ? END_REFUSED
+                                         : END_UNREACHED);
         workload_line_lost(workload);
     }
     workload_flush(workload);

@@ -19,6 +19,20 @@ void workload_put_text(Workload *workload, WorkloadEffect effect, Slice text)
     array_push(workload->mem, &effects->items, effect);
 }
 
+void workload_note_attempt(Workload *workload, uint32_t place, AttemptState state, Slice reply)
+{
+    const Request *request = &workload->requests.items[place];
+    const Op *op = &workload->ops.items[request->op];
+    if (op->kind != OP_CALL) return;
+    workload_put_text(workload,
+                      (WorkloadEffect){.kind = WORKLOAD_ATTEMPTED,
+                                       .attempt = state,
+                                       .node = request->sent_to,
+                                       .ask = request->ask,
+                                       .token = op->token},
+                      reply);
+}
+
 /* --- writes --- */
 
 static WriteEnd worse_write(WriteEnd a, WriteEnd b)

@@ -63,6 +63,18 @@ uint16_t keys_slot(const KeyPattern *keys, uint64_t number)
     return keyslot_of(text, keys_text(keys, number, text));
 }
 
+bool workload_find_key(const Workload *workload, uint16_t slot, char *key, size_t size)
+{
+    const KeyPattern *keys = &workload->keys;
+    char text[KEY_TEXT_SIZE];
+    for (uint64_t i = 0; i <= keys->high - keys->low && i < UINT64_C(8) * SLOT_COUNT; i++) {
+        if (keys_slot(keys, keys->low + i) != slot) continue;
+        keys_text(keys, keys->low + i, text);
+        return format_into(key, size, "%s", text) < size;
+    }
+    return false;
+}
+
 uint64_t keys_draw(Workload *workload)
 {
     const WorkloadConfig *config = &workload->config;

@@ -299,6 +299,12 @@ void workload_learn(Workload *workload, uint16_t from, uint16_t slot, uint16_t o
     learn_range(workload, from, (MapChange){slot, slot, owner});
 }
 
+void workload_set_owner(Workload *workload, uint16_t slot, NodeAddress owner)
+{
+    uint16_t node = workload_know(workload, owner);
+    workload_learn(workload, node, slot, node);
+}
+
 /* redis-cli has one connection at a time. */
 void workload_stay(Workload *workload, uint16_t from, uint16_t node)
 {

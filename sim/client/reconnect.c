@@ -38,6 +38,7 @@ static void enqueue(Workload *workload, uint32_t place)
 {
     Request *request = &workload->requests.items[place];
     request->state = REQUEST_QUEUED;
+    workload_note_attempt(workload, place, ATTEMPT_SENT, (Slice){0});
     array_push(workload->mem, &workload->nodes.items[request->sent_to].queued,
                ((Queued){place, request->serial}));
 }
@@ -137,6 +138,8 @@ void workload_send_offline(Workload *workload, uint32_t place)
     }
     workload_count_error(workload, LAST_ERROR_CONNECTION, slice_of("connection refused"));
     workload->counts.refused++;
+    workload_note_attempt(workload, place, ATTEMPT_SENT, (Slice){0});
+    workload_note_attempt(workload, place, ATTEMPT_REFUSED, (Slice){0});
     workload_in_trouble(workload, place, TROUBLE_CLOSED, NODE_UNKNOWN);
 }
 

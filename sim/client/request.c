@@ -49,6 +49,7 @@ void workload_transmit(Workload *workload, uint32_t place)
     Request *request = &workload->requests.items[place];
     uint16_t to = request->sent_to;
     request->state = REQUEST_SENT;
+    workload_note_attempt(workload, place, ATTEMPT_SENT, (Slice){0});
     say_readonly(workload, request, to);
     if (request->ask) workload_send_words(workload, to, "ASKING", NULL, 0);
     workload_send(workload, to, (Slice){text_chars(&request->bytes), request->bytes.size},
@@ -270,6 +271,7 @@ static void time_out(Workload *workload, uint32_t place)
 {
     const Request *request = &workload->requests.items[place];
     count_timeout(workload);
+    workload_note_attempt(workload, place, ATTEMPT_TIMED_OUT, (Slice){0});
     if (request->state == REQUEST_QUEUED) {
         workload_fail(workload, place);
     } else if (request->is_detached) {

@@ -25,6 +25,7 @@
 #include "sim/base/slice.h"
 #include "sim/base/text/text.h"
 #include "sim/base/time.h"
+#include "sim/client/attempt.h"
 #include "sim/client/policy.h"
 #include "sim/trace/enums.h"
 
@@ -108,6 +109,8 @@ typedef enum WorkloadEffectKind {
     WORKLOAD_LEARNED,
     /* The workload_call `token` has ended. `text` is the reply of `node`, or the error if `node` is NODE_UNKNOWN. */
     WORKLOAD_REPLIED,
+    /* An attempt of the workload_call `token` at `node` has reached the state `attempt`. `text` is its reply. */
+    WORKLOAD_ATTEMPTED,
     /* If only some operations are simulated in full: the world must call workload_next for loop `token` at `time`. */
     WORKLOAD_NEXT,
     /* If only some operations are simulated in full: asks the world to begin operations at the workload's fixed rate,
@@ -131,6 +134,7 @@ typedef struct WorkloadEffect {
     ConnAction wish;
     WriteEnd end;
     ReadEnd read_end;
+    AttemptState attempt;
     uint8_t keys, open; /* number of keys; other unfinished requests of the same operation */
     uint16_t node, to, slot;
     bool ask, whole;
@@ -217,6 +221,9 @@ SimTime workload_light_ended(Workload *workload, const LightRequest *light, uint
 WorkloadEffects *workload_effects(Workload *workload);
 /* Returns the number of the node to which the client maps the slot, or NODE_UNKNOWN. */
 uint16_t workload_node_of(const Workload *workload, uint16_t slot);
+void workload_set_owner(Workload *workload, uint16_t slot, NodeAddress owner); /* in the slot map */
+/* Writes a key of the workload's pattern that is in this slot. Returns false if it finds none. */
+bool workload_find_key(const Workload *workload, uint16_t slot, char *key, size_t size);
 NodeAddress workload_address(const Workload *workload, uint16_t node);
 /* If `ip` stands for a host name that a node has announced (cluster-preferred-endpoint-type), returns that name, which
  * the caller must resolve before it connects. Returns an empty slice for a real IP. */

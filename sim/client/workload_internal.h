@@ -245,6 +245,8 @@ void workload_count_end(Workload *workload, SimTime begun);
 void workload_light_init(Workload *workload);
 void workload_count_well(Workload *workload, bool is_read, SimSpan took);
 
+/* Reports a state of the request's latest attempt, if it is that of a workload_call. */
+void workload_note_attempt(Workload *workload, uint32_t place, AttemptState state, Slice reply);
 void workload_put_text(Workload *workload, WorkloadEffect effect, Slice text);
 
 /* --- refresh.c: requesting the slot map --- */

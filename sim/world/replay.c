@@ -112,6 +112,26 @@ bool sim_replay_commands(Sim *sim, const Trace *recorded, uint32_t *next, SimTim
     return true;
 }
 
+bool sim_replay_records(Sim *sim, const Trace *recorded, uint32_t *next, uint64_t records,
+                        SimTime time)
+{
+    Replaying replaying = {.recorded = recorded};
+    Text texts = {0};
+    bool ok = true, over = false;
+    refusals_expand_all(sim);
+    while (ok && trace_count(sim->trace) < records) {
+        Command command = {.time = SIM_TIME_NEVER};
+        if (*next < trace_command_count(recorded))
+            ok = command_read(recorded, *next, &command, &texts, NULL);
+        if (ok && command.time <= time && command.after_event <= sim->event_count)
+            ok = replay_command(sim, &replaying, (*next)++, time, &over, NULL);
+        else if (!sim_step(sim, time)) break;
+    }
+    trace_set_end(sim->trace, sim->now);
+    text_deinit(&texts);
+    return ok;
+}
+
 RunPosition live_replay_position_of(Sim *run)
 {
     refusals_expand_all(run); /* makes the count of events exact */

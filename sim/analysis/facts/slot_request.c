@@ -48,31 +48,40 @@ const OpenSlotState *service_open_slot(const HostState *host, uint16_t slot, boo
     return NULL;
 }
 
+SlotResult service_at(const TraceState *state, SlotRequest request, HostId at, bool *is_asking)
+{
+    const HostState *host = &state->hosts.items[at];
+    if (!service_connects(state, request.from, at)) return (SlotResult){RESULT_UNREACHABLE, at};
+    RequestResult admission = observed_admission(host, request.access);
+    if (admission == RESULT_NO_REPLY || admission == RESULT_REFUSED)
+        return (SlotResult){admission, at};
+
+    /* A server that is busy or loading rejects ASKING. */
+    bool imports = *is_asking &&
+                   !(host->observed.condition & (CONDITION_BUSY | CONDITION_LOADING)) &&
+                   service_open_slot(host, request.slot, true);
+    NodeId next =
+        imports || !state_in_cluster(host) ? host->node : listed_owner(state, at, request.slot);
+    if (next == NODE_NONE) return (SlotResult){RESULT_NO_OWNER, at};
+    if (admission != RESULT_SERVED) return (SlotResult){admission, at};
+
+    const OpenSlotState *leaving = service_open_slot(host, request.slot, false);
+    *is_asking = !imports && next == host->node && leaving;
+    if (*is_asking) next = leaving->peer;
+    if (next == host->node) return (SlotResult){observed_result(host, request.access), at};
+    /* A former identity of the host itself leads back to it. */
+    HostId to = state->nodes.items[next].host;
+    return (SlotResult){to == at ? RESULT_NO_OWNER : RESULT_SERVED, to};
+}
+
 SlotResult service_through(const TraceState *state, SlotRequest request, HostId entry)
 {
     bool is_asking = false;
     HostId at = entry;
     for (uint32_t i = 0; i <= REDIRECTS_MAX && at < state->hosts.count; i++) {
-        const HostState *host = &state->hosts.items[at];
-        if (!service_connects(state, request.from, at)) return (SlotResult){RESULT_UNREACHABLE, at};
-        RequestResult admission = observed_admission(host, request.access);
-        if (admission == RESULT_NO_REPLY || admission == RESULT_REFUSED)
-            return (SlotResult){admission, at};
-
-        /* A server that is busy or loading rejects ASKING. */
-        bool imports = is_asking &&
-                       !(host->observed.condition & (CONDITION_BUSY | CONDITION_LOADING)) &&
-                       service_open_slot(host, request.slot, true);
-        NodeId next =
-            imports || !state_in_cluster(host) ? host->node : listed_owner(state, at, request.slot);
-        if (next == NODE_NONE) break;
-        if (admission != RESULT_SERVED) return (SlotResult){admission, at};
-
-        const OpenSlotState *leaving = service_open_slot(host, request.slot, false);
-        is_asking = !imports && next == host->node && leaving;
-        if (is_asking) next = leaving->peer;
-        if (next == host->node) return (SlotResult){observed_result(host, request.access), at};
-        at = state->nodes.items[next].host;
+        SlotResult found = service_at(state, request, at, &is_asking);
+        if (found.host == at) return found;
+        at = found.host;
     }
     return (SlotResult){RESULT_NO_OWNER, at};
 }

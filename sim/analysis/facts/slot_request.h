@@ -32,6 +32,10 @@ bool service_connects(const TraceState *state, HostId from, HostId to);
 /* Returns the result of a request that is sent to `entry` and follows redirects. */
 SlotResult service_through(const TraceState *state, SlotRequest request, HostId entry);
 
+/* Returns what one host replies. For a redirect, the result is RESULT_SERVED, `host` is the next one, and *is_asking
+ * becomes whether it is an ASK. */
+SlotResult service_at(const TraceState *state, SlotRequest request, HostId at, bool *is_asking);
+
 /* Returns the result that a client with a current slot map gets. If several primaries claim the slot, the request goes
  * to one that serves it, or else to the one with the highest epoch. */
 SlotResult service_of_slot(const TraceState *state, SlotRequest request);

@@ -2,13 +2,16 @@
  * connections is told to it (sim/client/workload.h). */
 #include "sim/base/bitset.h"
 #include "sim/base/keyslot.h"
+#include "sim/base/text/format.h"
 #include "sim/commands/command.h"
+#include "sim/trace/client_end.h"
 #include "sim/trace/record.h"
 #include "sim/client/last_error.h"
 #include "sim/client/replica_read.h"
 #include "sim/world/query/client_errors.h"
 #include "sim/world/carry.h"
 #include "sim/world/workload/light.h"
+#include "sim/world/workload/request_trial.h"
 #include "sim/world/nat.h"
 #include "sim/world/routes.h"
 
@@ -119,6 +122,28 @@ static void note_redirection(Sim *sim, const WorkloadHost *on, const WorkloadEff
     world_note(sim, on->host, &record);
 }
 
+/* The effect after a MOVED or ASK is its WORKLOAD_REDIRECTED. */
+static void note_attempt(Sim *sim, const WorkloadHost *on, const WorkloadEffect *effect,
+                         Slice reply)
+{
+    RequestHop hop = {.node = host_of(sim, on, effect->node),
+                      .redirect_to = HOST_NONE,
+                      .state = effect->attempt,
+                      .is_asking = effect->ask};
+    RespValues values = {0};
+    Text plain = {0};
+    Error err;
+    uint32_t used;
+    if (reply.size > 0 && resp_read(reply, &values, &used, &err, NULL) == RESP_DONE)
+        resp_plain_text(&values, &plain);
+    format_into(hop.reply, sizeof(hop.reply), "%s", text_chars(&plain));
+    if (plain.size > 0 && client_end_of_reply(trace_text(hop.reply)) == CLIENT_REDIRECT)
+        hop.redirect_to = host_of(sim, on, effect[1].to);
+    request_trial_note(sim->request_trial, (uint32_t)effect->token, &hop);
+    array_deinit(NULL, &values);
+    text_deinit(&plain);
+}
+
 /* The machines are those that have the addresses now. Later they may get others, and nobody tells the client. */
 static void note_learned(Sim *sim, WorkloadHost *on, const WorkloadEffect *effect,
                          const MapChange *changes)
@@ -184,6 +209,9 @@ void workloads_carry_out(Sim *sim, uint32_t number)
             if (effect->end == WRITE_REPEATED) calls_note_repeat(sim, (uint32_t)effect->token);
             calls_end(sim, (uint32_t)effect->token,
                       host_of(sim, workload_at(sim, number), effect->node), text);
+            break;
+        case WORKLOAD_ATTEMPTED:
+            if (sim->request_trial) note_attempt(sim, workload_at(sim, number), effect, text);
             break;
         case WORKLOAD_NEXT: light_next(sim, number, (uint32_t)effect->token, effect->time); break;
         case WORKLOAD_STREAM: light_stream(sim, number, effect->token, effect->time); break;
