@@ -8,6 +8,7 @@ local primaries = setting("primaries", 3)
 local replicas = setting("replicas", 1)
 local zones = setting("zones", 1)
 local timeout = setting("node_timeout", "5s")
+local keys = setting("keys", 20000) -- so that most slots have one
 local start = setting("start", "cluster") -- or "empty", for nodes that know no other node
 local atomic -- the tool's own method, unless `--set atomic=false` or `true` is given
 if setting("atomic", "") ~= "" then atomic = ({ ["true"] = true, ["false"] = false })[setting("atomic", "")] end
@@ -18,7 +19,7 @@ assert(start == "cluster" or start == "empty", 'the setting "start" is "cluster"
 local joins = start == "cluster" and (primaries == 1 or primaries <= 5 and zones == 1)
 local c = cluster { primaries = primaries, replicas = joins and 0 or replicas, zones = zones > 1 and zones or nil,
                     node_timeout = timeout, repl_diskless_sync_delay = 0, formed = start == "cluster" and primaries > 1,
-                    atomic = atomic }
+                    atomic = atomic, keys = start == "cluster" and primaries > 1 and keys > 0 and keys or nil }
 if start == "empty" then return end
 if primaries == 1 then c.n1:admin "CLUSTER ADDSLOTSRANGE 0 16383"; wait "3s" end -- redis-cli creates no cluster of one shard
 if joins and replicas > 0 then c:scale { replicas = replicas } end

@@ -1,7 +1,7 @@
 /* bench_play.c -- plays a scenario or a trace on the run screen, from start to end, and times every frame.
  *
  *     build/bench_play [FILE] [--small] [--walkthrough] [--keys] [--messages] [--no-messages] [--reload]
- *                      [NAME=VALUE ...]
+ *                      [--requests] [NAME=VALUE ...]
  *
  * Without a file, a third of the primaries crash at once; nodes=N sets the size of the cluster (default 400).
  *
@@ -18,6 +18,8 @@
  * With --messages it draws moments from all over the run with and without messages, and compares the median frames.
  * With --no-messages it plays the run with Messages turned off.
  *
+ * With --requests it tries requests at ten moments of the run, each on a new copy, and times their answers.
+ *
  * With --reload it pauses after three quarters of the run, saves a changed copy of the scenario, and times the return
  * to that moment. */
 #include "sim/world/query/bus_log.h"
@@ -25,6 +27,7 @@
 #include "viz/app/app.h"
 #include "viz/app/reload.h"
 #include "viz/app/shell/bindings.h"
+#include "viz/screens/run/control/requests.h"
 #include "viz/sdl/painter.h"
 
 #include <math.h>
@@ -258,11 +261,51 @@ static void press_keys(Player *player)
     press(player, "Home", KEY_HOME);
 }
 
+/* --- requests --- */
+
+/* Returns the CPU time until the answer is painted. */
+static double await_request(Player *player, double start, double *slowest)
+{
+    Wall wall = {.milliseconds = wall_ms, .state = player};
+    double parts[PART_COUNT];
+    wall_start(&wall, &player->app);
+    do *slowest = fmax(*slowest, frame(player, &wall, parts));
+    while (requests_have_work(&player->app));
+    return cpu_ms() - start;
+}
+
+static void time_requests(Player *player)
+{
+    enum { MOMENTS = 10, KEYS = 5 };
+    App *app = &player->app;
+    double first = 0, further = 0, slowest = 0;
+    run_complete(app);
+    app->source.options.reads_lazily = true;
+    for (uint32_t i = 1; i <= MOMENTS; i++) {
+        requests_forget(app);
+        run_seek(app, (source_end(&app->source) - SIM_MS) / MOMENTS * i);
+        app->ui.paused = true;
+        await_request(player, 0, &(double){0});
+        double start = cpu_ms();
+        run_perform(app, (Hit){.action = RUN_REQUEST});
+        first = fmax(first, await_request(player, start, &slowest));
+        for (uint32_t k = 0; k < KEYS; k++) {
+            start = cpu_ms();
+            request_input_set(app, k % 2, (char[]){(char)('a' + k), '\0'});
+            further = fmax(further, await_request(player, start, &slowest));
+        }
+    }
+    figure("ms of the slowest first request of a moment", first, 0);
+    figure("ms of the slowest further one", further, 0);
+    figure("ms of the slowest frame meanwhile", slowest, 0);
+}
+
 /* --- the command line --- */
 
 typedef struct Arguments {
     const char *file; /* NULL: the built-in script mass_failure */
-    bool is_small, is_walkthrough, presses_keys, compares_messages, hides_messages, reloads;
+    bool is_small, is_walkthrough, presses_keys, compares_messages, hides_messages, reloads,
+        tries_requests;
     AppOptions options;
 } Arguments;
 
@@ -279,6 +322,8 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
             arguments->presses_keys = arguments->is_walkthrough = source->reads_lazily = true;
         } else if (strcmp(argv[i], "--messages") == 0) {
             arguments->compares_messages = arguments->is_walkthrough = true;
+        } else if (strcmp(argv[i], "--requests") == 0) {
+            arguments->tries_requests = arguments->is_walkthrough = true;
         } else if (strcmp(argv[i], "--reload") == 0) {
             arguments->reloads = arguments->is_walkthrough = true;
         } else if (strcmp(argv[i], "--no-messages") == 0) {
@@ -289,11 +334,11 @@ static bool read_arguments(int argc, char **argv, Arguments *arguments, Error *e
         } else if (!value && !arguments->file && argv[i][0] != '-') {
             arguments->file = argv[i];
         } else {
-            return error_set(
-                err,
-                "%s is not expected; the arguments are [FILE] [--small] "
-                "[--walkthrough] [--keys] [--messages] [--no-messages] [--reload] [NAME=VALUE ...]",
-                argv[i]);
+            return error_set(err,
+                             "%s is not expected; the arguments are [FILE] [--small] "
+                             "[--walkthrough] [--keys] [--messages] [--no-messages] [--reload] "
+                             "[--requests] [NAME=VALUE ...]",
+                             argv[i]);
         }
     }
     return true;
@@ -332,6 +377,7 @@ int main(int argc, char **argv)
     }
     bool is_done = true;
     if (arguments.reloads) is_done = time_reload(&player);
+    else if (arguments.tries_requests) time_requests(&player);
     else if (arguments.presses_keys) press_keys(&player);
     else if (arguments.compares_messages) compare_messages(&player);
     else play(&player);

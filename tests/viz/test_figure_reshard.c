@@ -256,26 +256,31 @@ static void strips_and_moves_add_up_to_the_plan(void)
 static void a_slot_is_followed_through_its_true_steps(void)
 {
     static const struct {
-        const char *script, *captions[5], *shown;
+        const char *script, *captions[6], *shown;
+        uint32_t count;
     } rows[] = {
         {CLUSTER(3) "c:reshard { slots = 40, from = c.n1, to = c.n2 }",
-         {"IMPORTING", "MIGRATING", "`MIGRATE`", "*n2* becomes the owner", "*n1* gives up"},
-         "MIGRATE n2"},
+         {"IMPORTING", "MIGRATING", "`MIGRATE`", "not on *n1*", "*n2* becomes the owner",
+          "*n1* gives up"},
+         "MIGRATE n2",
+         6},
         {VALKEY CLUSTER(3) "c:reshard { slots = 40, from = c.n1, to = c.n2, atomic = true }",
          {"connect", "copies", "pauses writes", "owner of **40 slots**", "resumes"},
-         "Writes wait"}};
+         "Writes wait",
+         5}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         Play play;
         Text event = {0}, effect = {0};
         play_open(&play, script_run_whole(rows[i].script, 1));
-        const SlotWalk *walk = &play.slides.slot;
-        CU_ASSERT_EQUAL_FATAL(walk->count, 5);
+        SlotWalk *walk = &play.slides.slot;
+        CU_ASSERT_EQUAL_FATAL(walk->count, rows[i].count);
         for (uint32_t k = 0; k < walk->count; k++) {
             draw(&play, FIGURE_MIGRATION, walk->steps[k].at, FIGURE_AREA, THEME_DARK);
-            slot_walk_caption(walk, &play.model, &event, &effect);
+            walk->shown = k;
+            slot_walk_caption(walk, &play.model, NULL, &event, &effect);
             CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&event), rows[i].captions[k]));
-            CU_ASSERT_EQUAL(play.model.holder_host[walk->slot], k < 3 ? 0 : 1);
-            CU_ASSERT(k != walk->shown || still_has_text(&play.still, rows[i].shown));
+            CU_ASSERT_EQUAL(play.model.holder_host[walk->slot], k + 2 < walk->count ? 0 : 1);
+            CU_ASSERT(k != 2 || still_has_text(&play.still, rows[i].shown));
         }
         text_deinit(&event);
         text_deinit(&effect);
@@ -283,7 +288,7 @@ static void a_slot_is_followed_through_its_true_steps(void)
     }
 }
 
-static void moves_without_a_plan_are_drawn_and_can_be_clicked(void)
+static void moves_without_a_plan_are_drawn_and_can_be_followed(void)
 {
     Play play;
     SlotWalk walk;
@@ -292,14 +297,6 @@ static void moves_without_a_plan_are_drawn_and_can_be_clicked(void)
     CU_ASSERT(still_has_text(&play.still, "21 slots moved") &&
               !still_has_text(&play.still, "plan"));
     CU_ASSERT(still_has_text(&play.still, "5,440") && still_has_text(&play.still, "5,483"));
-    Point at = {0};
-    for (uint32_t i = 0; i < play.still.objects.count; i++) {
-        const DiagramObject *range = &play.still.objects.items[i];
-        if (range->kind == OBJECT_RANGE && range->first_slot == 700)
-            at = rect_center(range->bounds);
-    }
-    CU_ASSERT_EQUAL(cluster_moving_slot_at(&play.still, at), 710);
-    CU_ASSERT_EQUAL(cluster_moving_slot_at(&play.still, (Point){at.x + 50, at.y}), -1);
     CU_ASSERT(slot_walk_find(&play.index, play.migration, 710, &walk));
     CU_ASSERT_FALSE(slot_walk_find(&play.index, play.migration, 721, &walk));
     play_close(&play);
@@ -490,7 +487,7 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, a_target_keeps_its_planned_total);
     CU_ADD_TEST(suite, strips_and_moves_add_up_to_the_plan);
     CU_ADD_TEST(suite, a_slot_is_followed_through_its_true_steps);
-    CU_ADD_TEST(suite, moves_without_a_plan_are_drawn_and_can_be_clicked);
+    CU_ADD_TEST(suite, moves_without_a_plan_are_drawn_and_can_be_followed);
     CU_ADD_TEST(suite, concurrent_migrations_are_drawn_together);
     CU_ADD_TEST(suite, an_emptied_shard_keeps_its_column_and_says_what_it_has_become);
     CU_ADD_TEST(suite, an_atomic_migration_shows_its_copy_and_its_slow_link);

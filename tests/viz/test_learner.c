@@ -642,6 +642,7 @@ static void free_play_resumes_in_turns_and_starts_again(void)
     press(&bench, 't');
     live_bench_enter(&bench, "redis-cli -h 10.0.0.2 echo kept");
     run_command(app, (RunCommand){RUN_CRASH, 2, 0});
+    finish_command(&bench);
     frame(&bench);
     act(&bench, RUN_UNDO, 0);
     finish_command(&bench);

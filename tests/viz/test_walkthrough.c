@@ -167,21 +167,13 @@ static void a_migration_has_four_steps_and_a_click_follows_a_slot(void)
 {
     open_run(CLUSTER "c:reshard { slots = 200, to = c.n3 } wait '1s'");
     work();
-    for (uint32_t step = 1; step <= 4; step++) {
+    for (uint32_t step = 1; step <= 7; step++) {
         press(&bench, KEY_RIGHT);
-        CU_ASSERT(kind() == EPISODE_MIGRATION && (run_screen_slot(screen) != NULL) == (step == 2));
+        CU_ASSERT(kind() == EPISODE_MIGRATION &&
+                  (run_screen_slot(screen) != NULL) == (step >= 2 && step <= 6));
     }
-    press(&bench, KEY_LEFT);
-    frame(&bench);
     SimTime middle = app->time;
-    const Diagram *still = app_still(app);
-    for (uint32_t i = 0; i < still->objects.count && !run_screen_slot(screen); i++) {
-        if (strcmp(still->objects.items[i].value, CLUSTER_MOVING) == 0)
-            click(&bench,
-                  transform_point(run_screen_figure_transform(screen),
-                                  rect_center(still->objects.items[i].bounds)),
-                  BUTTON_LEFT);
-    }
+    run_follow(app, 5);
     CU_ASSERT(screen->followed.count >= 4);
     for (int i = 0; i < 300; i++) run_pass_time(app, 100, NULL);
     CU_ASSERT(!run_screen_slot(screen) && app->time == middle);

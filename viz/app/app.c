@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"
+#include "viz/screens/run/control/requests.h"
 #include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
 #include "viz/screens/run/control/terminal.h"
@@ -261,7 +262,7 @@ int app_work(void *self, Shell *shell)
     app->has_reported |= app->source.status == SCRIPT_FAILED;
     shell->is_heavy = run_is_shown(app) && app->model.hosts.count > HEAVY_HOSTS;
     if (!play_is_busy(app)) return SHELL_IDLE;
-    return tabs_are_busy(app) || end_trials_have_work(app) ||
+    return tabs_are_busy(app) || end_trials_have_work(app) || requests_have_work(app) ||
                    (run_is_shown(app) && !lab_is_shown(app) && run_has_work(app))
                ? 0
                : FRAME_MS;

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define USUAL_KEYS "20000" /* as in the scenario */
 #define CLIENT_COMMENT                                                                             \
     "-- The client and its keys.\n" /* these lines of the scenario end with an empty one */
 #define JOINING_SHARDS 5            /* the most shards whose replicas join one by one */
@@ -210,10 +211,13 @@ bool free_play_append_script(const App *app, Text *out)
     text_append(out, "local c = cluster { primaries = %s", value_of(app, ROW_SHARDS));
     if (!joins) text_append(out, ", replicas = %s", replicas);
     if (has_zones) text_append(out, ", zones = %s", value_of(app, ROW_ZONES));
+    const char *keys = app->source.options.is_first_edition ? "0" : USUAL_KEYS;
     for (uint32_t i = 0; i < app->source.options.setting_count; i++) {
         const ScriptSetting *setting = &app->source.options.settings[i];
+        if (strcmp(setting->name, "keys") == 0) keys = setting->value;
         if (strcmp(setting->name, "atomic") == 0) text_append(out, ", atomic = %s", setting->value);
     }
+    if (is_formed && !is_single && strtod(keys, NULL) > 0) text_append(out, ", keys = %s", keys);
     text_append(out, ", node_timeout = ");
     quote_lua(out, slice_of(value_of(app, ROW_TIMEOUT)));
     text_append(out, ", repl_diskless_sync_delay = 0%s }\n",

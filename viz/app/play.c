@@ -1,6 +1,7 @@
 /* play.c -- how wall time reaches the screen that is shown; see play.h. */
 #include "viz/app/app.h"
 
+#include "viz/screens/run/control/requests.h"
 #include "viz/screens/run/control/end_trials.h"
 
 #define FRAME_MS_MAX 100 /* a machine that was busy does not jump ahead */
@@ -26,7 +27,7 @@ bool play_is_busy(App *app)
     if (app->branches) return branch_works(app) || !app->branches->picture.ui.paused;
     if (!run_is_shown(app)) return lesson_is_busy(app);
     return run_is_busy(app) || tabs_are_busy(app) || tab_why_has_work(app) ||
-           end_trials_have_work(app);
+           end_trials_have_work(app) || requests_have_work(app);
 }
 
 void wall_start(Wall *wall, const App *app)
@@ -47,5 +48,6 @@ void play_turn(App *app, Wall *wall)
     if (tabs_are_busy(app)) app->dirty = true;
     tab_why_turn(app, wall);
     end_trials_work(app, wall);
+    requests_work(app, wall);
     wall->stood = !play_is_busy(app);
 }

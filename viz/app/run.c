@@ -6,6 +6,7 @@
 #include "viz/app/learner.h"
 #include "viz/app/listing.h"
 #include "viz/app/live_run.h"
+#include "viz/screens/run/control/requests.h"
 #include "viz/screens/run/control/terminal.h"
 #include "viz/terminal/terminal.h"
 #include "viz/screens/run/control/end_trials.h"
@@ -50,6 +51,7 @@ static void settle(App *app)
         play_pass_over(app);
         app->ui.paused = was_paused;
     }
+    requests_bind(app);
 }
 
 static void move_to(App *app, Moment moment)
@@ -125,6 +127,7 @@ static void seek_slide(App *app, uint32_t step)
     run->screen.is_loading = false;
     jump_to(app, step, shown);
     run->screen.is_slide = true;
+    requests_bind(app);
 }
 
 void run_go_to(App *app, uint32_t step, bool is_final)
@@ -220,25 +223,36 @@ void run_leave_end_card(App *app)
     jump_to(app, screen->step - 1, screen->steps.items[screen->step - 1].end);
 }
 
+bool run_find_move(const App *app, uint16_t slot, SlotWalk *walk)
+{
+    const Migrations *all = &app->index.facts->migrations;
+    const SlotMigration *migration =
+        migrations_last(all, run_screen_episode(&app->run.screen)->end.seq);
+    while (migration && !slot_walk_find(&app->index, migration, slot, walk))
+        migration = migrations_last(all, migration->begin.seq - 1);
+    return migration != NULL;
+}
+
 void run_follow(App *app, uint16_t slot)
 {
     RunPlayer *run = &app->run;
-    const Episode *episode = run_screen_episode(&run->screen);
-    const SlotMigration *migration =
-        migrations_last(&app->index.facts->migrations, episode->end.seq);
     SlotWalk found;
-    while (migration && !slot_walk_find(&app->index, migration, slot, &found))
-        migration = migration->begin.seq > episode->record
-                        ? migrations_last(&app->index.facts->migrations, migration->begin.seq - 1)
-                        : NULL;
-    if (!migration) {
-        run_notify(app, "Slot %u has not begun to move.", slot);
-        return;
-    }
+    if (!run_find_move(app, slot, &found)) return;
     run->resume = now_of(app);
     jump_to(app, run->screen.step, found.steps[0].at);
     run->screen.followed = found;
     app->ui.paused = false;
+}
+
+void run_follow_step(App *app, uint32_t step)
+{
+    SlotWalk *followed = &app->run.screen.followed;
+    if (step >= followed->count) {
+        run_stop_following(app);
+        return;
+    }
+    followed->shown = step;
+    move_to(app, followed->steps[step].at);
 }
 
 void run_stop_following(App *app)
@@ -313,6 +327,7 @@ void run_close(App *app)
 {
     run_forget_replaced(app);
     end_trials_forget(app);
+    requests_forget(app);
     run_screen_deinit(&app->run.screen);
     text_deinit(&app->run.lines);
     text_deinit(&app->run.shell_lines);
@@ -453,7 +468,7 @@ static void play_next(App *app)
     bool had_slot = run_screen_slot(screen) != NULL;
     if (screen->step + 1 == screen->steps.count) return;
     run_play_step(app, screen->step + 1);
-    app->run.has_jumped = had_slot || run_screen_slot(screen);
+    app->run.has_jumped = had_slot != (run_screen_slot(screen) != NULL);
 }
 
 /* Returns whether a still picture has stood for less than `needed_ms`. If so, the stage shows how much has passed. */
@@ -468,11 +483,10 @@ static bool holds_still(App *app, uint32_t needed_ms)
 /* Plays the migration of one slot. Its steps are microseconds apart, so each is held until its caption is read. */
 static void play_slot(App *app, const SlotWalk *slot)
 {
-    uint32_t next = 0, reading_ms = run_caption_reading_ms(&app->run.screen);
+    uint32_t reading_ms = run_caption_reading_ms(&app->run.screen);
+    if (app->run.screen.request.percent >= 0) app->run.held_ms = 0;
     if (holds_still(app, reading_ms > SLOT_STEP_MS ? reading_ms : SLOT_STEP_MS)) return;
-    while (next < slot->count && !moment_is_after(slot->steps[next].at, now_of(app))) next++;
-    if (next < slot->count) move_to(app, slot->steps[next].at);
-    else if (app->run.screen.followed.count > 0) run_stop_following(app);
+    if (app->run.screen.followed.count > 0) run_follow_step(app, slot->shown + 1);
     else play_next(app);
 }
 

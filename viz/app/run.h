@@ -54,7 +54,8 @@ typedef struct SpeedSample {
 
 typedef struct RunPlayer {
     RunScreen screen;
-    struct EndTrials *trials; /* NULL until the end card is shown */
+    struct EndTrials *trials;  /* NULL until the end card is shown */
+    struct Requests *requests; /* NULL until a request is shown */
 
     Moment read;          /* the trace has been divided into episodes up to this moment */
     bool has_ended;       /* the episodes have been read up to the end of the run */
@@ -127,6 +128,10 @@ void run_reach(App *app, SimTime time);
 /* Does the same, but stops at the end of the script if that comes first. */
 void run_return_to(App *app, SimTime time);
 void run_follow(App *app, uint16_t slot);
+/* Finds the latest migration of the slot that has begun by the end of the episode that is shown. */
+bool run_find_move(const App *app, uint16_t slot, SlotWalk *walk);
+/* Shows a step of the followed slot. Beyond its last one, returns to where the user was. */
+void run_follow_step(App *app, uint32_t step);
 void run_stop_following(App *app);
 bool run_is_at_present(const App *app); /* the latest simulated moment is shown */
 /* Advances playback by `wall_ms`, then simulates ahead in the spare time of `wall`; if `wall` is NULL, only briefly. */
@@ -194,7 +199,7 @@ extern const Binding fault_keys[], select_keys[], panel_keys[], presenter_keys[]
 void run_perform(App *app, Hit hit); /* performs the action of a key or click of the run screen */
 void run_show_panel(App *app, DockTab tab);
 bool run_use_mouse(App *app, const Input *input); /* handles hovering, dragging and the wheel */
-void run_click_figure(App *app, Point in_window); /* zooms in, or shows a slot's move */
+void run_click_figure(App *app, Point in_window); /* tries a request, or zooms in */
 void run_screen_draw(void *app,
                      Shell *shell); /* these three are those of both kinds of run screen */
 bool run_screen_input(void *app, Shell *shell, const Input *input);

@@ -71,6 +71,9 @@ static bool start_script(Source *source, Error *err)
     uint32_t setting_count = source->options.setting_count;
     const char *implied = source_implied_profile(&source->options);
     if (implied) source->settings[setting_count++] = (ScriptSetting){"profile", implied};
+    /* Those actions were made in a cluster without initial keys. */
+    if (source->options.is_first_edition && setting_count < SCRIPT_SETTINGS_MAX)
+        source->settings[setting_count++] = (ScriptSetting){"keys", "0"};
     ScriptOptions options = {.seed = source->options.seed,
                              .has_level = source->options.has_level,
                              .level = source->options.level,

@@ -58,6 +58,13 @@ typedef enum ViewAction {
     RUN_SPEED,  /* the speed in permille; 0 for Auto */
     RUN_FASTER, /* 1 or -1 */
     RUN_ZOOM,
+    RUN_REQUEST,       /* tries a request, or switches between GET and SET */
+    RUN_REQUEST_WRITE, /* 1 for SET, 0 for GET */
+    RUN_REQUEST_KEY,   /* begins to type its key */
+    RUN_REQUEST_CLIENT,
+    RUN_REQUEST_SIMULATE,
+    RUN_REQUEST_FOLLOW, /* shows how its slot has moved */
+    RUN_REQUEST_DONE,
     RUN_TRUTH, /* ends one node's view */
     RUN_LEAVE, /* leads a newcomer to the tour, or after the tour to the course */
     RUN_TOGGLE_MESSAGES,

@@ -2,6 +2,7 @@
  * controls as JSON, which viz/web/player/lesson.ts turns into HTML. */
 #include "viz/web/web.h"
 
+#include "viz/screens/run/control/requests.h"
 #include "viz/figures/input/areas.h"
 #include "viz/screens/lesson/control/look_ahead.h"
 #include "viz/screens/lesson/settings_strip.h"
@@ -252,6 +253,10 @@ EXPORT void page_slide(uint32_t stop, bool is_released)
 EXPORT void page_type(const char *text)
 {
     App *app = web_app();
+    if (app->run.screen.request.is_open) {
+        request_input_set(app, app->run.screen.request.is_write, text);
+        return;
+    }
     edit_set(&app->lesson.screen.turn.field, text);
     turn_take_text(app);
     app->lesson.screen.turn.focus = FIELD_UNFOCUSED; /* the page's HTML input has the focus */

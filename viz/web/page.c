@@ -5,6 +5,7 @@
  * Input. Texts go in and out as UTF-8 bytes. */
 #include "viz/web/web.h"
 
+#include "viz/screens/run/control/requests.h"
 #include "viz/app/learner.h"
 #include "viz/app/listing.h"
 
@@ -41,7 +42,8 @@ static Text setting_texts;
 static struct {
     bool is_set, is_paused;
     SimTime time;
-} linked; /* the moment that a link names, until the run can seek it */
+    Text request; /* as page_request returns it */
+} linked;         /* the moment that a link names, until the run can seek it */
 
 static uint64_t milliseconds(void *state)
 {
@@ -197,6 +199,36 @@ static void seek_linked_moment(void)
     run_reach(&app, linked.time);
 }
 
+static void try_linked_request(void)
+{
+    const RunPlayer *run = &app.run;
+    if (linked.request.size == 0 || linked.is_set || run->wants_time || run->target.is_set ||
+        run->screen.is_loading)
+        return;
+    if (app_shows(&app, &run_screen_kind))
+        request_input_set(&app, linked.request.chars[0] == 'S',
+                          linked.request.chars + strlen("GET:"));
+    text_clear(&linked.request);
+}
+
+/* Returns the request that the user is trying, such as "GET:cart:mia", or "". */
+EXPORT const char *page_request(void)
+{
+    static Text text;
+    const ShownRequest *request = &app.run.screen.request;
+    text_clear(&text);
+    if (request->is_open && request->key.size > 0)
+        text_append(&text, "%s:%s", request->is_write ? "SET" : "GET", request->key.chars);
+    return text_chars(&text);
+}
+
+/* Tries such a request at the moment of the preceding page_reach. */
+EXPORT void page_link_request(const char *request)
+{
+    text_clear(&linked.request);
+    if (strlen(request) > strlen("GET:")) text_append(&linked.request, "%s", request);
+}
+
 /* Shows a moment, in seconds, on the run screen. The run gets there over the next frames. */
 EXPORT void page_reach(double seconds, bool is_paused)
 {
@@ -216,6 +248,7 @@ EXPORT void page_turn(void)
 {
     seek_linked_moment();
     shell_work(app.shell);
+    try_linked_request();
 }
 
 EXPORT void page_set_paused(bool is_paused)

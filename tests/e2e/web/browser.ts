@@ -13,6 +13,7 @@ import { testManual } from "./manual_test";
 import { testOwnCourse } from "./own_course_test";
 import { testParts } from "./parts_test";
 import { testPlayground, testWalkthrough } from "./playground_test";
+import { testRequest } from "./request_test";
 import { testRestore } from "./restore_test";
 import { testRun, testShapes } from "./run_test";
 import { testSite } from "./site_test";
@@ -29,6 +30,7 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   playground: testPlayground,
   diagnosis: testDiagnosis,
   walkthrough: testWalkthrough,
+  request: testRequest,
   keyboard: testKeyboard,
   turns: testTurns,
   touch: testTouch,

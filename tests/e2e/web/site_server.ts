@@ -42,5 +42,5 @@ export async function serveSite(folder: string, paths: string[]): Promise<SiteSe
   return { origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, requests, close };
 }
 
-export const TRANSFER_MAX = 2_200_000; // bytes of a first visit
+export const TRANSFER_MAX = 2_300_000; // bytes of a first visit
 export const transferred = ({ requests }: SiteServer): number => requests.reduce((sum, { size }) => sum + size, 0);

@@ -159,8 +159,6 @@ static void add_segment(const Bands *self, Band *band, const Segment *segment,
         range.last + 1U - range.first == segment->slots && !(self->is_grouped && is_gathered);
     DiagramObject *object =
         diagram_object(self->diagram, is_range ? OBJECT_RANGE : OBJECT_SHAPE, HOST_NONE, "slots");
-    if (!is_gathered && bitset_has(self->moved, range.first))
-        memcpy(object->value, CLUSTER_MOVING, sizeof(CLUSTER_MOVING));
     object->id += is_range ? range.first : segment->column;
     object->host = range.host;
     object->state = self->model->is_belief ? RANGE_COPY : range_state_of(range.state);

@@ -6,6 +6,7 @@
 #include <math.h>
 #include <string.h>
 
+#define KEY_ARROW  "moving keys" /* the DiagramObject.value of these arrows */
 #define ARC_POINTS 13U
 
 /* Returns how far the arc hangs below two nodes. It stays above the middle of the gap to their replicas. */
@@ -71,7 +72,7 @@ static Point draw_arrow(Bands *self, const Member *from, const Member *to)
     object->host = to->look.host;
     object->state = from->look.host;
     object->first_slot = object->last_slot = (uint16_t)bands_current_slot(self);
-    memcpy(object->value, CLUSTER_MOVING, sizeof(CLUSTER_MOVING));
+    memcpy(object->value, KEY_ARROW, sizeof(KEY_ARROW));
     bands_cover_path(&self->taken, path, ARC_POINTS, 2);
     return path[ARC_POINTS / 2];
 }
@@ -104,7 +105,7 @@ const DiagramObject *cluster_key_arrow(const Diagram *still, HostId from, HostId
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *object = &still->objects.items[i];
         if (object->kind == OBJECT_ARROW && object->host == to && object->state == from &&
-            strcmp(object->value, CLUSTER_MOVING) == 0)
+            strcmp(object->value, KEY_ARROW) == 0)
             return object;
     }
     return NULL;

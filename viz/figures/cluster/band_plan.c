@@ -7,7 +7,6 @@
 #include <math.h>
 #include <string.h>
 
-#define CLICK_REACH  4.0F
 #define CURSOR_LEAST 160U /* the cursor would hide a migration of fewer slots */
 
 /* In a dark theme, the darker hues are too close to each other for a thin strip. */
@@ -61,7 +60,6 @@ void bands_draw_plan(const Bands *self, const Band *band)
         if (strip.w <= 1 && fabsf(strip.x - painted) < 1) continue;
         painted = strip.x;
         DiagramObject *object = diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, "strip");
-        memcpy(object->value, CLUSTER_MOVING, sizeof(CLUSTER_MOVING));
         object->id += range.last;
         object->host = target->members->look.host;
         object->state = RANGE_PLANNED;
@@ -121,22 +119,4 @@ void bands_draw_plan_key(Bands *self)
     draw_rect(&diagram->list, plate, 5, style.on, stroke_solid(color, 2));
     diagram_text(diagram, rect_center(plate), style, text.chars);
     array_push(NULL, &self->taken, plate);
-}
-
-int cluster_moving_slot_at(const Diagram *still, Point at)
-{
-    int slot = -1;
-    float nearest = CLICK_REACH;
-    for (uint32_t i = 0; i < still->objects.count; i++) {
-        const DiagramObject *object = &still->objects.items[i];
-        Rect rect = object->bounds;
-        float distance = fmaxf(rect.x - at.x, at.x - rect_right(rect));
-        if (strcmp(object->value, CLUSTER_MOVING) != 0 || object->first_slot >= SLOT_COUNT)
-            continue;
-        if (at.y < rect.y || at.y > rect_bottom(rect) || distance >= nearest) continue;
-        float part = fminf(fmaxf((at.x - rect.x) / rect.w, 0), 1);
-        slot = object->first_slot + (int)(part * (float)(object->last_slot - object->first_slot));
-        nearest = distance;
-    }
-    return slot;
 }

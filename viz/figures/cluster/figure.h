@@ -12,11 +12,6 @@ Cue cluster_figure_cue(const FigureInput *input, const TraceRecord *record);
  * Afterwards diagram_find returns the place of a node, or NULL if the node is only part of a count. */
 void cluster_overview_draw(Diagram *diagram, const FigureInput *input, Rect rect);
 
-/* DiagramObject.value of everything that stands for slots that have moved, are moving or are planned to move. */
-#define CLUSTER_MOVING "moving slots"
-
-/* Returns the slot of such an object at a point of the drawn figure, or -1. */
-int cluster_moving_slot_at(const Diagram *still, Point at);
 /* Returns the arrow between two nodes if keys are moving along it, and otherwise NULL. */
 const DiagramObject *cluster_key_arrow(const Diagram *still, HostId from, HostId to);
 

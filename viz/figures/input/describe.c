@@ -1,5 +1,6 @@
 /* describe.c -- see describe.h. */
 #include "viz/figures/input/describe.h"
+#include "viz/scene/request_path.h"
 
 #include <stdio.h>
 
@@ -7,6 +8,7 @@
 
 const char *describe_host(const Model *model, HostId host)
 {
+    if (host == ADDED_CLIENT) return "the " ADDED_CLIENT_NAME;
     return host < model->state.hosts.count ? model->state.hosts.items[host].name : "redis-cli";
 }
 

@@ -6,6 +6,7 @@
 #include "viz/figures/input/options.h"
 #include "viz/model/exits.h"
 #include "viz/ui/rect.h"
+#include "viz/scene/request_path.h"
 
 #include <string.h>
 
@@ -328,6 +329,7 @@ bool figure_find_node(const Model *model, TraceText name, NodeLook *look)
 
 ClientLook figure_client_look(const Model *model, HostId host)
 {
+    if (host == ADDED_CLIENT) return (ClientLook){host, ADDED_CLIENT_NAME, false};
     if (host >= model->state.hosts.count) return (ClientLook){HOST_NONE, OPERATOR_NAME, false};
     return (ClientLook){host, model->state.hosts.items[host].name, false};
 }

@@ -42,6 +42,9 @@ typedef struct FigureInput {
     bool is_question;
     const FigureTerminal *terminal; /* NULL unless the figure is beside the terminal */
     const struct Caption *caption;  /* the text below the figure of a walkthrough; else NULL */
+    /* From a copy of the run, or NULL: a request at this moment, and the keys of a migration when it began. */
+    const struct RequestPath *request;
+    const struct KeyNames *key_names;
 
     /* The set of hosts that the figure draws. figure_input_prepare sets this field and the following ones. */
     uint64_t actors[BITSET_WORDS_HOSTS];

@@ -4,10 +4,13 @@
 #include "sim/trace/record.h"
 #include "viz/figures/migration/orders.h"
 #include "viz/scene/request.h"
+#include "viz/scene/request_path.h"
 
 #include <string.h>
 
 #define CALLS_MAX 256u /* most commands searched for a FLUSHALL or FLUSHDB */
+
+static_assert(KEY_NAMES_MAX <= MIGRATION_KEYS_MAX);
 
 static MigrationKey *add_key(MigrationKeys *keys, TraceText name)
 {
@@ -97,6 +100,12 @@ static uint64_t last_flush(const FigureInput *input, HostId host, uint64_t until
     return 0;
 }
 
+static void name_known(const KeyNames *names, MigrationKeys *keys)
+{
+    for (uint32_t i = 0; i < names->count; i++)
+        add_key(keys, trace_text(names->items[i]))->state[SIDE_SOURCE] = KEY_SHOWN;
+}
+
 /* Infers the names of the slot's keys from earlier writes. Keeps none unless their number is the source's key count. */
 static void name_written(const FigureInput *input, const Migration *migration, MigrationKeys *keys)
 {
@@ -140,8 +149,9 @@ static void apply_transfer(const FigureInput *input, const Migration *migration,
     }
     for (uint32_t i = 0; i < copied; i++) {
         TraceText name = order_key(order->command, migration->slot, i);
-        MigrationKey *key = name.size > 0 ? migration_keys_need(keys, name) : NULL;
-        if (!key) break;
+        if (name.size == 0) break;
+        MigrationKey *key = migration_keys_need(keys, name);
+        if (!key) continue;
         key->state[from] = i < deleted ? KEY_ABSENT : KEY_SHOWN;
         key->state[to] = KEY_SHOWN;
         key->moved = order->sent;
@@ -197,14 +207,21 @@ static void mark_losses(MigrationKeys *keys, Side side)
 
 static void find_counted(const FigureInput *input, const Migration *migration, MigrationKeys *keys)
 {
+    const KeyNames *names = input->key_names;
+    if (names && !keys->counts.is_known)
+        keys->counts = (KeyCounts){.is_known = true, .stored = {names->total}};
     if (!migration->atomic && migration->began > 0 &&
-        counts_total(&keys->counts) < MIGRATION_KEYS_MAX) {
+        (names || counts_total(&keys->counts) < MIGRATION_KEYS_MAX)) {
         Orders orders = orders_between(input, migration->began, input->model->state.seq);
         Order order;
-        name_written(input, migration, keys);
+        if (names) name_known(names, keys);
+        else name_written(input, migration, keys);
         while (orders_take(&orders, &order)) apply_transfer(input, migration, &order, keys);
     }
     add_nameless(keys);
+    /* The trace only counts the keys of an atomic migration, so which of them are copied so far is unknown. */
+    for (uint32_t i = 0; names && migration->atomic && i < names->count && i < keys->count; i++)
+        keys->items[i].name = figure_text(trace_text(names->items[i]));
     mark_losses(keys, SIDE_SOURCE);
     mark_losses(keys, SIDE_TARGET);
 }

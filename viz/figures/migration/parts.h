@@ -94,6 +94,8 @@ float migration_draw_gate(const MigrationScene *scene);
 /* --- senders.c --- */
 
 void migration_draw_senders(const MigrationScene *scene);
+float migration_client_width(const Diagram *diagram, const Model *model, HostId client,
+                             uint16_t slot, HostId owner);
 /* Draws a laptop whose screen shows the owner of a slot according to its slot map. Returns the screen. */
 Rect migration_draw_client(Diagram *diagram, const Model *model, HostId client, uint16_t slot,
                            HostId owner, Point top);

@@ -111,11 +111,13 @@ static FigureText map_entry(const Model *model, uint16_t slot, HostId owner)
     return entry;
 }
 
-static float screen_width(const Diagram *diagram, ClientLook look, const char *entry)
+float migration_client_width(const Diagram *diagram, const Model *model, HostId client,
+                             uint16_t slot, HostId owner)
 {
     TextStyle style = {.size = TEXT_SIZE_SMALL, .is_mono = true};
-    float map = fminf(fmaxf(MAP_WIDTH, diagram_text_width(diagram, style, entry) + 16), 226);
-    return fmaxf(diagram_client_width(diagram, look), map + 24);
+    float text = diagram_text_width(diagram, style, map_entry(model, slot, owner).chars);
+    float map = fminf(fmaxf(MAP_WIDTH, text + 16), 226);
+    return fmaxf(diagram_client_width(diagram, figure_client_look(model, client)), map + 24);
 }
 
 Rect migration_draw_client(Diagram *diagram, const Model *model, HostId client, uint16_t slot,
@@ -123,7 +125,7 @@ Rect migration_draw_client(Diagram *diagram, const Model *model, HostId client, 
 {
     ClientLook look = figure_client_look(model, client);
     FigureText entry = map_entry(model, slot, owner);
-    float width = screen_width(diagram, look, entry.chars);
+    float width = migration_client_width(diagram, model, client, slot, owner);
     Rect screen = {top.x - width / 2, top.y, width, MAP_SCREEN_HEIGHT};
     diagram_client(diagram, look, screen);
     if (entry.chars[0] == '\0') return screen;
@@ -142,7 +144,9 @@ static void draw_map_note(const MigrationScene *scene, uint16_t slot, Rect scree
     if (scene->layout.is_portrait) return;
     if (requests->count < 2 || first->end != CLIENT_REDIRECT || scene->traffic.third != HOST_NONE)
         return;
-    bool is_updated = traffic_updates_map(scene->input, first->client, slot, first->sent);
+    const RequestPath *path = scene->input->request;
+    bool is_updated = path ? path->mapped_after != path->mapped_before
+                           : traffic_updates_map(scene->input, first->client, slot, first->sent);
     if (first->is_ask ? is_updated : !is_updated) return;
     description_add_text(&scene->diagram->description, TOPIC_EVENTS, "After %s, the map of %s %s.",
                          is_updated ? "MOVED" : "ASK",
@@ -162,7 +166,7 @@ static void draw_map_note(const MigrationScene *scene, uint16_t slot, Rect scree
 static void name_other_slot(const MigrationScene *scene, Exchange *exchange, float room)
 {
     int slot = request_key_slot(exchange->key);
-    if (exchange->key.size == 0 || slot == scene->migration.slot) return;
+    if (exchange->key.size == 0 || slot == scene->migration.slot || scene->input->request) return;
     char text[sizeof(exchange->request)];
     snprintf(text, sizeof(text), "%.40s (slot %d)", exchange->request, slot);
     if (diagram_pill_width(scene->diagram, (PillLook){.text = text}) <= room)
@@ -200,13 +204,17 @@ static void draw_client(const MigrationScene *scene)
     const MigrationLayout *layout = &scene->layout;
     HostId client = scene->traffic.client;
     int requested = requests->count > 0 ? request_key_slot(requests->items[0].key) : -1;
-    uint16_t slot = requested >= 0 ? (uint16_t)requested : scene->migration.slot;
-    HostId owner = clientmap_host(&model->state.hosts.items[client].client_map, slot);
+    const RequestPath *path = scene->input->request;
+    uint16_t slot = path             ? path->slot
+                    : requested >= 0 ? (uint16_t)requested
+                                     : scene->migration.slot;
+    HostId owner = !path ? clientmap_host(&model->state.hosts.items[client].client_map, slot)
+                   : path->has_changed ? path->mapped_before
+                                       : path->mapped_after;
     Point top = {rect_center(layout->frame).x, layout->frame.y + 8};
     if (layout->is_portrait) {
-        top = migration_sender_center(layout, screen_width(scene->diagram,
-                                                           figure_client_look(model, client),
-                                                           map_entry(model, slot, owner).chars));
+        top = migration_sender_center(
+            layout, migration_client_width(scene->diagram, model, client, slot, owner));
         top.y -= MAP_SCREEN_HEIGHT / 2;
     }
     Rect screen = migration_draw_client(scene->diagram, model, client, slot, owner, top);

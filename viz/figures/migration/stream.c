@@ -31,6 +31,12 @@ void migration_find_stream(MigrationScene *scene)
     const AtomicModel *atomic = scene->migration.atomic;
     MigrationStream *stream = &scene->stream;
     TraceText name;
+    /* The rest of this request follows the switch, which the figure does not show yet. */
+    if (input->request && input->request->has_changed) {
+        stream->waiting = (Chain){{scene->traffic.requests.items[0]}, 1};
+        stream->waiting.items[0].has_reply = false;
+        scene->traffic.requests.count = 0;
+    }
     if (!figure_lists(input, "show", "stream") || scene->keys.count == 0) return;
     stream->key = figure_option(input, "key", 0, &name) ? migration_keys_need(&scene->keys, name)
                                                         : scene->keys.items;

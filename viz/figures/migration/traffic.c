@@ -217,7 +217,18 @@ void traffic_find(const FigureInput *input, const Migration *migration, Traffic 
     Chain *requests = &traffic->requests;
     *traffic = (Traffic){
         .client = HOST_NONE, .has_operator = true, .is_operator_down = migration->is_operator_down};
+    if (input->request) {
+        *traffic = (Traffic){.client = request_sender(input->request), .third = HOST_NONE};
+        for (; requests->count < input->request->hop_count; requests->count++)
+            requests->items[requests->count] =
+                request_exchange(input->model, input->request, requests->count);
+        return;
+    }
     find_chain(&orders, migration, &traffic->commands);
+    Chain *commands = &traffic->commands;
+    if (!input->beats && commands->count > 1 &&
+        order_key(commands->items[0].command, migration->slot, 0).size > 0)
+        *commands = (Chain){{commands->items[commands->count - 1]}, 1}; /* that MIGRATE is over */
     find_chain(&clients, migration, requests);
     if (requests->count == 0 && migration->began > 0) {
         const Redirect *redirect = sample_redirect(input, migration, &traffic->client);

@@ -5,6 +5,7 @@
 
 #include "viz/figures/migration/migration.h"
 #include "viz/scene/exchanges.h"
+#include "viz/scene/request_path.h"
 
 #define CHAIN_MAX 3u /* one request each to the source, the target and a third node */
 

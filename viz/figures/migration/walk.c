@@ -12,15 +12,13 @@
 
 /* --- steps --- */
 
-/* Inserts a step of a slot's migration in order of time. Only SLOT_STEP_KEYS may occur more than once. */
+/* Inserts a step of a slot's migration in order of time. Each kind occurs once. */
 static void add_step(SlotWalk *walk, SlotStepKind kind, Moment at)
 {
     uint32_t place = walk->count;
     if (place == SLOT_STEPS_MAX) return;
     for (uint32_t i = 0; i < walk->count; i++) {
-        if (walk->steps[i].kind == kind &&
-            (kind != SLOT_STEP_KEYS || walk->steps[i].at.seq == at.seq))
-            return;
+        if (walk->steps[i].kind == kind) return;
     }
     for (; place > 0 && walk->steps[place - 1].at.seq > at.seq; place--)
         walk->steps[place] = walk->steps[place - 1];
@@ -59,8 +57,8 @@ static void add_marks(const RunIndex *index, const SlotTransfer *transfer, SlotW
     }
 }
 
-/* Adds two steps to the slot's migration: after the middle batch of its keys has moved, and after the last batch. */
-static void add_batches(const RunIndex *index, const SlotTransfer *transfer, SlotWalk *walk)
+/* Adds the step at which the middle batch of the slot's keys has moved. */
+static void add_batch(const RunIndex *index, const SlotTransfer *transfer, SlotWalk *walk)
 {
     Moment batches[RECORDS_MAX];
     uint32_t count = 0, at_source = 0, at_target = 0, total = 0;
@@ -77,25 +75,15 @@ static void add_batches(const RunIndex *index, const SlotTransfer *transfer, Slo
             batches[count++] = (Moment){record.seq, record.time};
         at_source = keys;
     }
-    if (count == 0) return;
-    add_step(walk, SLOT_STEP_KEYS, batches[(count - 1) / 2]);
-    add_step(walk, SLOT_STEP_KEYS, batches[count - 1]);
+    if (count > 0) add_step(walk, SLOT_STEP_KEYS, batches[(count - 1) / 2]);
 }
 
-/* Adds a step for the first ASK that reaches a client while the slot is still MIGRATING and IMPORTING. */
-static void add_ask(const RunIndex *index, const SlotTransfer *transfer, SlotWalk *walk)
+/* A request gets ASK once a key has left the source. In an empty slot, any key will do. */
+static void add_request(const SlotTransfer *transfer, SlotWalk *walk)
 {
-    uint64_t closed = index->seq;
-    for (uint32_t i = walk->count; i-- > 0;) {
-        if (walk->steps[i].kind >= SLOT_STEP_TARGET_CLOSES) closed = walk->steps[i].at.seq;
-    }
-    uint32_t end = array_until(&index->redirects, closed);
-    for (uint32_t i = array_until(&index->redirects, transfer->opened.seq); i < end; i++) {
-        const Redirect *redirect = &index->redirects.items[i];
-        if (!redirect->ask || redirect->slot != walk->slot || redirect->by != walk->from) continue;
-        add_step(walk, SLOT_STEP_ASK, (Moment){redirect->seq, redirect->time});
-        return;
-    }
+    SlotStepKind before = transfer->keys > 0 ? SLOT_STEP_KEYS : SLOT_STEP_MIGRATING;
+    for (uint32_t i = 0; i < walk->count; i++)
+        if (walk->steps[i].kind == before) add_step(walk, SLOT_STEP_ASK, walk->steps[i].at);
 }
 
 /* Adds the steps of the first attempt to migrate the slot atomically. */
@@ -117,17 +105,6 @@ static void add_atomic(const RunIndex *index, const SlotMigration *migration, Sl
             add_step(walk, SLOT_STEP_ABORT, at);
             return;
         }
-    }
-}
-
-/* Chooses the one step of a slot's migration that a slide shows: the most advanced one before the owner changes. */
-static void choose_shown(SlotWalk *walk)
-{
-    SlotStepKind limit = walk->atomic_slots == SLOTS_EMPTY ? SLOT_STEP_ASK : SLOT_STEP_PAUSE;
-    walk->shown = 0;
-    for (uint32_t i = 1; i < walk->count; i++) {
-        SlotStepKind kind = walk->steps[i].kind;
-        if (kind <= limit && kind > walk->steps[walk->shown].kind) walk->shown = i;
     }
 }
 
@@ -159,28 +136,30 @@ bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint1
         walk->from = transfer->from;
         walk->to = transfer->to;
         add_marks(index, transfer, walk);
-        add_batches(index, transfer, walk);
-        add_ask(index, transfer, walk);
+        add_batch(index, transfer, walk);
+        add_request(transfer, walk);
     }
     for (uint32_t i = 0; i < walk->count; i++) complete_turn(index, &walk->steps[i].at);
-    choose_shown(walk);
     return walk->count > 0;
 }
 
 /* --- slides --- */
 
-/* Chooses the example slot of a migration: an early one with several keys; SLOT_COUNT if none has begun to move. */
+/* Chooses the example slot of a migration: an early one with several keys, or else the first one with any. Returns
+ * SLOT_COUNT if none has begun to move. */
 static uint16_t choose_slot(const RunIndex *index, const SlotMigration *migration, uint64_t until)
 {
     if (migration->atomic.count > 0) {
-        const uint64_t *slots =
-            bitpool_words(index->facts->outline.slots, migration->atomic.items[0].slots);
-        return (uint16_t)bitset_next(slots, SLOT_COUNT, 0);
+        const AtomicEvent *best = migration->atomic.items;
+        for (uint32_t i = 1; i < array_until(&migration->atomic, until) && best->keys == 0; i++)
+            if (migration->atomic.items[i].keys > 0) best = &migration->atomic.items[i];
+        return (uint16_t)bitset_next(bitpool_words(index->facts->outline.slots, best->slots),
+                                     SLOT_COUNT, 0);
     }
     uint32_t count = array_until(&migration->transfers, until);
     if (count == 0) return SLOT_COUNT;
     const SlotTransfer *best = migration->transfers.items;
-    for (uint32_t i = 1; i < count / 4 && best->keys < ENOUGH_KEYS; i++) {
+    for (uint32_t i = 1; i < count && best->keys < (i < count / 4 ? ENOUGH_KEYS : 1); i++) {
         if (migration->transfers.items[i].keys > best->keys) best = &migration->transfers.items[i];
     }
     return best->slot;
@@ -213,8 +192,34 @@ void migration_slides(const RunIndex *index, const SlotMigration *migration, Mom
     *slides = (MigrationSlides){.plan = migration->begin, .result = until};
     slot_walk_find(index, migration, choose_slot(index, migration, until.seq), walk);
     while (walk->count > 0 && walk->steps[walk->count - 1].at.seq > until.seq) walk->count--;
-    choose_shown(walk);
     slides->middle = find_middle(migration, slides);
+}
+
+/* --- requests --- */
+
+bool slot_step_has_request(SlotStepKind kind)
+{
+    return kind == SLOT_STEP_ASK || kind == SLOT_STEP_SOURCE_CLOSES || kind == SLOT_STEP_COPY ||
+           kind == SLOT_STEP_PAUSE || kind == SLOT_STEP_RELEASE;
+}
+
+static bool has_hops(const RequestPath *path, HostId first, HostId second)
+{
+    return path->hop_count == (second == HOST_NONE ? 1 : 2) && path->hops[0].node == first &&
+           (second == HOST_NONE || path->hops[1].node == second);
+}
+
+/* A write that waits in the pause of an atomic migration is drawn only up to there. */
+bool slot_walk_shows(const SlotWalk *walk, const Model *model, const RequestPath *path)
+{
+    bool is_atomic = walk->atomic_slots != SLOTS_EMPTY;
+    bool is_redirected = has_hops(path, walk->from, walk->to);
+    if (is_atomic ? !bitpool_has(model->state.slots, walk->atomic_slots, path->slot)
+                  : path->slot != walk->slot)
+        return false;
+    if (path->has_changed) return is_atomic && is_redirected && path->plan.is_write;
+    return is_redirected || has_hops(path, walk->to, walk->from) ||
+           has_hops(path, walk->from, HOST_NONE) || has_hops(path, walk->to, HOST_NONE);
 }
 
 /* --- sentences --- */
@@ -232,14 +237,15 @@ static const StepText texts[] = {
                              "It has $K to move to $T."},
     [SLOT_STEP_KEYS] =
         {"One slot in detail: `MIGRATE` moves the keys of **slot $N** from $S to $T.",
-         "$S still owns the slot, and replies `ASK` for a key that has left."},
+         "$S still owns the slot, and serves the keys that it still has."},
     [SLOT_STEP_ASK] =
         {"One slot in detail: a client requests a key of **slot $N** that is not on $S.",
          "`ASK` redirects this one request to $T."},
     [SLOT_STEP_TARGET_CLOSES] = {"$T becomes the owner of **slot $N**, in place of $S.",
-                                 "It announces this to the other nodes."},
-    [SLOT_STEP_SOURCE_CLOSES] = {"$S gives up **slot $N**.",
-                                 "From now on it replies `MOVED`, which redirects clients to $T."},
+                                 "$S goes on replying `ASK` until it learns of this."},
+    [SLOT_STEP_SOURCE_CLOSES] =
+        {"$S learns of this, and gives up **slot $N**. Clients are not notified.",
+         "From now on it replies `MOVED`, which redirects clients to $T."},
     [SLOT_STEP_CONNECT] = {"Atomic migration: $S and $T connect to move **$C** at once.",
                            "The owner is still $S."},
     [SLOT_STEP_COPY] = {"$S copies the keys of **$C** to $T, and then each new write.",
@@ -284,19 +290,32 @@ static void expand(const SlotWalk *walk, const Model *model, const char *text, T
     }
 }
 
-void slot_walk_caption(const SlotWalk *walk, const Model *model, Text *event, Text *effect)
+static void append_request(const SlotWalk *walk, const Model *model, const RequestPath *path,
+                           Text *effect)
 {
-    uint32_t count =
-        array_count_until(walk->steps, walk->count, sizeof(SlotStep), model->state.seq);
+    bool succeeds = !request_is_harmful(path) && path->plan.is_write;
+    if (succeeds && walk->steps[walk->shown].kind == SLOT_STEP_COPY &&
+        has_hops(path, walk->from, HOST_NONE)) {
+        expand(walk, model, "Meanwhile $S serves every key, so a write needs no redirect.", effect);
+    } else {
+        request_append_outcome(model, path, effect);
+    }
+}
+
+void slot_walk_caption(const SlotWalk *walk, const Model *model, const RequestPath *path,
+                       Text *event, Text *effect)
+{
     text_clear(event);
     text_clear(effect);
-    if (count == 0) return;
-    SlotStepKind kind = walk->steps[count - 1].kind;
+    SlotStepKind kind = walk->steps[walk->shown].kind;
     const StepText *text = &texts[kind];
     if (kind == SLOT_STEP_TARGET_CLOSES && !migration_claims(model, walk->to, walk->slot))
         text = &target_cancels;
     if (kind == SLOT_STEP_SOURCE_CLOSES && migration_claims(model, walk->from, walk->slot))
         text = &source_cancels;
-    expand(walk, model, text->event, event);
-    expand(walk, model, text->effect, effect);
+    if (path && path->is_estimate && kind != SLOT_STEP_ASK) text_append(effect, "Estimate: ");
+    if (path && kind == SLOT_STEP_ASK) request_append_start(model, path, event);
+    else expand(walk, model, text->event, event);
+    if (path) append_request(walk, model, path, effect);
+    else expand(walk, model, text->effect, effect);
 }

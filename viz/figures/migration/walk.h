@@ -4,6 +4,7 @@
 #define MIGRATION_WALK_H
 
 #include "viz/figures/input/input.h"
+#include "viz/scene/request_path.h"
 
 #define SLOT_STEPS_MAX 10U
 #define WALK_ROWS_SIZE 64
@@ -12,7 +13,7 @@ typedef enum SlotStepKind {
     SLOT_STEP_IMPORTING,
     SLOT_STEP_MIGRATING,
     SLOT_STEP_KEYS,
-    SLOT_STEP_ASK,
+    SLOT_STEP_ASK, /* at the moment of the step before it */
     SLOT_STEP_TARGET_CLOSES,
     SLOT_STEP_SOURCE_CLOSES,
     SLOT_STEP_CONNECT, /* this step and the following belong to atomic migrations */
@@ -33,7 +34,7 @@ typedef struct SlotWalk {
     uint16_t slot;
     HostId from, to;
     SlotsId atomic_slots;
-    uint32_t count, shown; /* `shown` is the index of the step that a slide shows */
+    uint32_t count, shown; /* `shown` is the index of the step that is shown */
     SlotStep steps[SLOT_STEPS_MAX];
     char rows[WALK_ROWS_SIZE]; /* the options with which the migration figure draws this slot */
 } SlotWalk;
@@ -41,9 +42,13 @@ typedef struct SlotWalk {
 /* Finds the steps by which a slot moves in `migration`, as far as `index` has them; false if it has not begun to. */
 bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint16_t slot,
                     SlotWalk *walk);
-/* Sets *event and *effect to the caption of the migration's step at the model's moment: what happens, and what follows
- * from it. Both are in narration markup. */
-void slot_walk_caption(const SlotWalk *walk, const Model *model, Text *event, Text *effect);
+bool slot_step_has_request(SlotStepKind kind); /* the step shows a request, on a copy of the run */
+/* Whether the migration figure can draw this request without contradicting the state that it shows. */
+bool slot_walk_shows(const SlotWalk *walk, const Model *model, const RequestPath *path);
+/* Sets *event and *effect to the caption of the step that is shown: what happens, and what follows from it. Both are
+ * in narration markup. `path` is the request of the step, or NULL. */
+void slot_walk_caption(const SlotWalk *walk, const Model *model, const RequestPath *path,
+                       Text *event, Text *effect);
 
 /* The slides that explain a migration, in order of time. The cluster figure draws the plan, the middle and the result,
  * with the options `rows`. */

@@ -20,7 +20,7 @@ typedef enum ContentKind {
     CONTENT_MOVE, /* a move offered in a challenge; `number` is its place in the learner's sequence, or 0 */
     CONTENT_BUTTON,
     CONTENT_SLIDER, /* a slider; `number` counts its positions, `argument` is the current one, and `value` its label */
-    CONTENT_FIELD,  /* a text field with the contents `value` */
+    CONTENT_FIELD,  /* a text field with the contents `value`; `number` is 1 + its cursor, or 0 */
     CONTENT_GOAL,   /* the name of goal `number` of a lab */
     CONTENT_HINT,   /* a hint for a lab's goal; `number` counts the hints from 1 */
     CONTENT_LINE,   /* `value` is a line to put into the terminal's prompt */

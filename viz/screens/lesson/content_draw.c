@@ -1,6 +1,7 @@
 /* content_draw.c -- draws a Content in the window, as a column of texts or a row of buttons; see surface.h. */
 #include "viz/screens/lesson/surface.h"
 
+#include "sim/base/text/utf8.h"
 #include "viz/ui/rect.h"
 
 #include <math.h>
@@ -10,6 +11,7 @@
 #define ARROW_ROOM   18.0F
 #define GAP          8.0F
 #define TEXT_SIZE    18.0F
+#define FIELD_WIDTH  140.0F
 
 static const TextStyle button_style = {
     .size = TEXT_SIZE, .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .width = 560};
@@ -18,12 +20,42 @@ static const TextStyle button_style = {
 
 float content_button_width(const Surface *surface, const ContentItem *item)
 {
+    if (item->kind == CONTENT_FIELD) return FIELD_WIDTH;
     return diagram_text_width(&surface->page, button_style, text_chars(&item->text)) + 2 * PADDING +
            (item->kind == CONTENT_MENU ? ARROW_ROOM : 0);
 }
 
+/* A long text is scrolled so that the cursor shows. */
+static void draw_field(Surface *surface, const ContentItem *item, Rect rect)
+{
+    Diagram *page = &surface->page;
+    TextStyle style = {TEXT_SIZE, .is_mono = true, .on = page->colors.well,
+                       .width = rect.w - 2 * GAP};
+    Text before = {0};
+    text_append_bytes(&before, text_chars(&item->value), item->number - (item->number > 0));
+    uint32_t first = 0;
+    TextStyle whole = {TEXT_SIZE, .is_mono = true};
+    while (diagram_text_width(page, whole, text_chars(&before) + first) > style.width)
+        first += utf8_size_at(slice_of(text_chars(&before)), first);
+    float x = rect.x + GAP + diagram_text_width(page, whole, text_chars(&before) + first);
+    diagram_object(page, OBJECT_SHAPE, HOST_NONE, text_chars(&item->text));
+    draw_rect(&page->list, rect, 6, style.on,
+              stroke_solid(item->number > 0 ? page->colors.text : page->colors.ghost, 1.5F));
+    diagram_text(page, (Point){rect.x + GAP, rect_center(rect).y}, style,
+                 text_chars(&item->value) + first);
+    if (item->number > 0)
+        draw_rect(&page->list, (Rect){x, rect.y + 6, 2, rect.h - 12}, 0, page->colors.text,
+                  STROKE_NONE);
+    hit_add(&surface->hits, rect, (uint32_t)item->action, item->argument);
+    text_deinit(&before);
+}
+
 void content_draw_button(Surface *surface, const ContentItem *item, Rect rect)
 {
+    if (item->kind == CONTENT_FIELD) {
+        draw_field(surface, item, rect);
+        return;
+    }
     Diagram *page = &surface->page;
     const Theme *colors = &page->colors;
     bool is_filled = item->mark != CONTENT_UNMARKED, is_menu = item->kind == CONTENT_MENU;

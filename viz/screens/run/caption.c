@@ -97,6 +97,31 @@ static bool read_preview(RunScreen *screen)
     return true;
 }
 
+/* Returns false unless the user is trying a request. */
+static bool read_request(RunScreen *screen)
+{
+    const ShownRequest *request = &screen->request;
+    const Model *model = (request->later ? request->later : screen->source)->model;
+    Caption *caption = &screen->caption;
+    if (!request->is_open && request->percent < 0) return false;
+    if (request->is_open) text_clear(&caption->event);
+    text_clear(&caption->effect);
+    caption->is_harmful = request->path && request_is_harmful(request->path);
+    if (request->path) {
+        request_append_start(model, request->path, &caption->event);
+        request_append_outcome(model, request->path, &caption->effect);
+    } else if (request->percent >= 0) {
+        text_append(request->is_open ? &caption->event : &caption->effect,
+                    "Simulating a copy of the run: %d%%", request->percent);
+    } else if (request->key.size == 0) {
+        text_append(&caption->event, "Type a key, or click the slot bar.");
+    } else {
+        text_append(&caption->event, "This key is too long: the limit is %u bytes.",
+                    REQUEST_KEY_SIZE - 1);
+    }
+    return true;
+}
+
 /* When clients are served again and a node is still down, suggests to a newcomer what to try next. */
 static void append_next_step(RunScreen *screen)
 {
@@ -206,13 +231,20 @@ void run_caption_follow_step(RunScreen *screen)
                    begin.seq == kept->begin.seq && begin.time == kept->begin.time;
 
     Caption next = {.has_picture = true};
-    if (slot) slot_walk_caption(slot, model, &next.event, &next.effect);
+    const RequestPath *path = screen->request.is_open ? NULL : screen->request.path;
+    if (slot) slot_walk_caption(slot, model, path, &next.event, &next.effect);
     else if (is_live) episodes_caption_around(screen->episodes, now, &model->state, &next);
     else if (step->is_result)
         episodes_caption_at(screen->episodes, &model->state, model->time, &next);
     else episodes_caption_of(screen->episodes, step->episode, &model->state, &next);
     if (!slot && !screen->is_slide && !is_end)
         episodes_caption_follow(screen->episodes, &model->state, model->time, &next);
+    if (!is_live && step->is_rest && next.cause.form == RECORDED_NONE && !next.is_harmful) {
+        text_clear(&next.event);
+        text_clear(&next.effect);
+        text_append(&next.event, "The other slots move in the same way.");
+        text_append(&next.effect, "A client learns of a new owner when it gets `MOVED`.");
+    }
     bool has_same_cause = next.cause.form == kept->words.cause.form;
     if (!is_same || !has_same_cause) begin_search(screen, &next);
     kept->has_had_cause =
@@ -265,7 +297,8 @@ void run_caption_read(RunScreen *screen)
     if (!screen->is_loading && !screen->ui->question_open)
         text_append(&caption->effect, "%s", text_chars(&words->effect));
     caption->is_harmful = words->is_harmful;
-    if (read_preview(screen)) text_append(&screen->note, "%s", text_chars(&screen->event));
+    if (read_preview(screen) || read_request(screen))
+        text_append(&screen->note, "%s", text_chars(&screen->event));
     else read_note(screen);
 }
 
@@ -329,7 +362,7 @@ static CaptionLayout lay_out(RunScreen *screen, Rect room)
         layout.has_effect = joined >= both;
         both = fminf(both, joined);
     }
-    bool is_too_long = both + note > room.h;
+    bool is_too_long = both + note > room.h && !screen->request.path;
     if (layout.has_effect || is_too_long) text_clear(&layout.joined);
     layout.has_effect &= !is_too_long;
     layout.height = (is_too_long ? event : both) + note;

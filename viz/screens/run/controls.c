@@ -64,6 +64,12 @@ FigureText controls_state(const RunScreen *screen)
     TraceRecord record;
     const Model *model = model_of(screen);
     const char *zoom = cluster_zoom_title(&screen->figure.still);
+    const RequestPath *path = screen->request.path;
+    if (screen->request.is_open)
+        return figure_text(trace_text(path && path->is_estimate ? "estimated, not simulated"
+                                      : screen->request.later
+                                          ? "on a copy, shown as the last attempt found it"
+                                          : "on a copy; the run does not change"));
     if (zoom) return figure_text(trace_text(zoom));
     if (screen->is_paused_lesson) return (FigureText){"Lesson paused"};
     if (model->state.step_seq == 0 || screen->is_endless) return (FigureText){""};
@@ -71,12 +77,48 @@ FigureText controls_state(const RunScreen *screen)
     return figure_text(record.u.STEP.text);
 }
 
+void controls_add_request(const RunScreen *screen, Content *content)
+{
+    const ShownRequest *request = &screen->request;
+    content_add_switch(content, "GET", RUN_REQUEST_WRITE, 0, !request->is_write);
+    content_add_switch(content, "SET", RUN_REQUEST_WRITE, 1, request->is_write);
+    ContentItem *field = content_add(content, CONTENT_FIELD, trace_text("Key"));
+    text_append(&field->value, "%s", request->key.chars);
+    field->action = RUN_REQUEST_KEY;
+    field->number = request->is_typing ? request->key.cursor + 1 : 0;
+    content_add_button(content, "Done", RUN_REQUEST_DONE, 0);
+}
+
+static void add_request_options(const RunScreen *screen, Content *content)
+{
+    const ShownRequest *request = &screen->request;
+    if (request_next_client(model_of(screen), request->client) != request->client)
+        content_add_button(content, "Other client", RUN_REQUEST_CLIENT, 0);
+    if (request->can_simulate) content_add_button(content, "Simulate", RUN_REQUEST_SIMULATE, 0);
+    if (request->can_follow)
+        content_add_button(content, is_narrow(screen) ? "Its move" : "Watch this slot move",
+                           RUN_REQUEST_FOLLOW, 0);
+}
+
+/* Free play seldom stands still, so there the button pauses it. */
+static void add_request_button(const RunScreen *screen, Content *content)
+{
+    const UiState *ui = screen->ui;
+    if (run_screen_offers_request(screen) && !ui->is_simplified &&
+        (ui->paused || (screen->is_endless && !ui->is_served)))
+        content_add_button(content, is_narrow(screen) ? "Request" : "Try a request", RUN_REQUEST,
+                           0);
+}
+
 void controls_add_context(const RunScreen *screen, Content *content)
 {
     if (cut_is_active(&screen->cut)) return;
-    if (live_figure_observer(model_of(screen), screen->ui) != HOST_NONE) {
+    if (screen->request.is_open) {
+        add_request_options(screen, content);
+    } else if (live_figure_observer(model_of(screen), screen->ui) != HOST_NONE) {
         content_add_button(content, "Back to the truth", RUN_TRUTH, 0)->mark = CONTENT_PRIMARY;
     } else if (screen->followed.count > 0 || cluster_zoom_title(&screen->figure.still)) {
+        add_request_button(screen, content);
         content_add_button(content, "Zoom out", RUN_ZOOM, 0)->mark = CONTENT_PRIMARY;
     } else if (run_screen_is_end(screen)) {
         if (!screen->is_paused_lesson)
@@ -87,6 +129,7 @@ void controls_add_context(const RunScreen *screen, Content *content)
                  alternatives_shown(screen->alternatives, 0))
             content_add_button(content, "Show changes", LESSON_CHOOSE, 1)->mark = CONTENT_PRIMARY;
     } else {
+        add_request_button(screen, content);
         stage_buttons_add(screen, content);
         if (screen->setup[0] && screen->is_restored && !run_screen_is_upright(screen))
             content_add_button(content, "Start over", RUN_SETUP_START, SETUP_UNCHANGED);

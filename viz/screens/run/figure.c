@@ -6,6 +6,7 @@
 #include "sim/trace/record.h"
 #include "viz/figures/input/areas.h"
 #include "viz/figures/motion/figures.h"
+#include "viz/figures/request/figure.h"
 #include "viz/panels/pictures/pictures.h"
 #include "viz/scene/choice.h"
 #include "viz/scene/panel.h"
@@ -43,9 +44,8 @@ static void choose_slot(FigureInput *input, const SlotWalk *slot, Rect room)
                                                        : FIGURE_AREA;
     input->rows = trace_text(slot->rows);
     input->messages = first > COMMAND_RECORDS ? first - COMMAND_RECORDS : 0;
-    input->begin = slot->steps[0].at;
-    for (uint32_t i = 1; i < slot->count && slot->steps[i].at.seq <= input->end.seq; i++)
-        input->begin = slot->steps[i - 1].at;
+    input->begin = slot->steps[slot->shown - (slot->shown > 0)].at;
+    if (input->request) input->begin = input->end; /* only the requested key stands out */
 }
 
 /* Appends the options `show` and `hide` of the script's last figure, if that is a cluster. */
@@ -125,7 +125,7 @@ void run_protocol_read(RunScreen *screen)
     layer->is_slide = screen->is_slide && !screen->is_endless;
     layer->observer = live_figure_observer(model, screen->ui);
     if (screen->lab || screen->is_loading || screen->ui->question_open ||
-        run_screen_is_end(screen) || run_screen_slot(screen) ||
+        run_screen_is_end(screen) || run_screen_slot(screen) || screen->request.is_open ||
         (!screen->is_endless && picture_hides_nodes(model, screen->ui)))
         layer->mode = PROTOCOL_OFF;
     const Episode *episode = layer->mode == PROTOCOL_OFF ? NULL : run_screen_episode(screen);
@@ -180,11 +180,39 @@ static void draw_view(RunScreen *screen, FigureInput *input, HostId observer)
     screen->protocol.frame = figure_frame(input->area);
 }
 
+static void draw_request(RunScreen *screen, FigureInput input)
+{
+    const MotionSource *later = screen->request.later;
+    Diagram *still = &screen->figure.still;
+    choose_cluster(&input, screen);
+    input.caption = NULL;
+    input.request = screen->request.path;
+    if (later) {
+        input.model = later->model;
+        input.index = later->index;
+        input.begin = input.end = input.request->last;
+        input.messages = input.end.seq;
+    }
+    figure_input_prepare(&input);
+    ShardPalette palette = figure_palette(&input, screen->source->theme);
+    figure_draw_with(still, &input, screen->source->metrics, &palette);
+    if (input.request) request_figure_draw(still, &input);
+    screen->figure.change_ms = 0;
+    copy_still(screen, still, 1);
+}
+
 static Rect draw_cluster(RunScreen *screen, FigureInput input, Rect room)
 {
     Surface *surface = screen->surface;
-    const SlotWalk *slot = run_screen_slot(screen);
+    const SlotWalk *slot = run_screen_close_up(screen);
+    const RequestPath *path = screen->request.path;
     Rect area = input.area;
+    if (screen->request.is_open && !slot) {
+        draw_request(screen, input);
+        return area;
+    }
+    if (slot && path && slot_walk_shows(slot, input.model, path)) input.request = path;
+    input.key_names = screen->request.keys;
     if (!screen->lab && picture_now(input.model, screen->ui).kind == PICTURE_RECEIPTS) {
         Diagram receipts = {0};
         picture_draw_still(&receipts, input.model, screen->ui,
@@ -218,9 +246,13 @@ int run_screen_slot_at(const RunScreen *screen, Point at)
 {
     const Diagram *still = &screen->figure.still;
     Point in_figure = transform_invert(run_screen_figure_transform(screen), at);
-    for (uint32_t i = 0; i < still->objects.count && !run_screen_slot(screen); i++) {
+    if (screen->request.is_open && diagram_covers(still, 1U << OBJECT_CLIENT | 1U << OBJECT_PILL,
+                                                  diagram_box(in_figure, in_figure, 1)))
+        return -1;
+    for (uint32_t i = 0; i < still->objects.count && !run_screen_close_up(screen); i++) {
         const DiagramObject *range = &still->objects.items[i];
-        if (!is_bar(range) || !rect_contains(rect_inset(range->bounds, -1, -4), in_figure))
+        if (!is_bar(range) || range->state == RANGE_COPY ||
+            !rect_contains(rect_inset(range->bounds, -1, -4), in_figure))
             continue;
         float part = fminf(fmaxf((in_figure.x - range->bounds.x) / range->bounds.w, 0), 1);
         return range->first_slot + (int)(part * (float)(range->last_slot - range->first_slot));
@@ -252,6 +284,25 @@ static void draw_choice(RunScreen *screen, Transform to_window)
     if (screen->is_carrying && from.y > 0)
         draw_line(list, from, transform_invert(to_window, screen->ui->mouse),
                   stroke_dashed(color, 3, 10, 8));
+}
+
+/* While the run is paused, the pointer names the slot for which a click tries a request. */
+static void draw_pointed_slot(RunScreen *screen, Rect area)
+{
+    const UiState *ui = screen->ui;
+    if (!ui->paused || ui->mouse_gone || ui->has_choice || !run_screen_offers_request(screen))
+        return;
+    Point at = transform_invert(run_screen_figure_transform(screen), ui->mouse);
+    int slot = run_screen_slot_at(screen, ui->mouse);
+    if (slot < 0 || !rect_contains(figure_frame(area), at)) return;
+    Diagram label = {0};
+    char text[32];
+    snprintf(text, sizeof(text), "Try slot %d", slot);
+    diagram_begin(&label, screen->source->metrics, &screen->figure.still.palette);
+    diagram_flag(&label, HOST_NONE, FLAG_NOTICE, text, (Point){at.x, at.y + 42},
+                 at.x > rect_center(area).x ? ALIGN_RIGHT : ALIGN_LEFT);
+    copy_still(screen, &label, 1);
+    diagram_deinit(&label);
 }
 
 /* A line grows along the lower edge of a still picture, to show that playback goes on by itself. */
@@ -298,6 +349,7 @@ Rect run_figure_draw(RunScreen *screen, Rect room)
         area = draw_cluster(screen, input, room);
     }
     draw_still_share(screen, area);
+    draw_pointed_slot(screen, area);
     cut_draw(&surface->figure, &screen->cut, still);
     draw_choice(screen, run_screen_figure_transform(screen));
     return area;

@@ -30,6 +30,7 @@ void controls_add_panels(const RunScreen *screen, Content *content);
 void controls_add_actions(const RunScreen *screen, Content *content); /* the same at every moment */
 /* Adds the buttons that apply only now, except for those that stand on the stage. */
 void controls_add_context(const RunScreen *screen, Content *content);
+void controls_add_request(const RunScreen *screen, Content *content);
 void controls_add_cut(const RunScreen *screen, Content *content);
 void controls_add_speed(const UiState *ui, const char *label, Content *content);
 FigureText controls_speed(const RunScreen *screen); /* the label of the speed's button */

@@ -2,6 +2,7 @@
 #include "viz/screens/run/parts.h"
 
 #include "viz/figures/input/areas.h"
+#include "viz/panels/pictures/pictures.h"
 #include "viz/screens/lesson/work_card.h"
 #include "viz/screens/run/lab.h"
 
@@ -33,6 +34,21 @@ const SlotWalk *run_screen_slot(const RunScreen *screen)
     bool is_live = screen->is_endless || screen->ui->is_served;
     if (screen->followed.count > 0) return &screen->followed;
     return slot->count > 0 && (screen->is_slide || !is_live) ? slot : NULL;
+}
+
+const SlotWalk *run_screen_close_up(const RunScreen *screen)
+{
+    const SlotWalk *slot = run_screen_slot(screen);
+    const RequestPath *path = screen->request.is_open ? screen->request.path : NULL;
+    return slot && (!path || slot_walk_shows(slot, screen->source->model, path)) ? slot : NULL;
+}
+
+bool run_screen_offers_request(const RunScreen *screen)
+{
+    const Model *model = screen->source->model;
+    return !screen->lab && !screen->is_paused_lab && !screen->is_loading &&
+           !screen->ui->question_open && !run_screen_is_end(screen) && model->shards.count > 0 &&
+           (screen->is_endless || !picture_hides_nodes(model, screen->ui));
 }
 
 bool run_screen_is_end(const RunScreen *screen)
@@ -142,6 +158,13 @@ static void draw_header(RunScreen *screen, RunLayout *layout)
                    controls_clock(screen).chars);
     if (screen->surface->is_export && screen->speed > 0 && screen->speed < 0.8)
         take_label(page, row, style, "slow motion");
+    if (screen->request.is_open) {
+        draw_row(screen, controls_add_request, buttons, ALIGN_RIGHT);
+        take_label(page, row, (TextStyle){style.size, .weight = WEIGHT_SEMIBOLD}, "One request");
+        take_label(page, row, (TextStyle){style.size, .color = page->colors.text2},
+                   controls_state(screen).chars);
+        return;
+    }
     draw_row(screen, controls_add_panels, buttons, ALIGN_RIGHT);
     rect_take_right(buttons, 16);
     draw_row(screen, controls_add_actions, buttons, layout->is_phone ? ALIGN_LEFT : ALIGN_RIGHT);
@@ -342,7 +365,7 @@ void run_screen_frame(DrawList *list, RunScreen *screen, float width, float heig
 {
     Surface *surface = screen->surface;
     Rect window = {0, 0, width, height};
-    surface->source = screen->source;
+    surface->source = screen->request.later ? screen->request.later : screen->source;
     surface->stage = &screen->figure.still;
     hit_clear(&surface->hits);
     if (!screen->is_frozen) screen->grid = grid_of(screen, window);
@@ -387,6 +410,7 @@ void run_screen_content(RunScreen *screen, Content *content)
     protocol_content(&screen->protocol, content);
     if (run_screen_is_end(screen)) run_end_content(screen, content);
     controls_add_actions(screen, content);
+    if (screen->request.is_open) controls_add_request(screen, content);
     controls_add_context(screen, content);
     if (screen->cut.is_choosing) controls_add_cut(screen, content);
     controls_add_speed(screen->ui, controls_speed(screen).chars, content);

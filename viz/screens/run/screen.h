@@ -11,6 +11,7 @@
 #include "viz/screens/run/protocol/protocol.h"
 #include "viz/screens/run/script_panel.h"
 #include "viz/screens/run/steps.h"
+#include "viz/ui/edit.h"
 
 #define RUN_PHONE_AREA ((Rect){24, 46, 342, 424})
 
@@ -43,6 +44,20 @@ typedef struct PanelCanvas {
     Rect map;          /* the slot map, in the canvas's px; empty if another tab is shown */
     Transform to_grid; /* from the canvas's px to those of the screen's layout */
 } PanelCanvas;
+
+/* The request that the stage shows: that of the user, or that of a step of a migration. */
+typedef struct ShownRequest {
+    bool is_open; /* the user is trying one */
+    bool is_write, is_typing;
+    EditLine key;
+    HostId client;
+    bool can_follow, can_simulate; /* its slot has moved; its estimate can be replaced */
+    int percent;                   /* how far the copy of the run is, or -1 if nothing is awaited */
+    const RequestPath *path;       /* NULL while it is unknown */
+    const KeyNames *keys;          /* those of the close-up, or NULL */
+    /* The copy at the last attempt, if the cluster has changed by then; else NULL. */
+    const MotionSource *later;
+} ShownRequest;
 
 typedef struct RunScreen {
     Surface *surface;
@@ -85,8 +100,9 @@ typedef struct RunScreen {
     bool is_slide; /* the user jumped to this step, so the caption covers the whole episode */
     /* The record of an unanswered question, or 0. The time bar hides later episodes, which would reveal the answer. */
     uint64_t hidden_after;
-    /* The slot whose migration is shown after the user clicked on moving slots; followed.count is 0 if none. */
+    /* The slot whose migration is shown because the user has asked for it; followed.count is 0 if none. */
     SlotWalk followed;
+    ShownRequest request;
     double speed;     /* virtual time per wall time; 0 while time is stopped */
     double cpu_limit; /* the speed that the machine reaches, if that is too low; otherwise 0 */
     float fading;     /* how far the buttons have faded, from 0 to 1 */
@@ -123,6 +139,9 @@ bool run_screen_is_end(const RunScreen *screen);     /* the end card is shown */
 bool run_screen_is_upright(const RunScreen *screen); /* taller than wide, or as narrow as a phone */
 /* Returns the slot whose migration the figure shows step by step, or NULL if it shows the whole cluster. */
 const SlotWalk *run_screen_slot(const RunScreen *screen);
+/* Returns that slot, unless the request that is shown needs the whole cluster. */
+const SlotWalk *run_screen_close_up(const RunScreen *screen);
+bool run_screen_offers_request(const RunScreen *screen);
 /* Returns the slot under a point of the window, in the figure's slot bar or in the slot map; -1 if there is none. */
 int run_screen_slot_at(const RunScreen *screen, Point at);
 

@@ -37,7 +37,7 @@ void stage_buttons_add(const RunScreen *screen, Content *content)
 {
     const Model *model = screen->source->model;
     ViewAction action = RUN_REBALANCE;
-    if (screen->is_loading || screen->ui->question_open) return;
+    if (screen->is_loading || screen->ui->question_open || screen->request.is_open) return;
     if (user_action_is_enabled(RUN_HEAL, model, screen->ui, HOST_NONE)) action = RUN_HEAL;
     else if (user_action_is_enabled(RUN_FIX, model, screen->ui, HOST_NONE)) action = RUN_FIX;
     else if (find_new_primary(model) == HOST_NONE || !can_rebalance(model)) return;

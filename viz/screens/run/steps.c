@@ -15,7 +15,24 @@ static WalkStep *split(WalkSteps *steps, Moment begin, Moment shown)
     return &steps->items[steps->count - 1];
 }
 
-static void split_migration(WalkSteps *steps, const Episode *episode, const RunIndex *index)
+/* Adds a step for each one of the slot. Two of them can show the same moment. Returns the last, or NULL. */
+static WalkStep *split_slot(WalkSteps *steps, const SlotWalk *slot)
+{
+    WalkStep *step = slot->count > 0 ? split(steps, slot->steps[0].at, slot->steps[0].at) : NULL;
+    if (step) step->slot = *slot;
+    for (uint32_t i = 1; step && i < slot->count; i++) {
+        WalkStep next = *step;
+        step->end = next.begin = next.shown = slot->steps[i].at;
+        next.slot.shown = i;
+        array_push(NULL, steps, next);
+        step = &steps->items[steps->count - 1];
+    }
+    return step;
+}
+
+/* With `has_summary`, the next episode shows the result. */
+static void split_migration(WalkSteps *steps, const Episode *episode, const RunIndex *index,
+                            bool has_summary)
 {
     const SlotMigration *migration = migrations_last(&index->facts->migrations, episode->record);
     MigrationSlides slides;
@@ -24,15 +41,14 @@ static void split_migration(WalkSteps *steps, const Episode *episode, const RunI
     Moment reached = moment_is_after(episode->begin, slides.plan) ? episode->begin : slides.plan;
     steps->items[steps->count - 1].shown = reached;
     const SlotWalk *slot = &slides.slot;
-    WalkStep *step =
-        slot->count > 0 ? split(steps, slot->steps[0].at, slot->steps[slot->shown].at) : NULL;
-    if (step) {
-        step->slot = *slot;
-        reached = slot->steps[slot->count - 1].at;
-    }
+    WalkStep *step = split_slot(steps, slot);
+    if (step) reached = step->shown;
     const SlotMigration *last = migrations_last(&index->facts->migrations, episode->shown.seq);
     /* A migration has no middle if it is atomic, has one slot or is interrupted. Its close-up must end all the same. */
-    bool is_close_up = !split(steps, reached, slides.middle) && step;
+    WalkStep *middle = split(steps, reached, slides.middle);
+    bool is_close_up = !middle && step;
+    if (middle) middle->is_rest = step != NULL;
+    if (has_summary && last == migration && (middle || step)) return;
     if (is_close_up && last && last != migration) is_close_up = !split(steps, reached, last->begin);
     else if (is_close_up && migration_status(migration, slides.result) == MIGRATION_RUNNING)
         split(steps, reached, slides.result);
@@ -58,7 +74,10 @@ void walk_steps_read(WalkSteps *steps, const Episodes *episodes, const RunIndex 
         array_push(
             NULL, steps,
             (WalkStep){.episode = i, .begin = episode->begin, .shown = shown, .end = episode->end});
-        if (episode->kind == EPISODE_MIGRATION) split_migration(steps, episode, index);
+        if (episode->kind == EPISODE_MIGRATION)
+            split_migration(steps, episode, index,
+                            i + 1 < count && episode[1].kind == EPISODE_MIGRATION &&
+                                episode[1].record == 0);
     }
 }
 

@@ -1,5 +1,5 @@
 /* steps.h -- WalkSteps take the place of a lesson's beats in a run without narration: there is one step for each
- * episode, and up to four for a migration. */
+ * episode. A migration has several: its plan, each step of one slot, and the remaining slots. */
 #ifndef WALKTHROUGH_STEPS_H
 #define WALKTHROUGH_STEPS_H
 
@@ -10,6 +10,7 @@ typedef struct WalkStep {
     uint32_t episode; /* an index in the list of episodes */
     Moment begin, shown, end;
     bool is_result; /* the step shows the cluster after a migration */
+    bool is_rest;   /* the step shows the slots that move after the example */
     SlotWalk slot;  /* the slot whose migration this step shows; slot.count is 0 if none */
 } WalkStep;
 

@@ -13,6 +13,7 @@ export interface Address {
   work: string | null; // the user's actions in free play, deflated and in base64url
   name: string | null; // the script's file name
   crash: string | null;
+  request: string | null; // tried at `time`, such as "GET:cart:mia"
 }
 
 /** The beat of #beat=last, as in viz/web/lesson.c. */
@@ -34,6 +35,7 @@ export function readAddress(hash: string): Address {
   const time = Number.parseFloat((fields.get("t") ?? "").replace(",", "."));
   const beat = fields.get("beat") ?? "";
   const name = fields.get("name") ?? "";
+  const request = fields.get("request") ?? "";
   return {
     time: Number.isNaN(time) ? null : Math.min(Math.max(time, 0), TIME_MAX),
     beat: beat === "last" ? BEAT_LAST : /^\d{1,6}$/.test(beat) ? Number(beat) : 0,
@@ -43,15 +45,17 @@ export function readAddress(hash: string): Address {
     work: fields.get("work"),
     script: fields.get("script"),
     crash: fields.get("crash"),
+    request: /^(GET|SET):./.test(request) ? request : null,
     name: /^[^/\\\p{C}]{1,100}$/u.test(name) ? name : null,
   };
 }
 
 export function writeAddress(address: Partial<Address>): string {
-  const { beat = 0, time = null, seed = null, settings = [], name, script, work, isEditing } = address,
+  const { beat = 0, time = null, seed = null, settings = [], name, script, work, request, isEditing } = address,
     fields = new URLSearchParams();
   if (beat > 0) fields.set("beat", String(beat));
   else if (time !== null) fields.set("t", time.toFixed(9).replace(/\.?0+$/, ""));
+  if (request && fields.has("t")) fields.set("request", request);
   if (seed !== null) fields.set("seed", String(seed));
   for (const [setting, value] of settings) fields.append("set", `${setting}:${value}`);
   if (name) fields.set("name", name);
@@ -67,7 +71,7 @@ export function writeAddress(address: Partial<Address>): string {
 
 /** Returns the URL fragment `hash` with its beat replaced. */
 export function withBeat(hash: string, beat: number): string {
-  const others = hash.split(/[#&]/).filter((field) => field !== "" && !/^(beat|t)=/.test(field));
+  const others = hash.split(/[#&]/).filter((field) => field !== "" && !/^(beat|t|request)=/.test(field));
   return `#${[`beat=${beat}`, ...others].join("&")}`;
 }
 

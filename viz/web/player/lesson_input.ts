@@ -13,7 +13,7 @@ export function belongsToControl(event: KeyboardEvent): boolean {
   if (isInField(event)) return true;
   if (remoteKeys.has(event.key)) return false;
   if (target.matches("input[type=range]")) return /^(Arrow|Home|End)/.test(event.key);
-  if (target.matches("input")) return event.key !== "Enter";
+  if (target.matches("input")) return event.key !== "Enter" && !(event.key === "Escape" && target.closest(".actions"));
   if (target.matches(".content, .panel-items") && /^Arrow(Up|Down)/.test(event.key)) return true;
   return (event.key === "Enter" || event.key === " ") && target.matches("button:not([aria-disabled=true]), a, summary");
 }
@@ -46,7 +46,9 @@ export function listenToKeys(
     const isTyping = slotscope._page_is_typing() !== 0;
     if (isTyping ? isInField(event) : belongsToControl(event) || takeKey(event)) return;
     const field = root.querySelector<HTMLInputElement>(".field input");
-    if (field && !event.metaKey && !event.ctrlKey && !event.altKey && /^(\S|Backspace)$/u.test(event.key))
+    // The key of a request is typed only after "/", which clears it. Otherwise the keys of the run screen apply.
+    const awaitsText = field && (field.value === "" || !field.closest(".actions"));
+    if (awaitsText && !event.metaKey && !event.ctrlKey && !event.altKey && /^(\S|Backspace)$/u.test(event.key))
       return typeInto(field);
     const isEnter = event.key === "Enter" && !slotscope._page_edits_text(),
       primary = isEnter ? root.querySelector<HTMLElement>(":scope > :is(.content, nav) .button.primary") : null;

@@ -62,6 +62,8 @@ export interface Slotscope {
   _page_work_hand_in(): void;
   _page_work_finish(row: number): void;
   _page_reach(seconds: number, isPaused: number): void;
+  _page_request(): number;
+  _page_link_request(request: number): void;
   _page_has_screen(): number;
   _page_fit_stage(width: number, height: number): number;
   _page_panel(x: number, y: number, width: number, height: number, scale: number): number;

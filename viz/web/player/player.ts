@@ -216,6 +216,7 @@ export class Player {
     const beat = address.time === null ? address.beat || data.beat || Number(this.isEditing) : 0;
     if (beat === 0) {
       session.slotscope._page_reach(address.time ?? data.from, Number(!data.plays));
+      withText(session.slotscope, address.request ?? "", (text) => session.slotscope._page_link_request(text));
     } else {
       const problem = session.showBeat(beat);
       if (problem !== "") this.announce(problem);

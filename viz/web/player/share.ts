@@ -20,8 +20,9 @@ export async function copyLink(session: Session, playground: Playground | null):
   const hasScript = isEditing || data.examples !== undefined || text !== (original.text ?? "");
   // A shared lesson opens at its beginning: a later beat may reveal an answer, which then earns the student no point.
   const isForStudents = hasScript && !isEditing && beat > 0;
-  const hasMoment = playground?.isRunning !== false && actions === "" && !isForStudents,
-    moment = hasMoment ? { time: slotscope._page_time(), beat } : {};
+  const request = slotscope.UTF8ToString(slotscope._page_request());
+  const hasMoment = playground?.isRunning !== false && (request !== "" || (actions === "" && !isForStudents)),
+    moment = hasMoment ? { time: slotscope._page_time(), beat: request === "" ? beat : 0, request } : {};
   const script = hasScript ? { script: await packText(text), name: name === original.name ? null : name } : {};
   const work = actions === "" ? null : await packText(actions);
   setAddress(writeAddress({ ...moment, ...script, isEditing, seed, settings, work }), false);

@@ -3,6 +3,7 @@
 #include "viz/app/app.h"
 
 #include "viz/screens/run/control/lab.h"
+#include "viz/screens/run/control/requests.h"
 #include "viz/figures/cluster/figure.h"
 #include "viz/scene/choice.h"
 #include "viz/ui/rect.h"
@@ -32,10 +33,9 @@ void run_click_figure(App *app, Point in_window)
 {
     RunScreen *screen = &app->run.screen;
     Point at = in_figure(app, in_window);
-    int slot = cluster_moving_slot_at(app_still(app), at);
     app->ui.has_choice = false;
-    if (slot >= 0) run_follow(app, (uint16_t)slot);
-    else if (cluster_zoom_at(app_still(app), at, &screen->zoom)) screen->is_zoomed = true;
+    if (request_input_click(app, in_window)) return;
+    if (cluster_zoom_at(app_still(app), at, &screen->zoom)) screen->is_zoomed = true;
     else if (app->ui.lens == LENS_TRUTH) app_select(app, HOST_NONE);
 }
 
@@ -102,6 +102,7 @@ static void drag(App *app, const Input *input)
 {
     RunScreen *screen = &app->run.screen;
     app->dirty = true;
+    screen->request.is_open &= !input->is_drag;
     if (app->run.gesture == GESTURE_SCRUB) {
         app->ui.paused = true;
         run_scrub(app, time_bar_time_at(screen, transform_invert(screen->to_window, input->at).x));
@@ -165,6 +166,8 @@ static void hover(App *app, const Input *input)
     const HitList *hits = &app->lesson.screen.surface.hits;
     app->dirty |= hit_at(hits, input->at) != hit_at(hits, ui->mouse) || host != ui->hovered ||
                   rect_contains(panel, input->at) || rect_contains(panel, ui->mouse);
+    app->dirty |= ui->paused &&
+                  run_screen_slot_at(screen, input->at) != run_screen_slot_at(screen, ui->mouse);
     ui->hovered = host;
     ui->hovered_slot = rect_contains(panel, input->at) ? run_screen_slot_at(screen, input->at) : -1;
     ui->mouse = input->at;

@@ -4,6 +4,7 @@
 #include "viz/screens/run/control/end_trials.h"
 #include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
+#include "viz/screens/run/control/requests.h"
 #include "viz/screens/run/control/terminal.h"
 #include "viz/figures/cluster/figure.h"
 #include "viz/scene/panel.h"
@@ -44,6 +45,8 @@ static const Binding keys[] = {
     {{'-'}, RUN_FASTER, -1, "Slower"},
     {{KEY_RETURN}, RUN_CONFIRM, 0, "Replay the step; in a cut, add the node"},
     {{KEY_DIGITS}, LESSON_CHOOSE, 0, "Answer, or open a change"},
+    {{'o'}, RUN_REQUEST, 0, "Try a request; then GET or SET"},
+    {{'/'}, RUN_REQUEST_KEY, 0, "Type the key of a request"},
     {{'a'}, LESSON_HANDS, 0, "Enter a show of hands"},
     {{'n'}, RUN_TOGGLE_MESSAGES, 0, "Turn messages off or on"},
     {{'z'}, RUN_ZOOM, 0, "Zoom in or out"},
@@ -82,6 +85,12 @@ static bool move_in_time(App *app, Hit hit)
 {
     uint32_t step = run_step(app);
     int64_t nudged = (int64_t)app->time + hit.argument * (int64_t)SIM_MS;
+    const SlotWalk *followed = &app->run.screen.followed;
+    if (followed->count > 0 && (hit.action == LESSON_NEXT || hit.action == LESSON_BACK)) {
+        app->ui.paused = true;
+        run_follow_step(app, hit.action == LESSON_NEXT ? followed->shown + 1 : followed->shown - 1);
+        return true;
+    }
     switch (hit.action) {
     case RUN_TOGGLE_PAUSE: toggle_pause(app); break;
     case LESSON_NEXT:
@@ -295,7 +304,8 @@ void run_perform(App *app, Hit hit)
         app_message(app, "Select a node first: click it, or press Tab.");
         return;
     }
-    if (use_panel(app, hit) || use_stage(app, hit) || lab_is_shown(app) || move_in_time(app, hit))
+    if (request_input_act(app, hit) || use_panel(app, hit) || use_stage(app, hit) ||
+        lab_is_shown(app) || move_in_time(app, hit))
         return;
     if (action == LESSON_CHOOSE && !app->ui.question_open)
         end_trials_choose(app, (uint32_t)hit.argument);
@@ -325,9 +335,10 @@ static bool type_note(App *app, const Input *input)
 bool run_screen_input(void *app, Shell *shell, const Input *input)
 {
     (void)shell;
-    return type_note(app, input) || script_input_type(app, input) ||
-           app_terminal_input(app, input) || tab_events_input(app, input) ||
-           question_key(app, binding_key(input)) || run_use_mouse(app, input);
+    return type_note(app, input) || request_input_type(app, input) ||
+           script_input_type(app, input) || app_terminal_input(app, input) ||
+           tab_events_input(app, input) || question_key(app, binding_key(input)) ||
+           run_use_mouse(app, input);
 }
 
 bool run_screen_back(void *self)
@@ -343,6 +354,8 @@ bool run_screen_back(void *self)
         text_clear(&screen->script.notice);
     } else if (cut_is_active(&screen->cut)) cut_clear(&screen->cut);
     else if (ui->has_choice) ui->has_choice = screen->is_carrying = false;
+    else if (screen->request.is_typing) screen->request.is_typing = false;
+    else if (screen->request.is_open) screen->request.is_open = false;
     else if (ui->lens != LENS_TRUTH) ui->lens = LENS_TRUTH;
     else if (screen->is_zoomed || screen->followed.count > 0) toggle_zoom(app);
     else if (ui->has_panel && !has_own_panel) close_panel(app);

@@ -79,35 +79,6 @@ static void draw_results(ProtocolLayer *layer, SimTime from)
     }
 }
 
-/* A redirect returns from the node that has sent it to the client, and then goes on to the node that it names. It
- * is drawn only where its label fits, because the legend has no mark for it. */
-static void draw_redirects(ProtocolLayer *layer, SimTime from)
-{
-    Diagram *diagram = &layer->diagram;
-    uint32_t end, first = run_index_redirects(layer->index, layer->model->state.seq, from, &end);
-    for (uint32_t i = end > first + 3 ? end - 3 : first; i < end; i++) {
-        const Redirect *redirect = &layer->index->redirects.items[i];
-        float part = part_of(layer, redirect->time);
-        DrawnRequest drawn = {redirect->seq, redirect->client,
-                              part < 1 ? redirect->by : redirect->to, CLIENT_REDIRECT};
-        PillLook look = {redirect->seq,
-                         redirect->ask ? PILL_ASK : PILL_REPLY,
-                         redirect->ask ? "ASK" : "MOVED",
-                         .align = ALIGN_CENTER,
-                         .size = PROTOCOL_TEXT_SIZE,
-                         .height = 26};
-        Point at;
-        if (!find_point(layer, drawn.client, drawn.node, part < 1 ? 1 - part : part - 1, &at))
-            continue;
-        float width = diagram_pill_width(diagram, look);
-        Rect bounds = {at.x - width / 2, at.y - look.height / 2, width, look.height};
-        if (!protocol_is_free(layer, bounds)) continue;
-        diagram_pill(diagram, look, at);
-        array_push(NULL, &layer->obstacles, bounds);
-        array_push(NULL, &layer->requests, drawn);
-    }
-}
-
 /* A record of a real client has the counts of its replies in one second, and holds until the next one. Each second gets
  * a few marks, in the proportions of those counts. */
 static void draw_real_counts(ProtocolLayer *layer, const RealPair *pair, const RealTold *counts,
@@ -176,7 +147,6 @@ void protocol_draw_requests(ProtocolLayer *layer, const Diagram *still)
 {
     SimTime now = layer->model->time;
     SimSpan span = SLOWNESS * layer->flight;
-    draw_redirects(layer, now > 2 * span ? now - 2 * span : 0);
     draw_results(layer, now > span ? now - span : 0);
     draw_real_clients(layer, now > span ? now - span : 0);
     draw_keys(layer, still, now > span ? now - span : 0);
