@@ -102,8 +102,13 @@ static void append_replication(const RequestPath *path, Text *out)
 
 static void append_failure(const Model *model, const RequestPath *path, Text *out)
 {
-    if (path->hop_count > 0) append_hop(model, &path->hops[path->hop_count - 1], out);
-    if (path->hop_count > 0) text_append(out, path->is_estimate ? "." : ". ");
+    if (path->hop_count > 0) {
+        const RequestHop *last = &path->hops[path->hop_count - 1];
+        append_hop(model, last, out);
+        if (replies(last, "-CLUSTERDOWN") && request_is_in_minority(model, last->node))
+            text_append(out, ", because it is in the minority");
+        text_append(out, path->is_estimate ? "." : ". ");
+    }
     if (path->is_estimate) return;
     text_append(out, "If nothing changes, the request **%s** after %s.",
                 path->has_ended ? "fails" : "still waits",

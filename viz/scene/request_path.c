@@ -28,6 +28,13 @@ static HostId mapped_owner(const Model *model, HostId client, uint16_t slot)
     return clientmap_host(&model->state.hosts.items[client].client_map, slot);
 }
 
+bool request_is_in_minority(const Model *model, HostId node)
+{
+    if (node >= model->hosts.count || model->islands.count <= 1) return false;
+    uint16_t island = model->hosts.items[node].island;
+    return island < model->islands.count && !model->islands.items[island].has_majority;
+}
+
 typedef enum Interest : uint8_t {
     INTEREST_NONE,
     INTEREST_SERVED,
@@ -43,9 +50,7 @@ static Interest interest_of(const Model *model, HostId client, uint16_t slot)
     SlotResult found =
         service_through(&model->state, (SlotRequest){client, slot, ACCESS_WRITE}, mapped);
     if (found.result != RESULT_SERVED) return INTEREST_FAILING;
-    uint16_t island = model->hosts.items[found.host].island;
-    if (island < model->islands.count && !model->islands.items[island].has_majority)
-        return INTEREST_AT_RISK;
+    if (request_is_in_minority(model, found.host)) return INTEREST_AT_RISK;
     return found.host != mapped ? INTEREST_STALE : INTEREST_SERVED;
 }
 

@@ -17,6 +17,7 @@ static inline HostId request_sender(const RequestPath *path)
 
 /* Returns the next client after `after` that has a slot map, in a cycle; HOST_NONE if there is none. */
 HostId request_next_client(const Model *model, HostId after);
+bool request_is_in_minority(const Model *model, HostId node); /* of a partition */
 /* Fills the empty set `slots` with the most instructive ones, which have one owner: slots that are migrating, else at
  * risk, else failing, else wrong in the client's map. Returns whether a write shows more there than a read. */
 bool request_choose_slots(const Model *model, HostId client, uint64_t *slots);

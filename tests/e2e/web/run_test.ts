@@ -208,8 +208,8 @@ async function checkScript(tab: Tab): Promise<void> {
   await page.keyboard.press("c");
   await shows(page, ".cm-content", "isolate { c.n3 }");
   await tab.picture("script");
-  await page.locator(".times .cm-gutterElement", { hasText: /^3 s$/ }).click();
-  await page.waitForFunction(() => window.slotscope._page_time() === 3 && window.slotscope._page_stands());
+  await page.locator(".times .cm-gutterElement", { hasText: /^4 s$/ }).click();
+  await page.waitForFunction(() => window.slotscope._page_time() === 4 && window.slotscope._page_stands());
   await press(page, "Copy link");
   await shows(page, ".message", "It contains your actions");
 

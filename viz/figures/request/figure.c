@@ -31,6 +31,7 @@ typedef struct Overlay {
     const RequestPath *path;
     Rect frame, home; /* the figure's own place for the client */
     Rect screen;
+    float shift; /* of the rows below the client, away from their nodes */
     Hop hops[REQUEST_HOPS_MAX];
     uint32_t count;
 } Overlay;
@@ -57,7 +58,7 @@ static bool is_hidden(const Overlay *self, const DiagramObject *object)
                         self->model->state.hosts.items[object->host].status == PROCESS_NEVER;
     return is_of_client || object->kind == OBJECT_CLIENT || object->kind == OBJECT_ARROW ||
            object->kind == OBJECT_PILL || object->kind == OBJECT_FLAG ||
-           strcmp(object->name, "result") == 0 ||
+           strcmp(object->name, "result") == 0 || strcmp(object->name, "progress") == 0 ||
            (object->kind == OBJECT_LABEL && !object->in_focus);
 }
 
@@ -157,6 +158,7 @@ static Rect labels_of(const Overlay *self, uint32_t index)
         if (side_of(self, &self->hops[i]) == side) width = fmaxf(width, self->hops[i].width);
     float x = rect_center(self->screen).x + side * (self->screen.w / 2 + MARGIN + 12 + width / 2);
     uint32_t rank = rank_of(self, index);
+    if (rank > 0) x -= side * self->shift;
     return (Rect){x - width / 2,
                   self->screen.y - 2 + (float)rank * 2 * ROW + (rank > 0 ? 24.0F : 0), width,
                   2 * ROW};
@@ -278,7 +280,8 @@ static void draw_row(const Overlay *self, uint32_t index, bool is_reply)
     PillLook look = is_reply ? reply_look(hop) : request_look(hop);
     float side = side_of(self, hop), y = labels.y + (is_reply ? 1.5F : 0.5F) * ROW;
     uint32_t row = 2 * rank_of(self, index) + is_reply;
-    float x = rect_center(screen).x + side * (screen.w / 2 + (row < 2 ? 6 : 16 - (float)row * 20));
+    float x = rect_center(screen).x +
+              side * (screen.w / 2 + (row < 2 ? 6 : 16 - (float)row * 20 - self->shift));
     Route route = {};
     route_add(&route, x, row < 2 ? y : rect_bottom(screen) + 16);
     route_add(&route, x, y);
@@ -376,13 +379,14 @@ static void draw_map_note(const Overlay *self, bool is_list)
     TextStyle style = {TEXT_SIZE_SMALL, .align = side < 0 ? ALIGN_RIGHT : ALIGN_LEFT};
     Point at = {rect_center(self->screen).x + side * (self->screen.w / 2 + 20),
                 self->screen.y + 58};
-    if (path->mapped_before == path->mapped_after || path->mapped_before == HOST_NONE || is_list)
-        return;
+    if (path->mapped_before == path->mapped_after || path->mapped_before == HOST_NONE) return;
     Text note = {};
-    text_append(&note, "its map said %s", describe_host(self->model, path->mapped_before));
+    text_append(&note, is_list ? "was %s" : "its map said %s",
+                describe_host(self->model, path->mapped_before));
     float width = diagram_text_width(self->diagram, style, note.chars);
     bool fits = rect_contains(self->frame, (Point){at.x + side * width, at.y});
-    for (uint32_t i = 0; i < self->count; i++) fits &= side_of(self, &self->hops[i]) != side;
+    for (uint32_t i = 0; i < self->count && !is_list; i++)
+        fits &= side_of(self, &self->hops[i]) != side;
     if (!fits) {
         at = (Point){rect_center(self->screen).x, rect_bottom(self->screen) + 30};
         style.align = ALIGN_CENTER;
@@ -426,6 +430,10 @@ void request_figure_draw(Diagram *diagram, const FigureInput *input)
     self.screen = (Rect){rect_center(self.home).x - width / 2, fmaxf(top, self.frame.y + 8), width,
                          MAP_SCREEN_HEIGHT};
     bool is_list = !find_layout(&self);
+    if (is_list && self.count == 2) {
+        self.shift = width - 56;
+        is_list = !find_layout(&self);
+    }
     if (is_list) draw_list(&self);
     for (uint32_t i = 0; !is_list && i < 2 * self.count; i++) draw_row(&self, i / 2, i % 2);
     migration_draw_client(diagram, input->model, client, path->slot, path->mapped_after,

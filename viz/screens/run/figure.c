@@ -296,8 +296,8 @@ static void draw_pointed_slot(RunScreen *screen, Rect area)
     int slot = run_screen_slot_at(screen, ui->mouse);
     if (slot < 0 || !rect_contains(figure_frame(area), at)) return;
     Diagram label = {0};
-    char text[32];
-    snprintf(text, sizeof(text), "Try slot %d", slot);
+    char text[48];
+    snprintf(text, sizeof(text), "Try a key near slot %d", slot);
     diagram_begin(&label, screen->source->metrics, &screen->figure.still.palette);
     diagram_flag(&label, HOST_NONE, FLAG_NOTICE, text, (Point){at.x, at.y + 42},
                  at.x > rect_center(area).x ? ALIGN_RIGHT : ALIGN_LEFT);
