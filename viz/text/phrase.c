@@ -54,7 +54,8 @@ static bool append_choice(Braces braces, const Line *line, Text *out)
     }
     if (!middle) return false;
     size_t left = (size_t)(middle - braces.chars);
-    if (count > 1) text_append_bytes(out, middle + 1, (uint32_t)(braces.size - left - 1));
+    if (count > 1 || (count == 0 && *middle == '#'))
+        text_append_bytes(out, middle + 1, (uint32_t)(braces.size - left - 1));
     else text_append_bytes(out, braces.chars, (uint32_t)left);
     return true;
 }

@@ -223,11 +223,11 @@ static void close_transfer(Migrations *migrations, SlotTransfer *transfer,
         end(migration, migration->moves.count > 0, record);
 }
 
-/* Returns the running migration to which an open slot belongs, or NULL. An operation such as `scale` plans again after
+/* Returns the running migration to which the move of a slot belongs, or NULL. An operation such as `scale` plans again after
  * each of its steps, so the slot need not be in the recorded plan. */
-static SlotMigration *find_running(const Migrations *migrations, const SlotTransfer *transfer)
+static SlotMigration *find_running(const Migrations *migrations, uint32_t slot, HostId to)
 {
-    SlotMigration *migration = find_planned(migrations, transfer->slot, transfer->to);
+    SlotMigration *migration = find_planned(migrations, slot, to);
     if (migration && migration->status == MIGRATION_RUNNING) return migration;
     for (uint32_t i = migrations->operations.count; i-- > 0;) {
         const RunningOperation *operation = &migrations->operations.items[i];
@@ -271,7 +271,7 @@ static void take_opened(Migrations *migrations, const TraceState *outline,
                              .slot = mark->slot,
                              .from = mark->importing ? peer : record->host,
                              .to = mark->importing ? record->host : peer};
-    SlotMigration *migration = find_running(migrations, &transfer);
+    SlotMigration *migration = find_running(migrations, transfer.slot, transfer.to);
     SlotTransfer *earlier = open_transfer(migrations, mark->slot);
     if (earlier && (!migration || migration == of_open_slot(migrations, mark->slot))) return;
     if (earlier) close_transfer(migrations, earlier, record);
@@ -453,7 +453,22 @@ static void move_atomic(SlotMigration *migration, const AtomicEvent *event, cons
     }
 }
 
-/* Adds a phase of an atomic migration to the migration of its slots, even an ended one; a retry begins a new one. */
+/* Returns the migration of a phase's slots, even an ended one. Returns NULL if the phase begins a new one, as a retry does. */
+static SlotMigration *find_atomic(const Migrations *migrations, const AtomicEvent *event,
+                                  uint32_t slot)
+{
+    if (event->step == ATOMIC_CONNECTS) return find_running(migrations, slot, event->target);
+    for (uint32_t i = migrations->list.count; i-- > 0;) {
+        SlotMigration *migration = &migrations->list.items[i];
+        for (uint32_t k = migration->atomic.count; k-- > 0;) {
+            const AtomicEvent *earlier = &migration->atomic.items[k];
+            if (earlier->slots == event->slots && earlier->target == event->target)
+                return migration;
+        }
+    }
+    return find_planned(migrations, slot, event->target);
+}
+
 static void take_atomic(Migrations *migrations, const TraceState *outline,
                         const TraceRecord *record)
 {
@@ -471,9 +486,8 @@ static void take_atomic(Migrations *migrations, const TraceState *outline,
                          .slots = step->slots,
                          .keys = step->keys};
     const uint64_t *slots = bitpool_words(outline->slots, step->slots);
-    SlotMigration *migration =
-        find_planned(migrations, bitset_next(slots, SLOT_COUNT, 0), event.target);
-    if (!migration || (migration->status != MIGRATION_RUNNING && event.step == ATOMIC_CONNECTS)) {
+    SlotMigration *migration = find_atomic(migrations, &event, bitset_next(slots, SLOT_COUNT, 0));
+    if (!migration) {
         migration = begin(migrations, NULL, record);
         plan_atomic(migration, &event, slots);
     }
