@@ -261,7 +261,7 @@ static void a_slot_is_followed_through_its_true_steps(void)
     } rows[] = {
         {CLUSTER(3) "c:reshard { slots = 40, from = c.n1, to = c.n2 }",
          {"IMPORTING", "MIGRATING", "`MIGRATE`", "not on *n1*", "*n2* becomes the owner",
-          "*n1* gives up"},
+          "*n1* learns of this, and gives up"},
          "MIGRATE n2",
          6},
         {VALKEY CLUSTER(3) "c:reshard { slots = 40, from = c.n1, to = c.n2, atomic = true }",
@@ -377,8 +377,7 @@ static void a_crash_only_adds_its_marks(void)
     CU_ASSERT(word && rect_bottom(word->bounds) <=
                           diagram_find(&play.still, OBJECT_RANGE, HOST_NONE, NULL)->bounds.y);
     CU_ASSERT_EQUAL(count_ribbons(&play, 4), 2);
-    CU_ASSERT(count_planned(&play.still, targets) > 1500 &&
-              still_has_text(&play.still, "planned for n4"));
+    CU_ASSERT(count_planned(&play.still, targets) > 1500 && still_has_text(&play.still, "to n4"));
     play_close(&play);
 }
 
@@ -420,7 +419,7 @@ static void an_emptied_shard_keeps_its_column_and_says_what_it_has_become(void)
     play_close(&play);
 }
 
-static void only_the_smaller_side_of_a_large_move_has_colours(void)
+static void the_targets_of_a_large_move_have_colours(void)
 {
     static const char *const scripts[] = {CLUSTER(8) "c:scale { primaries = 5 }",
                                           CLUSTER(5) "c:scale { primaries = 8 }"};
@@ -430,10 +429,13 @@ static void only_the_smaller_side_of_a_large_move_has_colours(void)
         Moment moments[] = {play.slides.plan, play.slides.middle, play.migration->end};
         for (size_t i = 0; i < ARRAY_LENGTH(moments); i++) {
             draw(&play, FIGURE_CLUSTER, moments[i], FIGURE_AREA, THEME_DARK);
-            static const uint8_t hues[] = {0, 0, 0, 0, 0, 1, 3, 4};
-            for (uint16_t shard = 0; shard < 8; shard++)
-                CU_ASSERT_EQUAL(diagram_fill(&play.still, shard),
-                                play.still.colors.shard[hues[shard]]);
+            for (uint16_t shard = 0; shard < 8; shard++) {
+                Color color = diagram_fill(&play.still, shard);
+                bool is_target = (shard < 5) == (k == 0);
+                CU_ASSERT_EQUAL(color != play.still.colors.shard[HUE_PLAIN], is_target);
+                for (uint16_t other = 0; other < shard && is_target; other++)
+                    CU_ASSERT_NOT_EQUAL(diagram_fill(&play.still, other), color);
+            }
         }
         play_close(&play);
     }
@@ -493,7 +495,7 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, an_atomic_migration_shows_its_copy_and_its_slow_link);
     CU_ADD_TEST(suite, a_stopped_migration_names_its_open_slot);
     CU_ADD_TEST(suite, a_new_shard_stands_among_its_sources);
-    CU_ADD_TEST(suite, only_the_smaller_side_of_a_large_move_has_colours);
+    CU_ADD_TEST(suite, the_targets_of_a_large_move_have_colours);
     CU_ADD_TEST(suite, a_crash_only_adds_its_marks);
     CU_ADD_TEST(suite, a_resumed_scale_out_keeps_its_hues);
     CU_ADD_TEST(suite, an_unfinished_plan_stays_after_a_repair);

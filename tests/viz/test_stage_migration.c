@@ -35,20 +35,21 @@ typedef struct FirstLook {
 
 typedef struct Check {
     uint64_t seed;
+    size_t area;
     Script *script;
     Model model;
     RunIndex index;
     TextMetrics metrics;
     Diagram still;
     FirstLook looks[ARRAY_LENGTH(areas)][HOSTS];
-    uint32_t failures, frames, counts, strips;
+    uint32_t failures, frames, counts, strips, wide_ranges, resumed_frames;
 } Check;
 
 static void expect(Check *self, bool holds, const char *what, const char *name)
 {
     if (!holds && self->failures++ < 3)
-        printf("\n  seed %u, %.3f s: %s %s", (unsigned)self->seed, (double)self->model.time / 1e9,
-               what, name);
+        printf("\n  seed %u, %.3f s, area %zu: %s %s", (unsigned)self->seed,
+               (double)self->model.time / 1e9, self->area, what, name);
 }
 
 static const DiagramObject *node_of(const Check *self, HostId host)
@@ -70,13 +71,26 @@ static HostId leader_of(const Check *self, HostId host)
     return host;
 }
 
+static bool is_grouped(const Check *self)
+{
+    return diagram_find(&self->still, OBJECT_SHAPE, HOST_NONE, "group") != NULL;
+}
+
+static bool is_resumed(const Check *self)
+{
+    return self->index.facts->migrations.list.count > 1;
+}
+
 /* --- stability --- */
 
 /* Columns are counted in the order of the leaders, so that the labels of zones may come and go. */
 static void check_columns(Check *self, FirstLook *looks, const uint64_t *primaries)
 {
-    bool is_grouped = diagram_find(&self->still, OBJECT_SHAPE, HOST_NONE, "group") != NULL;
-    expect(self, !is_grouped || looks != self->looks[0], "the window groups the shards", "");
+    bool has_emptied_source = false;
+    for (HostId host = 0; host < HOSTS; host++)
+        has_emptied_source |= bitset_has(primaries, host) &&
+                              !self->model.hosts.items[leader_of(self, host)].is_primary;
+    expect(self, !is_grouped(self) || looks != self->looks[0], "the window groups the shards", "");
     for (HostId host = 0; host < HOSTS; host++) {
         if (!bitset_has(primaries, host)) continue;
         const DiagramObject *node = node_of(self, leader_of(self, host));
@@ -92,9 +106,14 @@ static void check_columns(Check *self, FirstLook *looks, const uint64_t *primari
             now.color =
                 diagram_fill(&self->still, figure_node_look(&self->model, node->host).shard);
         if (looks[host].column == 0) looks[host] = now;
-        if (is_grouped) looks[host].column = UINT32_MAX;
+        if (is_grouped(self)) looks[host].column = UINT32_MAX;
+        /* A source that was emptied before the resumption is an ordinary replica in it. */
+        if (is_resumed(self) && has_emptied_source) looks[host].column = UINT32_MAX;
         if (looks[host].column != UINT32_MAX)
             expect(self, looks[host].column == now.column, "another column for", node->name);
+        /* A later plan can make a target of a plain shard. */
+        if (is_resumed(self) && looks[host].color == self->still.colors.shard[HUE_PLAIN])
+            looks[host].color = now.color;
         expect(self, looks[host].color == now.color, "another colour for", node->name);
     }
 }
@@ -143,6 +162,25 @@ static void check_range(Check *self, const DiagramObject *range, const HostId *o
            "a wrong colour for the slots of", look.name);
 }
 
+/* The owner of a wide range can be read from a name on it, a ribbon from it, or a colour that no other shard has. */
+static bool shows_owner(const Check *self, const DiagramObject *range, HostId owner)
+{
+    const Diagram *still = &self->still;
+    for (uint32_t i = 0; i < still->objects.count; i++) {
+        const DiagramObject *object = &still->objects.items[i];
+        bool is_ribbon = object->kind == OBJECT_FUNNEL && object->host == owner;
+        if ((is_ribbon || strcmp(object->name, "owner") == 0) &&
+            object->first_slot <= range->last_slot && object->last_slot >= range->first_slot)
+            return true;
+    }
+    uint16_t shard = figure_node_look(&self->model, owner).shard;
+    for (uint16_t other = 0; other < self->model.shards.count; other++)
+        if (other != shard && self->model.shards.items[other].slots > 0 &&
+            diagram_fill(still, other) == diagram_fill(still, shard))
+            return false;
+    return !figure_node_look(&self->model, owner).is_down;
+}
+
 static void check_truth(Check *self, const HostId *owners, const SlotMigration *migration)
 {
     const Diagram *still = &self->still;
@@ -158,7 +196,12 @@ static void check_truth(Check *self, const HostId *owners, const SlotMigration *
     expect(self, bar.w > 200, "the bar is missing", "");
     for (const DiagramObject *object = still->objects.items; object < end; object++) {
         if (object->kind == OBJECT_RANGE) {
+            HostId owner = owners[object->first_slot];
             check_range(self, object, owners, bar);
+            if (object->bounds.w < 24 || owner == HOST_NONE || is_grouped(self)) continue;
+            self->wide_ranges++;
+            expect(self, shows_owner(self, object, owner), "nothing shows that a range belongs to",
+                   self->model.state.hosts.items[owner].name);
         } else if (strcmp(object->name, "owner") == 0) {
             expect(self,
                    strcmp(text_of(still, object),
@@ -219,12 +262,14 @@ static void check_moment(Check *self, const SlotMigration *migration, const uint
                              .area = areas[i],
                              .begin = migration->begin,
                              .end = {self->model.state.seq, self->model.time}};
+        self->area = i;
         figure_draw(&self->still, &input, &self->metrics, THEME_DARK);
         check_columns(self, self->looks[i], primaries);
         check_truth(self, owners, migration);
         check_legibility(self, areas[i]);
     }
     self->frames++;
+    self->resumed_frames += is_resumed(self);
 }
 
 /* The moments are close together at first, because a migration can be short. */
@@ -245,14 +290,16 @@ static void check_run(Check *self, const char *source, size_t size)
         const Migrations *all = &self->index.facts->migrations;
         if (all->list.count == 0) continue;
         model_seek_moment(&self->model, trace_count(trace), time);
-        const SlotMigration *migration = all->list.items;
+        const SlotMigration *migration = all->list.items + all->list.count - 1;
+        while (migration->planned == 0 && migration > all->list.items) migration--; /* a repair */
+        if (migration != all->list.items && migration->begin.time > time - step) step = 20 * SIM_MS;
         for (HostId host = 0; host < self->model.hosts.count && self->frames == 0; host++)
             if (figure_is_voter(&self->model, host)) bitset_add(primaries, host);
-        for (uint32_t i = 0; i < migration->plan.count; i++)
+        for (uint32_t i = 0; i < migration->plan.count && !is_resumed(self); i++)
             bitset_add(primaries, migration->plan.items[i].to);
         check_moment(self, migration, primaries);
         if (migration->status == MIGRATION_FINISHED && migration->planned > 0) break;
-        step += step / 3;
+        step = step < SIM_SEC ? step + step / 3 : step;
     }
     expect(self, status != SCRIPT_FAILED, "the scenario fails", "");
     expect(self, self->frames >= 3, "too few frames", "");
@@ -268,7 +315,7 @@ static void random_operations_keep_their_columns_colours_and_order(void)
     size_t size;
     char *source = script_read_file(SCENARIO, &size);
     const char *only = getenv("STAGE_SEED");
-    uint32_t counts = 0, strips = 0;
+    uint32_t counts = 0, strips = 0, wide_ranges = 0, resumed = 0;
     CU_ASSERT_PTR_NOT_NULL_FATAL(source);
     for (uint64_t i = 1; i <= (only ? 1 : OPERATIONS); i++) {
         Check check = {.seed = only ? strtoull(only, NULL, 10) : i,
@@ -277,8 +324,11 @@ static void random_operations_keep_their_columns_colours_and_order(void)
         CU_ASSERT_EQUAL(check.failures, 0);
         counts += check.counts;
         strips += check.strips;
+        wide_ranges += check.wide_ranges;
+        resumed += check.resumed_frames > 0;
     }
     CU_ASSERT(only || (counts > 10 * OPERATIONS && strips > 10 * OPERATIONS));
+    CU_ASSERT(only || (wide_ranges > 100 * OPERATIONS && resumed >= OPERATIONS / 10));
     free(source);
 }
 

@@ -7,17 +7,17 @@
 
 #define OPAQUE(rgb) ((Color)(((Color)(rgb) << 8) | 0xFFu))
 
-/* Blue, orange, green, yellow, purple, sky blue: near those of Okabe and Ito, the same in every
+/* Blue, orange, green, purple, yellow, sky blue: near those of Okabe and Ito, the same in every
  * theme. Each has a lightness of its own, so that they can be told apart in grey and by who does
  * not see red and green apart (tests/viz/test_theme.c computes it). */
 #define SHARDS                                                                                     \
     {                                                                                              \
-        OPAQUE(0x0072B2), OPAQUE(0xE69F00), OPAQUE(0x009E73), OPAQUE(0xF0E442), OPAQUE(0x7A3B6C),  \
+        OPAQUE(0x0072B2), OPAQUE(0xE69F00), OPAQUE(0x009E73), OPAQUE(0x7A3B6C), OPAQUE(0xF0E442),  \
             OPAQUE(0x8CCBEF)                                                                       \
     }
 #define SHARD_INKS                                                                                 \
     {                                                                                              \
-        OPAQUE(0xFFFFFF), OPAQUE(0x14100A), OPAQUE(0x14100A), OPAQUE(0x14100A), OPAQUE(0xFFFFFF),  \
+        OPAQUE(0xFFFFFF), OPAQUE(0x14100A), OPAQUE(0x14100A), OPAQUE(0xFFFFFF), OPAQUE(0x14100A),  \
             OPAQUE(0x14100A)                                                                       \
     }
 #define NEUTRALS_DARK                                                                              \

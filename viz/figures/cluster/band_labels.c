@@ -94,6 +94,7 @@ static void draw_name(Bands *self, const Band *band, ShardRange range)
     object->first_slot = range.first;
     object->last_slot = range.last;
     diagram_text(diagram, rect_center(room), style, owner->look.name);
+    array_push(NULL, &self->taken, box);
 }
 
 /* States the owner of each range, even where a failure is drawn in place of its numbers. */

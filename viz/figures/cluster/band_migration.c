@@ -33,8 +33,11 @@ void bands_find_migration(Bands *self)
     if (!self->migration.last || !self->is_stage || !self->has_bar) return;
     self->has_order = true;
     self->shows_migration = bands_migration_is_open(self) || !is_superseded(self);
-    if (self->shows_migration)
-        migration_group_color(&self->migration, self->model, &self->diagram->palette);
+    figure_color_migration(self->diagram, self->model, self->input->index);
+    for (const SlotMigration *at = self->input->index->facts->migrations.list.items;
+         at <= self->migration.last; at++)
+        for (uint32_t i = 0, end = array_until(&at->moves, self->model->state.seq); i < end; i++)
+            bitset_add(self->received, at->moves.items[i].slot);
 }
 
 bool bands_migration_is_open(const Bands *self)
@@ -80,10 +83,12 @@ void bands_find_plan(Bands *self)
     for (const SlotMigration *at = group->first; at <= group->last; at++)
         for (uint32_t i = 0, end = array_until(&at->moves, now.seq); i < end; i++)
             bitset_add(self->moved, at->moves.items[i].slot);
-    for (const SlotMigration *at = group->first; at <= group->last; at++)
-        for (uint32_t i = 0; i < at->plan.count && migration_status(at, now) != MIGRATION_FINISHED;
-             i++)
+    for (const SlotMigration *at = group->first; at <= group->last; at++) {
+        bool is_complete = migration_status(at, now) == MIGRATION_FINISHED ||
+                           array_until(&at->moves, now.seq) >= at->planned;
+        for (uint32_t i = 0; i < at->plan.count && !is_complete; i++)
             add_planned(self, at->plan.items[i]);
+    }
     for (uint32_t i = 0; i < group->progress.pairs.count; i++) {
         const Member *target = bands_member(self, group->progress.pairs.items[i].to);
         if (target) self->shards.items[target->shard].is_target = true;

@@ -10,6 +10,8 @@
 #define KEY_SYMBOL 16.0F
 
 /* The first three are the values of NodeRole. */
+constexpr float SMALL_SQUARE = 56;
+
 typedef enum Symbol {
     SYMBOL_PRIMARY,
     SYMBOL_SPARE,
@@ -76,14 +78,14 @@ static Color draw_symbol(Diagram *diagram, Symbol symbol, Rect rect, Color hue)
 
 /* --- nodes --- */
 
-static Color draw_mark(const Bands *self, const Member *member, Color hue)
+static Color draw_mark(const Bands *self, const Member *member, Symbol symbol, Color hue)
 {
     DiagramObject *object =
         diagram_object(self->diagram, OBJECT_NODE, member->look.host, member->look.name);
     object->state = member->look.role | (member->look.is_down ? NODE_STATE_DOWN : 0);
     object->bounds = member->rect;
     if (!member->has_name) object->zoom = bands_zoom_of(self, &self->shards.items[member->shard]);
-    return draw_symbol(self->diagram, symbol_of(self, member), member->rect, hue);
+    return draw_symbol(self->diagram, symbol, member->rect, hue);
 }
 
 static void draw_named(const Bands *self, const Member *member)
@@ -102,11 +104,16 @@ static void draw_named(const Bands *self, const Member *member)
     look.name_size = fmaxf(roundf(rect.h * 0.37F), BAND_TEXT);
     while (look.name_size > BAND_TEXT && diagram_node_width(diagram, look, 0) + 8 > rect.w)
         look.name_size--;
+    /* The badge of a small square is too small to distinguish it from a primary without slots. */
+    if (symbol == SYMBOL_DOWN && look.role == NODE_OWNS_SLOTS && rect.h < SMALL_SQUARE) {
+        symbol = SYMBOL_FAILING;
+        look.badge = BADGE_DOWN;
+    }
     if (symbol < SYMBOL_REPLACED || symbol >= SYMBOL_DOWN) {
         diagram_node(diagram, look, rect_center(rect), rect.h)->bounds = rect;
         return;
     }
-    Color inside = draw_mark(self, member, COLOR_NONE);
+    Color inside = draw_mark(self, member, symbol, COLOR_NONE);
     diagram_text(diagram, rect_center(rect),
                  (TextStyle){look.name_size, WEIGHT_BOLD, .align = ALIGN_CENTER, .on = inside},
                  look.name);
@@ -175,7 +182,7 @@ void bands_draw_nodes(Bands *self)
             dim = color_readable(color_mix(hue, diagram->background, DIMMED), diagram->background,
                                  CONTRAST_SHAPE);
         }
-        draw_mark(self, member, is_dim ? dim : hue);
+        draw_mark(self, member, symbol_of(self, member), is_dim ? dim : hue);
     }
 }
 

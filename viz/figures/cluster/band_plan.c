@@ -82,41 +82,32 @@ static void describe_plan(const Bands *self)
                          cluster_names(self->model, targets).chars);
 }
 
-/* The label hangs from the strip that moves last, so that it stays in place. Without room, it is in the footer. */
-void bands_draw_plan_key(Bands *self)
+void bands_label_plan(Bands *self)
 {
     Diagram *diagram = self->diagram;
     if (self->planned.count == 0 || bands_is_gathered(self)) return;
     describe_plan(self);
-    ShardRange range = self->planned.items[self->planned.count - 1];
-    const BandShard *target = &self->shards.items[range.shard];
-    Color color = strip_color(diagram, target);
-    Rect bar = self->bands->bar, strip = strip_of(self, self->bands, range);
-    /* Targets that share a colour cannot be distinguished in the strip. */
-    bool is_shared = false;
-    for (uint32_t i = 0; i < self->planned.count; i++) {
-        const BandShard *other = &self->shards.items[self->planned.items[i].shard];
-        is_shared |= other != target && strip_color(diagram, other) == color;
+    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "key");
+    Rect symbol = bands_add_key_entry(self, "planned");
+    if (symbol.w > 0)
+        draw_rect(&diagram->list, rect_inset(symbol, 0, 4), 0,
+                  strip_color(diagram, &self->shards.items[self->planned.items->shard]),
+                  STROKE_NONE);
+    for (uint32_t i = 0; i < self->planned.count && self->bands->marks.h > 0; i++) {
+        ShardRange range = self->planned.items[i];
+        const Member *owner = bands_member(self, self->holder[range.first]);
+        FigureText text = bands_text("to %s", self->shards.items[range.shard].members->look.name);
+        TextStyle style = {BAND_TEXT, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
+                           .color = bands_range_color(self, owner, true),
+                           .on = bands_range_color(self, owner, false)};
+        Rect room = bands_range_rect(self, self->bands->bar, range.first, range.last);
+        rect_take_bottom(&room, 10);
+        float width = diagram_text_width(diagram, style, text.chars) + 8;
+        Rect box = {rect_center(room).x - width / 2, room.y + 2, width, room.h - 4};
+        if (width > room.w || room.h < LABELLED_BAR ||
+            bands_is_taken(self, rect_inset(box, -12, 0)) || !bands_reserve_words(self, text.chars))
+            continue;
+        diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "plan")->id += range.last;
+        diagram_text(diagram, rect_center(room), style, text.chars);
     }
-    FigureText text = is_shared ? bands_text("planned to move")
-                                : bands_text("planned for %s", target->members->look.name);
-    TextStyle style = {BAND_TEXT, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
-                       .on = diagram->background};
-    float width = diagram_text_width(diagram, style, text.chars) + 16;
-    float x = rect_right(strip) - fminf(strip.w / 2, 10);
-    Rect plate = {fminf(fmaxf(x + 10 - width, bar.x), rect_right(bar) - width),
-                  rect_bottom(bar) + 8, width, 26};
-    if (self->is_grouped || rect_bottom(plate) + 4 > self->bands->rows[0].y ||
-        bands_is_taken(self, plate) || !bands_reserve_words(self, text.chars)) {
-        diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "key");
-        Rect symbol = bands_add_key_entry(self, "planned");
-        if (symbol.w > 0)
-            draw_rect(&diagram->list, rect_inset(symbol, 0, 4), 0, color, STROKE_NONE);
-        return;
-    }
-    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "plan");
-    draw_rect(&diagram->list, (Rect){x - 1, rect_bottom(bar), 2, 8}, 0, color, STROKE_NONE);
-    draw_rect(&diagram->list, plate, 5, style.on, stroke_solid(color, 2));
-    diagram_text(diagram, rect_center(plate), style, text.chars);
-    array_push(NULL, &self->taken, plate);
 }

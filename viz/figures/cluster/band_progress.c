@@ -20,7 +20,8 @@ FigureText bands_stall_text(const Bands *self)
         Records records = figure_records(self->input, (int)types[i], migration->begin.seq);
         if (records_take_last(&records, &record) && record.time > last) last = record.time;
     }
-    if (now < last + STALL_LEAST) return (FigureText){""};
+    bool is_complete = migration->planned > 0 && moves >= migration->planned;
+    if (is_complete || now < last + STALL_LEAST) return (FigureText){""};
     return bands_text("no progress for %u s", (unsigned)((now - last) / SIM_SEC));
 }
 

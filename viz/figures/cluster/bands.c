@@ -214,11 +214,11 @@ static void draw_cluster(Bands *self)
     bands_draw_footer(self);
     bands_draw_slot_counts(self);
     bands_draw_notes(self);
-    bands_draw_plan_key(self);
     bands_draw_arrows(self);
     if (self->is_grouped) bands_draw_key(self);
     bands_draw_subtitles(self);
     bands_label_ranges(self);
+    bands_label_plan(self);
     if (!self->is_grouped) bands_draw_key(self);
 }
 

@@ -145,7 +145,8 @@ typedef struct Bands {
     MigrationGroup migration; /* empty unless it belongs to this cluster */
     bool has_order;       /* slots have moved on the stage, so the shards are in their ShardOrder */
     bool shows_migration; /* it is unfinished, or is the cluster's last event */
-    uint64_t moved[BITSET_WORDS(SLOT_COUNT)]; /* by the migration that is shown */
+    uint64_t moved[BITSET_WORDS(SLOT_COUNT)];    /* by the migration that is shown */
+    uint64_t received[BITSET_WORDS(SLOT_COUNT)]; /* by any migration so far */
     ShardRanges planned; /* what it has yet to move, in the order of its plan */
 
     bool is_grouped, is_zoomed, has_zone_rows;
@@ -269,7 +270,7 @@ uint32_t bands_current_slot(const Bands *self);
 /* --- band_plan.c --- */
 
 void bands_draw_plan(const Bands *self, const Band *band);
-void bands_draw_plan_key(Bands *self);
+void bands_label_plan(Bands *self); /* after the names of the owners */
 
 /* --- band_progress.c --- */
 

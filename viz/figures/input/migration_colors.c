@@ -1,69 +1,62 @@
 /* migration_colors.c -- the colours of the shards once slots move; see migration_group.h. */
 #include "viz/figures/input/migration_group.h"
 
-/* The shards on one side of a migration, in the order in which they take part. */
-typedef struct MoveSide {
+/* The shards that have been targets, in the order in which they first were. */
+typedef struct Targets {
     uint16_t shards[HOSTS_MAX];
     uint32_t count;
-    uint64_t members[BITSET_WORDS_HOSTS];
-} MoveSide;
+    uint64_t members[BITSET_WORDS_HOSTS], hosts[BITSET_WORDS_HOSTS];
+} Targets;
 
-static void add_shard(MoveSide *side, uint16_t shard)
+/* A target that was emptied later has joined another shard, so it counts with the one that it had at the time. */
+static void add_target(Targets *targets, const Model *model, const SlotMigration *migration,
+                       HostId host)
 {
-    if (shard >= HOSTS_MAX || bitset_has(side->members, shard)) return;
-    bitset_add(side->members, shard);
-    side->shards[side->count++] = shard;
+    if (bitset_has(targets->hosts, host)) return;
+    bitset_add(targets->hosts, host);
+    uint16_t shard = figure_node_look(model, host).shard;
+    if (!model->hosts.items[host].is_primary && migration->end.seq > 0 &&
+        migration->end.seq <= model->state.seq) {
+        uint16_t then[HOSTS_MAX];
+        model_shards_at(model, 0, migration->end.seq, then);
+        if (then[host] != SHARD_NONE) shard = then[host];
+    }
+    if (shard >= HOSTS_MAX || bitset_has(targets->members, shard)) return;
+    bitset_add(targets->members, shard);
+    targets->shards[targets->count++] = shard;
 }
 
-/* Whether the shards that have slots, and those on both sides of the move, each have a hue of their own. */
-static bool have_distinct_hues(const Model *model, const MoveSide *sources, const MoveSide *targets)
+/* Whether the targets, and the shards that have had slots, each have a hue of their own. */
+static bool have_distinct_hues(const Model *model, const Targets *targets)
 {
     uint64_t hues = 0;
     for (uint32_t shard = 0; shard < HOSTS_MAX; shard++) {
-        if (!bitset_has(sources->members, shard) && !bitset_has(targets->members, shard) &&
-            (shard >= model->shards.count || model->shards.items[shard].slots == 0))
-            continue;
+        if (!bitset_has(targets->members, shard) && shard >= model->shards.count) continue;
         if (bitset_has(&hues, shard % SHARD_HUES)) return false;
         bitset_add(&hues, shard % SHARD_HUES);
     }
     return true;
 }
 
-void migration_group_color(const MigrationGroup *group, const Model *model, ShardPalette *palette)
-{
-    /* Green, orange, yellow and purple. Sky blue is too close to the blue of the other shards. */
-    static const uint8_t hues[] = {2, 1, 3, 4};
-    const MigrationProgress *progress = &group->progress;
-    MoveSide sources = {0}, targets = {0};
-    uint16_t before[HOSTS_MAX];
-    model_shards_at(model, 0, group->first->begin.seq, before);
-    for (uint32_t i = 0; i < progress->pairs.count; i++) {
-        const PairProgress *pair = &progress->pairs.items[i];
-        /* An emptied source joins another shard, so a source counts with the shard that it had at first. */
-        add_shard(&sources, before[pair->from] != SHARD_NONE ? before[pair->from]
-                                                             : model_shard_of(model, pair->from));
-        add_shard(&targets, figure_node_look(model, pair->to).shard);
-    }
-    *palette = (ShardPalette){.theme = palette->theme, .count = palette->count};
-    palette->all_have_hues = have_distinct_hues(model, &sources, &targets);
-    if (palette->all_have_hues) return;
-    palette->by_position = palette->has_side_hues = true;
-    const MoveSide *side =
-        progress->planned > 0 && sources.count < targets.count ? &sources : &targets;
-    /* A shard's number decides its hue if that is free, so that it keeps the hue when a stopped plan is resumed. */
-    uint64_t used = 0;
-    for (uint32_t i = 0; i < side->count; i++) {
-        uint32_t choice = side->shards[i] % ARRAY_LENGTH(hues);
-        while (i < ARRAY_LENGTH(hues) && bitset_has(&used, choice))
-            choice = (choice + 1) % ARRAY_LENGTH(hues);
-        bitset_add(&used, choice);
-        palette->side_hues[side->shards[i]] = hues[choice];
-    }
-}
-
 void figure_color_migration(Diagram *diagram, const Model *model, const RunIndex *index)
 {
-    MigrationGroup group = migration_group_read(model, index);
-    if (group.last) migration_group_color(&group, model, &diagram->palette);
-    migration_group_deinit(&group);
+    /* Green, orange, purple, yellow and sky blue: similar hues are not next to each other. */
+    static const uint8_t hues[] = {2, 1, 3, 4, 5};
+    if (!index->facts || model->is_belief) return;
+    const Migrations *all = &index->facts->migrations;
+    const SlotMigration *last = migrations_last(all, model->state.seq);
+    if (!last) return;
+    Targets targets = {};
+    for (const SlotMigration *at = all->list.items; at <= last; at++) {
+        for (uint32_t i = 0; i < at->plan.count; i++)
+            add_target(&targets, model, at, at->plan.items[i].to);
+        for (uint32_t i = 0, end = array_until(&at->transfers, model->state.seq); i < end; i++)
+            add_target(&targets, model, at, at->transfers.items[i].to);
+    }
+    ShardPalette *palette = &diagram->palette;
+    *palette = (ShardPalette){.theme = palette->theme, .count = palette->count};
+    palette->all_have_hues = have_distinct_hues(model, &targets);
+    palette->by_position = palette->has_side_hues = !palette->all_have_hues;
+    for (uint32_t i = 0; i < targets.count; i++)
+        palette->side_hues[targets.shards[i]] = hues[i % ARRAY_LENGTH(hues)];
 }

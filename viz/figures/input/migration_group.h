@@ -17,10 +17,8 @@ typedef struct MigrationGroup {
 MigrationGroup migration_group_read(const Model *model, const RunIndex *index);
 void migration_group_deinit(MigrationGroup *group);
 
-/* Chooses the colours of the shards. If there are hues for all, each shard has its own. Otherwise only the smaller side
- * of the move has hues, or the targets if no plan is known, and all other shards are blue. */
-void migration_group_color(const MigrationGroup *group, const Model *model, ShardPalette *palette);
-/* The same, for the group at the model's moment. It does nothing if that is empty. */
+/* Chooses the colours of the shards, if slots have begun to move. Up to six shards keep their own. With more, a shard is
+ * blue until it first is a target, and then keeps its hue for the rest of the run. */
 void figure_color_migration(Diagram *diagram, const Model *model, const RunIndex *index);
 
 #endif
