@@ -629,61 +629,6 @@ static void after_a_crash_of_the_target_the_nodes_stay_in_place(void)
 }
 
 /* Restarts the target of a rebalance at a moment when the source has its mark. */
-static void leave_a_slot_open(void)
-{
-    const Model *model = &app->model;
-    live_bench_open_key_by_key(&bench);
-    bench_command(&bench, RUN_ADD_NODE, HOST_NONE);
-    bench_command(&bench, RUN_REBALANCE, HOST_NONE);
-    bench_play(&bench, 2000);
-    app->ui.paused = true;
-    for (int i = 0; i < 100; i++) {
-        const OpenSlotModel *open = model->open_slots.count > 0 ? model->open_slots.items : NULL;
-        if (open && open->migrating && open->importing && app->time == source_end(&app->source))
-            break;
-        go(&bench, source_end(&app->source) + 130 * SIM_US);
-    }
-    bench_command(&bench, RUN_FREEZE, SHOP + 1);
-    bench_command(&bench, RUN_RESTART, SHOP + 1);
-    app->ui.paused = false;
-    bench_play(&bench, 20000);
-}
-
-static void fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced(void)
-{
-    leave_a_slot_open();
-    frame(&bench);
-    CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_REBALANCE, 0));
-
-    for (int step = 0; step < 2; step++) {
-        if (step == 1) click_on(&bench, RUN_MENU, MENU_CLUSTER);
-        click_on(&bench, step == 0 ? RUN_FIX : RUN_REBALANCE, 0);
-        finish_command(&bench);
-        bench_play(&bench, 40000);
-        frame(&bench);
-        CU_ASSERT_STRING_EQUAL(app->model.operation.name, step == 0 ? "fix" : "rebalance");
-        CU_ASSERT(app->model.operation.done);
-    }
-    CU_ASSERT_EQUAL(app->model.open_slots.count, 0);
-    CU_ASSERT_EQUAL(app->model.hosts.items[SHOP + 1].slot_count, SLOT_COUNT / 4);
-    bench_close(&bench);
-}
-
-static void fix_is_offered_only_while_no_primary_is_down(void)
-{
-    leave_a_slot_open();
-    bench_command(&bench, RUN_CRASH, N2);
-    go(&bench, app->time + 20 * SIM_SEC);
-    CU_ASSERT(app->model.open_slots.count > 0);
-    CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_FIX, 0));
-    CU_ASSERT_PTR_NULL(find_hit(&bench, RUN_REBALANCE, 0));
-
-    bench_command(&bench, RUN_RESTART, N2);
-    go(&bench, app->time + 20 * SIM_SEC);
-    CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, RUN_FIX, 0));
-    bench_close(&bench);
-}
-
 static void a_scale_out_is_not_offered_again_while_its_target_is_down(void)
 {
     bench_open_at(&bench,
@@ -864,8 +809,6 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, rebalance_waits_for_a_new_node);
     CU_ADD_TEST(suite, each_caption_of_a_failover_stands_for_seconds);
     CU_ADD_TEST(suite, after_a_crash_of_the_target_the_nodes_stay_in_place);
-    CU_ADD_TEST(suite, fix_takes_the_place_of_rebalance_until_the_cluster_can_be_rebalanced);
-    CU_ADD_TEST(suite, fix_is_offered_only_while_no_primary_is_down);
     CU_ADD_TEST(suite, a_scale_out_is_not_offered_again_while_its_target_is_down);
     CU_ADD_TEST(suite, an_uninvolved_node_stays_in_place_through_a_failover);
     CU_ADD_TEST(suite, the_buttons_stay_in_place_beside_meters_and_panels);

@@ -42,10 +42,7 @@ static void append_administration(const App *app, RunCommand command, Text *out)
     } else if (command.action == RUN_REBALANCE) {
         text_append(out, "redis-cli --cluster rebalance %s --cluster-use-empty-masters",
                     addr_text(host_address(&model->state, command.host)).chars);
-    } else if (command.action == RUN_FIX) {
-        text_append(out, "redis-cli --cluster fix %s",
-                    addr_text(host_address(&model->state, command.host)).chars);
-    } else if (command.action == RUN_REPAIR) {
+    } else if (command.action == RUN_REPAIR || command.action == RUN_RESUME) {
         text_append(out, "%s", text_chars(&app->run.shell_lines));
     }
 }

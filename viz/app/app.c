@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "sim/trace/record.h"
+#include "viz/screens/run/control/next_step.h"
 #include "viz/screens/run/control/requests.h"
 #include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"

@@ -6,6 +6,7 @@
 #include "lua/classroom/work/actions.h"
 #include "sim/base/text/quote.h"
 #include "viz/app/actions.h"
+#include "viz/screens/run/control/next_step.h"
 #include "viz/screens/run/control/requests.h"
 #include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
@@ -30,6 +31,7 @@ void hand_take_run(App *app, SimTime time)
     model_init(&app->model, app->source.trace);
     run_forget(app);
     requests_forget(app);
+    next_step_forget(app);
     run_index_clear(&app->index);
     for (uint32_t i = app->answers.count; i-- > 0;) {
         if (app->answers.items[i].seq > count) array_remove(&app->answers, i);

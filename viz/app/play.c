@@ -1,6 +1,7 @@
 /* play.c -- how wall time reaches the screen that is shown; see play.h. */
 #include "viz/app/app.h"
 
+#include "viz/screens/run/control/next_step.h"
 #include "viz/screens/run/control/requests.h"
 #include "viz/screens/run/control/end_trials.h"
 
@@ -27,7 +28,7 @@ bool play_is_busy(App *app)
     if (app->branches) return branch_works(app) || !app->branches->picture.ui.paused;
     if (!run_is_shown(app)) return lesson_is_busy(app);
     return run_is_busy(app) || tabs_are_busy(app) || tab_why_has_work(app) ||
-           end_trials_have_work(app) || requests_have_work(app);
+           end_trials_have_work(app) || requests_have_work(app) || next_step_has_work(app);
 }
 
 void wall_start(Wall *wall, const App *app)
@@ -49,5 +50,6 @@ void play_turn(App *app, Wall *wall)
     tab_why_turn(app, wall);
     end_trials_work(app, wall);
     requests_work(app, wall);
+    next_step_work(app, wall);
     wall->stood = !play_is_busy(app);
 }

@@ -6,6 +6,7 @@
 #include "viz/app/learner.h"
 #include "viz/app/listing.h"
 #include "viz/app/live_run.h"
+#include "viz/screens/run/control/next_step.h"
 #include "viz/screens/run/control/requests.h"
 #include "viz/screens/run/control/terminal.h"
 #include "viz/terminal/terminal.h"
@@ -328,6 +329,7 @@ void run_close(App *app)
     run_forget_replaced(app);
     end_trials_forget(app);
     requests_forget(app);
+    next_step_forget(app);
     run_screen_deinit(&app->run.screen);
     text_deinit(&app->run.lines);
     text_deinit(&app->run.shell_lines);
@@ -445,6 +447,7 @@ static void bind_screen(App *app)
     screen->figure.terminal = has_terminal ? app_terminal_model(app) : NULL;
     screen->figure.pointed = has_terminal ? app_terminal_pointed_host(app) : HOST_NONE;
     run_bind_protocol(app);
+    next_step_bind(app);
     write_status(app);
 }
 

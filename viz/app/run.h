@@ -54,7 +54,10 @@ typedef struct SpeedSample {
 
 typedef struct RunPlayer {
     RunScreen screen;
-    struct EndTrials *trials;  /* NULL until the end card is shown */
+    struct EndTrials *trials;   /* NULL until the end card is shown */
+    struct NextStep *next_step; /* NULL unless a migration needs a repair */
+    Stretch repairing;          /* when the last repair that it offered is carried out */
+    uint32_t actions_before_repair;
     struct Requests *requests; /* NULL until a request is shown */
 
     Moment read;          /* the trace has been divided into episodes up to this moment */

@@ -10,6 +10,7 @@
 #include "viz/draw/letters.h"
 #include "viz/scene/choice.h"
 #include "viz/scene/markup.h"
+#include "viz/screens/run/control/next_step.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -190,6 +191,14 @@ static void start_operation(App *app, HostId entry, const char *call, Text *line
     run_line(app, line);
 }
 
+static void resume(App *app, HostId entry, Text *line)
+{
+    if (entry == HOST_NONE) return;
+    text_clear(&app->run.shell_lines);
+    next_step_append_resume(app, entry, line, &app->run.shell_lines);
+    run_line(app, line);
+}
+
 /* Selects the chosen amount of slots from the start of the first range of `owner`, but at most half of its slots. */
 static void choose_slots_of(App *app, HostId owner)
 {
@@ -222,8 +231,10 @@ static bool prepare_repair(App *app, int64_t index)
 {
     const WhyUi *why = &app->tabs.ui.why;
     RunPlayer *run = &app->run;
-    if (why->repairs != REPAIRS_DONE || index >= why->tested->repairs.count) return false;
-    const Repair *repair = &why->tested->repairs.items[index];
+    const Repair *repair = index == OFFERED_REPAIR ? next_step_take_repair(app) : NULL;
+    if (index >= 0 && why->repairs == REPAIRS_DONE && index < why->tested->repairs.count)
+        repair = &why->tested->repairs.items[index];
+    if (!repair) return false;
     text_clear(&run->lines);
     text_clear(&run->shell_lines);
     for (uint32_t i = 0; i < repair->steps.count; i++)
@@ -277,6 +288,7 @@ bool run_prepare(App *app, RunCommand *command, SimTime *time)
     if (action == RUN_MOVE_SLOTS || action == RUN_GIVE_SLOTS || action == RUN_TAKE_SLOTS)
         return prepare_move(app, command);
     if (action == RUN_REPAIR) return prepare_repair(app, command->argument);
+    if (action == RUN_RESUME) return app->run.screen.next_step.action == RUN_RESUME;
     if (action == RUN_CUT) return cut_is_ready(&app->run.screen.cut, model);
     if (action == RUN_MESSAGE_FAULT) {
         if (!fault_find_message(app, (SimSpan)command->argument, &app->run.message_fault))
@@ -366,7 +378,7 @@ static void administer(App *app, RunCommand command)
         start_operation(app, command.host, ":rebalance { use_empty = true, background = true }",
                         &line);
         break;
-    case RUN_FIX: start_operation(app, command.host, ":fix { background = true }", &line); break;
+    case RUN_RESUME: resume(app, command.host, &line); break;
     case RUN_MOVE_SLOTS: move_slots(app, command.host, &line); break;
     case RUN_STOP_STEPS:
     case RUN_KILL_STEPS: control_steps_of_operation(app, command.action, &line); break;
@@ -395,7 +407,7 @@ bool run_act(App *app, RunCommand command)
         run->has_killed = hand_act(app, &(Command){.kind = CMD_KILL, .host = command.host});
     if (run->has_killed && app->source.is_interrupted) return false;
     if (command.action == RUN_ADD_NODE || command.action == RUN_REBALANCE ||
-        command.action == RUN_FIX)
+        command.action == RUN_RESUME)
         command.host = find_entry(app);
     if (!inject_fault(app, command)) administer(app, command);
     if (run->has_killed || app->source.by_hand.count > earlier)

@@ -13,12 +13,13 @@
 /* The most short bursts of simulation before the first frame, so that a small run has a picture at once. */
 #define OPENING_SLICES 16U
 /* This, divided by the number of hosts, is the most virtual time that one short burst of simulation covers. */
-#define SLICE_MAX     ((SimSpan)400 * SIM_MS)
-#define READ_RECORDS  1000U
-#define LOAD_RECORDS  100000U /* the most records of time 0 that load_start applies in one call */
-#define AHEAD_SPAN    ((SimSpan)600 * SIM_SEC)
-#define AHEAD_RECORDS 2000000U
-#define WANTED_FACTOR 10U /* multiplies the look-ahead while a requested step is not yet found */
+#define SLICE_MAX       ((SimSpan)400 * SIM_MS)
+#define READ_RECORDS    1000U
+#define LOAD_RECORDS    100000U /* the most records of time 0 that load_start applies in one call */
+#define AHEAD_SPAN      ((SimSpan)600 * SIM_SEC)
+#define AHEAD_RECORDS   2000000U
+#define AFTER_LAST_MOVE ((SimSpan)10 * SIM_SEC)
+#define WANTED_FACTOR   10U /* multiplies the look-ahead while a requested step is not yet found */
 
 /* --- reading --- */
 
@@ -230,8 +231,19 @@ static void follow_replay(App *app)
     else run_carry_out(app);
 }
 
+/* A migration that the user has started may outlast the script, and is simulated for as long as it moves slots. */
+static void await_migration(App *app)
+{
+    const SlotMigration *last =
+        app->index.facts ? migrations_last(&app->index.facts->migrations, UINT64_MAX) : NULL;
+    if (app->source.by_hand.count == 0 || !last || last->moves.count == 0) return;
+    SimTime until = last->moves.items[last->moves.count - 1].time + AFTER_LAST_MOVE;
+    if (app->run.run_until > 0 && until > app->run.run_until) app->run.run_until = until;
+}
+
 void run_work(App *app, const Wall *wall)
 {
+    await_migration(app);
     while (work_slice(app) && wall &&
            wall->milliseconds(wall->state) < wall->last + work_ms(app, wall))
         continue;

@@ -12,7 +12,6 @@ typedef enum ActionCondition {
     IF_CLUSTERED,
     IF_PRIMARY,
     IF_SELECTION, /* slots are selected */
-    IF_LEFT_OPEN, /* a slot is open, no migration runs that would close it, and no primary is down */
     IF_STEPPING,  /* an operation in steps, such as a rolling restart, is not done */
     IF_UNSERVED   /* no real clients use the cluster */
 } ActionCondition;
@@ -56,8 +55,8 @@ static bool is_connected(const Model *model, HostId host)
     return false;
 }
 
-/* Returns whether a running node lists a primary that is down or marked FAIL, even one without slots. `--cluster fix`
- * then refuses to work (protocol.md §9.14), and so does an operation that has slots left to move. */
+/* Returns whether a running node lists a primary that is down or marked FAIL, even one without slots. An operation
+ * that has slots left to move then refuses to work (protocol.md §9.14). */
 static bool lists_lost_primary(const Model *model)
 {
     const TraceState *state = &model->state;
@@ -89,9 +88,6 @@ bool user_action_is_enabled(ViewAction action, const Model *model, const UiState
         return state_runs_node(&model->state.hosts.items[host]) &&
                model->hosts.items[host].is_primary;
     case IF_SELECTION: return ui->has_choice;
-    case IF_LEFT_OPEN:
-        return model->open_slots.count > 0 && model->operation.ended > 0 &&
-               !lists_lost_primary(model);
     case IF_STEPPING:
         if (!procedure || procedure->done) return false;
         return !procedure->ended ||

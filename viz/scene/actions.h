@@ -43,8 +43,9 @@ typedef enum ViewAction {
     RUN_TAKE_SLOTS,    /* the node that gives some slots to the selected one */
     RUN_MOVE_AMOUNT,   /* how many slots those two move at most */
     RUN_MESSAGE_FAULT, /* the delay of the selected message as a SimSpan; 0 drops it */
-    RUN_REPAIR,        /* the index of a repair of the diagnosis */
-    RUN_TERMINAL,      /* enters the lines that are queued in the terminal */
+    RUN_REPAIR,        /* the index of a repair of the diagnosis, or OFFERED_REPAIR */
+    RUN_RESUME,
+    RUN_TERMINAL, /* enters the lines that are queued in the terminal */
     RUN_UNDO,
 
     RUN_SELECT,      /* a host */

@@ -115,6 +115,11 @@ void controls_add_context(const RunScreen *screen, Content *content)
     if (cut_is_active(&screen->cut)) return;
     if (screen->request.is_open) {
         add_request_options(screen, content);
+    } else if (screen->next_step.action && screen->ui->lens == LENS_TRUTH) {
+        const OfferedStep *step = &screen->next_step;
+        if (!run_screen_is_upright(screen)) add_request_button(screen, content);
+        content_add_button(content, step->label, step->action, step->argument)->mark =
+            CONTENT_PRIMARY;
     } else if (live_figure_observer(model_of(screen), screen->ui) != HOST_NONE) {
         content_add_button(content, "Back to the truth", RUN_TRUTH, 0)->mark = CONTENT_PRIMARY;
     } else if (screen->followed.count > 0 || cluster_zoom_title(&screen->figure.still)) {

@@ -40,7 +40,7 @@ FigureText controls_clock(const RunScreen *screen);
 /* Returns the shards that are zoomed in on, "Lesson paused", the script's current `step`, or "". */
 FigureText controls_state(const RunScreen *screen);
 
-/* Adds Heal, Fix or Rebalance if the cluster needs it, and if the stage does not have its button. */
+/* Adds Heal or Rebalance if the cluster needs it, and if the stage does not have its button. */
 void stage_buttons_add(const RunScreen *screen, Content *content);
 /* Draws those buttons at the things on which they act, where there is room. */
 void stage_buttons_draw(RunScreen *screen);

@@ -59,6 +59,13 @@ typedef struct ShownRequest {
     const MotionSource *later;
 } ShownRequest;
 
+/* The button that leads out of an interrupted migration. */
+typedef struct OfferedStep {
+    int action; /* a ViewAction, or 0 if there is none */
+    int64_t argument;
+    char label[160];
+} OfferedStep;
+
 typedef struct RunScreen {
     Surface *surface;
     const MotionSource *source;
@@ -103,6 +110,7 @@ typedef struct RunScreen {
     /* The slot whose migration is shown because the user has asked for it; followed.count is 0 if none. */
     SlotWalk followed;
     ShownRequest request;
+    OfferedStep next_step;
     double speed;     /* virtual time per wall time; 0 while time is stopped */
     double cpu_limit; /* the speed that the machine reaches, if that is too low; otherwise 0 */
     float fading;     /* how far the buttons have faded, from 0 to 1 */

@@ -1,5 +1,5 @@
-/* stage_buttons.c -- puts an action's button at the thing on which it acts: Heal on the wall of a partition, Fix at an
- * open slot, and Rebalance at a primary without slots. */
+/* stage_buttons.c -- puts an action's button at the thing on which it acts: Heal on the wall of a partition, and
+ * Rebalance at a primary without slots. */
 #include "viz/screens/run/parts.h"
 
 #define GAP 14.0F
@@ -32,15 +32,16 @@ static bool can_rebalance(const Model *model)
            (model->procedure.seq == 0 || model->procedure.ended);
 }
 
-/* redis-cli cannot fix a slot across a cut, and refuses to rebalance while a slot is open. So one action is offered. */
+/* Only one action is offered. */
 void stage_buttons_add(const RunScreen *screen, Content *content)
 {
     const Model *model = screen->source->model;
     ViewAction action = RUN_REBALANCE;
     if (screen->is_loading || screen->ui->question_open || screen->request.is_open) return;
     if (user_action_is_enabled(RUN_HEAL, model, screen->ui, HOST_NONE)) action = RUN_HEAL;
-    else if (user_action_is_enabled(RUN_FIX, model, screen->ui, HOST_NONE)) action = RUN_FIX;
-    else if (find_new_primary(model) == HOST_NONE || !can_rebalance(model)) return;
+    else if (screen->next_step.action || find_new_primary(model) == HOST_NONE ||
+             !can_rebalance(model))
+        return;
     if (!hit_find(&screen->surface->hits, action, 0))
         content_add_button(content, user_action_label(action, model, HOST_NONE), (int)action, 0);
 }
@@ -50,7 +51,7 @@ static Rect find_anchor(const RunScreen *screen, ViewAction action)
 {
     const Model *model = screen->source->model;
     const Diagram *still = &screen->figure.still;
-    HostId host = action == RUN_FIX ? model->open_slots.items[0].target : find_new_primary(model);
+    HostId host = find_new_primary(model);
     for (uint32_t i = 0; i < still->objects.count; i++) {
         const DiagramObject *object = &still->objects.items[i];
         if (action == RUN_HEAL ? object->kind == OBJECT_PARTITION
