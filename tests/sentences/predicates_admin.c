@@ -574,11 +574,19 @@ SENTENCE_HOLDS(MIGRATE_UNPLANNED)
     return who_is_among(claim, sources) && other_is_among(claim, targets);
 }
 
+/* Returns whether a node had a slot open before the period began. */
+static bool was_left_open(const Claim *claim)
+{
+    for (EACH_HOST(host, cluster_running(&claim->first)))
+        if (claim->first.hosts[host]->open_count > 0) return true;
+    return false;
+}
+
 SENTENCE_HOLDS(FIX_ASSIGNS)
 {
     const LoggedInput *fix = find_running(claim, "fix");
     Progress sum = sum_unplanned(claim, fix);
-    return fix && count_is_within(claim->text.n, 1, sum.moved) &&
+    return (fix || was_left_open(claim)) && count_is_within(claim->text.n, 1, sum.moved) &&
            other_is_among(claim, sum.targets);
 }
 

@@ -317,6 +317,40 @@ static void concurrent_migrations_are_drawn_together(void)
     play_close(&play);
 }
 
+static void the_arrow_of_an_empty_slot_names_no_keys(void)
+{
+    Play play;
+    play_open(&play, script_run_whole("local c = cluster { primaries = 3, formed = true } "
+                                      "c:reshard { slots = 50, from = c.n1, to = c.n2 }",
+                                      1));
+    const MovedSlot *move = &play.migration->moves.items[20];
+    draw(&play, FIGURE_CLUSTER, (Moment){move->seq, move->time}, FIGURE_AREA, THEME_DARK);
+    CU_ASSERT(cluster_key_arrow(&play.still, 0, 1) && still_has_text(&play.still, "slot 20"));
+    CU_ASSERT(!still_has_text(&play.still, "keys of slot 20"));
+    play_close(&play);
+}
+
+static void a_slot_moves_from_the_replica_that_replaced_its_source(void)
+{
+    static const char *const profiles[] = {"redis-7.0", "valkey-9.1"};
+    for (size_t i = 0; i < ARRAY_LENGTH(profiles); i++) {
+        Play play;
+        char script[512];
+        snprintf(script, sizeof(script),
+                 "local c = cluster { primaries = 3, replicas = 1, formed = true, profile = '%s' } "
+                 "wait '1s' "
+                 "c.n2:setslot(7, 'importing', c.n1) c.n1:setslot(7, 'migrating', c.n2) wait '1s' "
+                 "c.n1:kill() wait '30s' c.n2:setslot(7, 'node', c.n2)",
+                 profiles[i]);
+        play_open(&play, script_run_whole(script, 1));
+        const Promotion *promotion =
+            failovers_last(&play.index.facts->failovers, UINT64_MAX, HOST_NONE);
+        CU_ASSERT_FATAL(promotion && play.migration->moves.count == 1);
+        CU_ASSERT_EQUAL(play.migration->moves.items[0].from, promotion->host);
+        play_close(&play);
+    }
+}
+
 static void a_stopped_migration_names_its_open_slot(void)
 {
     Play play;
@@ -493,6 +527,8 @@ void test_figure_reshard_suite(void)
     CU_ADD_TEST(suite, concurrent_migrations_are_drawn_together);
     CU_ADD_TEST(suite, an_emptied_shard_keeps_its_column_and_says_what_it_has_become);
     CU_ADD_TEST(suite, an_atomic_migration_shows_its_copy_and_its_slow_link);
+    CU_ADD_TEST(suite, the_arrow_of_an_empty_slot_names_no_keys);
+    CU_ADD_TEST(suite, a_slot_moves_from_the_replica_that_replaced_its_source);
     CU_ADD_TEST(suite, a_stopped_migration_names_its_open_slot);
     CU_ADD_TEST(suite, a_new_shard_stands_among_its_sources);
     CU_ADD_TEST(suite, the_targets_of_a_large_move_have_colours);

@@ -79,7 +79,7 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
         }
         planned += progress.status == MIGRATION_FINISHED ? progress.moved : progress.planned;
         moved += progress.moved;
-        if (verb == VERB_MIGRATED && strcmp(migration->name, "fix") == 0)
+        if (verb == VERB_MIGRATED && migration_only_assigns(migration))
             use(clause, SENTENCE_FIX_ASSIGNS);
         if (verb == VERB_MIGRATE && progress.is_atomic) use(clause, SENTENCE_MIGRATE_ATOMIC);
         if (verb == VERB_MIGRATE && migration->status == MIGRATION_STOPPED)

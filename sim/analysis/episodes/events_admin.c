@@ -94,7 +94,7 @@ static void follow_migrations(Episodes *self)
     for (; self->migration_count < migrations->list.count; self->migration_count++) {
         array_push(NULL, &self->migrating, self->migration_count);
         const SlotMigration *migration = &migrations->list.items[self->migration_count];
-        if (strcmp(migration->name, "fix") != 0)
+        if (!migration_only_assigns(migration))
             groups_add(self, VERB_MIGRATE, HOST_NONE, HOST_NONE, self->migration_count);
     }
 }

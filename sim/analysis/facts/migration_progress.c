@@ -8,6 +8,7 @@ MigrationStatus migration_status(const SlotMigration *migration, Moment at)
     if (migration->end.seq == 0 || at.seq < migration->end.seq) return MIGRATION_RUNNING;
     bool may_resume = migration->planned == 0 && migration->operation == 0 &&
                       migration->status == MIGRATION_FINISHED &&
+                      !migration_only_assigns(migration) &&
                       at.time < migration->end.time + MIGRATION_SERIES_GAP;
     return may_resume ? MIGRATION_RUNNING : migration->status;
 }

@@ -294,6 +294,14 @@ static bool claims(const TraceState *outline, HostId host, uint16_t slot)
     return bitpool_has(outline->slots, state_own_entry(outline, host)->slots, slot);
 }
 
+/* Returns a node that claims the slot, other than `except`, or HOST_NONE. A node that is down claims nothing. */
+static HostId find_claimant(const TraceState *outline, uint16_t slot, HostId except)
+{
+    for (HostId host = 0; host < outline->hosts.count; host++)
+        if (host != except && claims(outline, host, slot)) return host;
+    return HOST_NONE;
+}
+
 static bool has_moved(const SlotMigration *migration, const SlotTransfer *transfer)
 {
     for (uint32_t i = migration ? migration->moves.count : 0;
@@ -315,13 +323,38 @@ static void add_transfer(SlotMigration *migration, SlotTransfer transfer, const 
 }
 
 /* Counts a slot as moved when the target takes it. A concurrent plan with another target reports its own move. */
-static void take_assigned(Migrations *migrations, SlotTransfer transfer, const TraceRecord *record)
+static void take_assigned(Migrations *migrations, const TraceState *outline, SlotTransfer transfer,
+                          const TraceRecord *record)
 {
     SlotMigration *migration = of_open_slot(migrations, transfer.slot);
     if (migration->planned > 0 && has_moved(migration, &transfer)) return;
     if (migration->status != MIGRATION_RUNNING) migration = need_unplanned(migrations, record);
     if (migration->planned > 0 && transfer.to != record->host) return;
     transfer.to = record->host;
+    if (!claims(outline, transfer.from,
+                transfer.slot)) { /* a replica may have replaced the source */
+        HostId successor = find_claimant(outline, transfer.slot, transfer.to);
+        if (successor != HOST_NONE) transfer.from = successor;
+    }
+    add_transfer(migration, transfer, record);
+    if (migration->open == 0 && is_series(migration)) end(migration, true, record);
+}
+
+/* Counts the last slot of a stopped migration if it moves between other nodes than those that opened it. After a
+ * failover, the new primary has taken the place of the source or target. */
+static void take_inherited(Migrations *migrations, const TraceState *outline,
+                           const TraceRecord *record)
+{
+    const SlotMigration *last = migrations_last(migrations, UINT64_MAX);
+    if (!last || last->status != MIGRATION_STOPPED || last->transfers.count == 0) return;
+    SlotTransfer transfer = last->transfers.items[last->transfers.count - 1];
+    HostId source = find_claimant(outline, transfer.slot, record->host);
+    if (transfer.slot != record->u.SLOT_CLOSED.slot || has_moved(last, &transfer) ||
+        source == HOST_NONE || transfer.from == record->host)
+        return;
+    transfer.from = source;
+    transfer.to = record->host;
+    SlotMigration *migration = need_unplanned(migrations, record);
     add_transfer(migration, transfer, record);
     if (migration->open == 0 && is_series(migration)) end(migration, true, record);
 }
@@ -333,9 +366,10 @@ static void take_closed(Migrations *migrations, const TraceState *outline,
     SlotTransfer *transfer = open_transfer(migrations, slot);
     migrations->closed = moment_of(record);
     migrations->closed_slot = slot;
+    bool is_taken = record->u.SLOT_CLOSED.importing && claims(outline, record->host, slot);
+    if (is_taken && !transfer) take_inherited(migrations, outline, record);
     if (!transfer) return;
-    if (record->u.SLOT_CLOSED.importing && claims(outline, record->host, slot))
-        take_assigned(migrations, *transfer, record);
+    if (is_taken) take_assigned(migrations, outline, *transfer, record);
     if (!has_mark(&outline->hosts.items[transfer->from], slot) &&
         !has_mark(&outline->hosts.items[transfer->to], slot))
         close_transfer(migrations, transfer, record);
@@ -357,7 +391,11 @@ static void take_fixed(Migrations *migrations, const TraceState *outline, const 
             SlotTransfer transfer = migrations->list.items[i].transfers.items[k];
             if (transfer.closed.seq < fix) continue;
             HostId successor = primary_or_self(outline, transfer.to);
-            if (successor != primary_or_self(outline, transfer.from)) transfer.to = successor;
+            if (!state_runs_node(&outline->hosts.items[transfer.to]) &&
+                state_runs_node(&outline->hosts.items[transfer.from]))
+                successor = find_claimant(outline, transfer.slot, transfer.from);
+            if (successor != HOST_NONE && successor != primary_or_self(outline, transfer.from))
+                transfer.to = successor;
             if (!claims(outline, transfer.to, transfer.slot) ||
                 has_moved(&migrations->list.items[i], &transfer) ||
                 has_moved(migrations_of_operation(migrations, fix), &transfer))

@@ -94,6 +94,12 @@ const SlotMigration *migrations_last(const Migrations *migrations, uint64_t seq)
 /* Returns the migration of the operation that began with record `seq`, or NULL. */
 SlotMigration *migrations_of_operation(const Migrations *migrations, uint64_t seq);
 
+/* Returns whether it only assigns slots that an earlier migration has left open, and so has no start or duration. */
+static inline bool migration_only_assigns(const SlotMigration *migration)
+{
+    return migration->planned == 0 && migration->transfers.count == 0;
+}
+
 static inline bool atomic_step_is_final(AtomicStep step)
 {
     return step == ATOMIC_DONE || step == ATOMIC_FAILED || step == ATOMIC_CANCELLED;

@@ -20,11 +20,12 @@ static float depth_of(const Bands *self, const Member *from)
     return fminf(fmaxf(gap * 0.42F, 10), 26);
 }
 
+/* The label names the slot and not its keys, because it may have none. */
 static void label_arrow(Bands *self, Point lowest)
 {
     Diagram *diagram = self->diagram;
     uint32_t slot = bands_current_slot(self);
-    FigureText text = slot < SLOT_COUNT                    ? bands_text("keys of slot %u", slot)
+    FigureText text = slot < SLOT_COUNT                    ? bands_text("slot %u", slot)
                       : self->migration.progress.moved > 0 ? bands_copy_text(self)
                                                            : (FigureText){""};
     TextStyle style = {BAND_TEXT, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER,
