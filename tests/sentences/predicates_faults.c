@@ -531,6 +531,20 @@ static bool has_happened(Claim *claim, ChangeTest *test)
     return who_is_among(claim, claim_find(claim, test).hosts);
 }
 
+/* The subjects were down as soon as their cluster had been formed. */
+SENTENCE_HOLDS(THE_EARLIER_FAILURE)
+{
+    HostMask down = claim->now.nodes;
+    for (EACH_HOST(host, claim->now.nodes)) {
+        const HostSample *first = claim->now.hosts[host];
+        while (first->before &&
+               (first->status == PROCESS_ABSENT || first->before->status != PROCESS_ABSENT))
+            first = first->before;
+        if (first->status != PROCESS_DEAD) down &= ~mask_of(host);
+    }
+    return who_is_among(claim, down);
+}
+
 static bool is_any_slowdown(const HostSample *before, const HostSample *after)
 {
     return is_slowed(before, after) || is_disk_slowed(before, after);

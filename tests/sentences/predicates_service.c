@@ -354,6 +354,11 @@ SENTENCE_HOLDS(END_FAILED)   { return count_is(claim->text.n, sim_failed_expects
 SENTENCE_HOLDS(COST_UNKNOWN) { return is_at_level_0(claim) || claim->log->sim->config.skips_observations; }
 /* clang-format on */
 
+SENTENCE_HOLDS(STARTS_DOWN)
+{
+    return who_is_among(claim, claim->now.nodes & ~cluster_running(&claim->now));
+}
+
 SENTENCE_HOLDS(STANDALONE)
 {
     return count_running(claim, NOUN_NODE) == 0 &&

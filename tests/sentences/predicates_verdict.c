@@ -19,7 +19,8 @@ static bool has_fault_within(Claim *claim, SimTime least, SimTime most)
 {
     claim->begin = (Moment){0, least};
     claim->end = (Moment){UINT64_MAX, most};
-    claim->first = cluster_at(claim->log, (Moment){UINT64_MAX, clock_since(least, 1)}, true);
+    claim->first =
+        cluster_at(claim->log, least > 0 ? (Moment){UINT64_MAX, least - 1} : claim->begin, true);
     claim->now = cluster_at(claim->log, claim->end, true);
     return has_faults(claim);
 }

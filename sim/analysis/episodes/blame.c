@@ -34,7 +34,8 @@ static const Fault *origin_of(const Episodes *self, const Fault *fault)
     const Fault *disk = faults_full_disk(&self->facts->faults, fault);
     if (disk) return disk;
     while (event && !fault->rule && fault > all && fault[-1].from == fault->from &&
-           event[-1].verb == event->verb && event[-1].at.seq == fault[-1].seq)
+           event[-1].verb == event->verb && event[-1].at.seq == fault[-1].seq &&
+           groups_fault_precedes_run(self, fault - 1) == groups_fault_precedes_run(self, fault))
         fault--, event--;
     return fault;
 }

@@ -68,7 +68,9 @@ static bool name_same_hosts(const Episodes *self, const Fault *a, const Fault *b
 /* Returns whether two faults are of one kind and simultaneous, so that one phrase names both. */
 static bool share_phrase(const Episodes *self, const Fault *a, const Fault *b)
 {
-    if (a->from != b->from) return false;
+    if (a->from != b->from ||
+        groups_fault_precedes_run(self, a) != groups_fault_precedes_run(self, b))
+        return false;
     const RunEvent *first = groups_event_at(self, a->seq), *second = groups_event_at(self, b->seq);
     return first && second && first->verb == second->verb &&
            (a->rule && b->rule ? name_same_hosts(self, a, b) : a->rule == b->rule);
@@ -182,8 +184,13 @@ static void append_fault(const Captioning *captioning, const Fault *fault, Text 
     uint8_t roles[HOSTS_MAX];
     Text name = {0};
     roles_at(self, fault->seq, roles);
-    fault_name(fault, &who, &self->facts->outline, roles, &name);
-    Sentence phrase = captioning->out->has_picture ? SENTENCE_FAULT_UNDATED : SENTENCE_FAULT_DATED;
+    bool is_initial = groups_fault_precedes_run(self, fault);
+    if (is_initial)
+        clause_fill(&(Clause){.who = who}, template_text(SENTENCE_THE_EARLIER_FAILURE),
+                    captioning->state, roles, &name);
+    else fault_name(fault, &who, &self->facts->outline, roles, &name);
+    Sentence phrase =
+        captioning->out->has_picture || is_initial ? SENTENCE_FAULT_UNDATED : SENTENCE_FAULT_DATED;
     clause_fill(&(Clause){.text = name.chars, .t = fault->from}, template_text(phrase),
                 captioning->state, roles, out);
     text_deinit(&name);

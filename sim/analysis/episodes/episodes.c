@@ -174,6 +174,15 @@ static void choose_migration_moment(const Episodes *self, IndexRange groups, Epi
             end_of_instant(self, migration->moves.items[(moved - 1) / 2].time, episode);
 }
 
+/* A twin with failed nodes is shown as it was copied: as soon as its harm is known, and before it recovers. */
+static void choose_start_moment(const Episodes *self, IndexRange groups, Episode *episode)
+{
+    IndexRange events = groups_events(self, groups, episode->end);
+    if (events.end == events.first + 1) return;
+    SimTime time = self->events.items[events.end - 1].at.time + FAULT_DELAY;
+    if (time < episode->shown.time) episode->shown = end_of_instant(self, time, episode);
+}
+
 static Episode episode_of(const Episodes *self, IndexRange groups)
 {
     Episode episode = {.kind = template_verb(event_text_verb(self, groups))->kind,
@@ -184,6 +193,7 @@ static Episode episode_of(const Episodes *self, IndexRange groups)
     episode.shown = late_moment(self, groups, &episode);
     if (episode.kind >= EPISODE_SAY) episode.record = episode.begin.seq;
 
+    if (episode.kind == EPISODE_START) choose_start_moment(self, groups, &episode);
     if (episode.kind == EPISODE_MIGRATION) choose_migration_moment(self, groups, &episode);
     if (episode.kind == EPISODE_HANDOVER && handover.seq > 0)
         episode.shown = end_of_instant(self, handover.time, &episode);

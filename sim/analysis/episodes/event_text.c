@@ -232,7 +232,14 @@ void event_text(Captioning *self, Moment until)
     const RunEvent *first = &episodes->events.items[events.first];
     Text *out = &self->out->event;
     if (first->verb == VERB_START) {
+        Clause down = {0};
+        for (uint32_t i = events.first + 1; i < events.end; i++)
+            bitset_add(down.who.words, episodes->events.items[i].host);
         describe_start(episodes, self->state, out);
+        self->out->named = down.who;
+        if (hosts_count(&down.who) > 0)
+            template_join(episodes, self->at.seq, "; ", template_text(SENTENCE_STARTS_DOWN), &down,
+                          out);
         return;
     }
     if (template_verb(first->verb)->kind >= EPISODE_SAY) {

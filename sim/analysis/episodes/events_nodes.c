@@ -4,6 +4,8 @@
 #include "sim/analysis/diagnosis/input/input.h"
 #include "sim/analysis/facts/sides.h"
 #include "sim/base/text/scan.h"
+#include "sim/world/command.h"
+#include "sim/world/form_plan.h"
 
 #define CONDITION_DELAY (10 * SIM_MS) /* a shorter OOM, pause or similar state gets no event */
 
@@ -59,6 +61,30 @@ static bool repeats_fault(const Episodes *self, const TraceRecord *record)
     text_deinit(&before);
     text_deinit(&after);
     return is_same;
+}
+
+/* The simulator starts all nodes of a twin, and at once kills those that are down. Only its command tells these exits
+ * from a crash that the scenario begins with. */
+static void take_formation(Episodes *self)
+{
+    Text texts = {0};
+    for (uint32_t i = 0; i < trace_command_count(self->trace); i++) {
+        uint32_t size;
+        Command command;
+        FormPlan plan = {0};
+        Error err;
+        const uint8_t *bytes = trace_command(self->trace, i, &size);
+        text_clear(&texts);
+        if (!command_decode(bytes, size, &command, &texts, &err) || command.time > self->now.time)
+            break;
+        bool has_plan = command.kind == CMD_FORM && formplan_is_twin(command.text) &&
+                        formplan_read(command.text, &plan, &err);
+        for (uint32_t k = 0; has_plan && k < plan.nodes.count; k++)
+            if (plan.nodes.items[k].is_dead && plan.nodes.items[k].host < self->hosts.count)
+                bitset_add(self->starts_down.words, plan.nodes.items[k].host);
+        formplan_deinit(&plan);
+    }
+    text_deinit(&texts);
 }
 
 static void begin_fault(Episodes *self, const TraceRecord *record)
@@ -452,6 +478,7 @@ void node_events_take(Episodes *self, const TraceRecord *record)
         if (fault_started_by(record) != FAULT_NONE) begin_fault(self, record);
         else end_fault(self, record);
     }
+    if (record->type == TRACE_CLUSTER_FORMED && self->groups.count == 1) take_formation(self);
     if (record->host >= self->hosts.count) return;
     HostTrack *track = &self->hosts.items[record->host];
     if (failovers_read_request(self->trace, record, &request) &&

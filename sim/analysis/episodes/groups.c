@@ -50,7 +50,9 @@ static bool joins_last_group(const Episodes *self, const RunEvent *event)
     bool repeats = verbs & VERB_BIT(event->verb), is_soon = age < MERGE_TIME;
     bool restarts =
         event->verb == VERB_RESTART || event->verb == VERB_EMPTY || event->verb == VERB_WIPE;
-    if (last == EPISODE_START || last >= EPISODE_SAY || kind >= EPISODE_SAY) return false;
+    if (last == EPISODE_START)
+        return event->verb == VERB_CRASH && hosts_has(&self->starts_down, event->host);
+    if (last >= EPISODE_SAY || kind >= EPISODE_SAY) return false;
     if (opener->verb == VERB_CAUSE || event->verb == VERB_CAUSE) return false;
     if (opener->verb == VERB_ROLL_BEGIN || event->verb == VERB_ROLL_BEGIN ||
         event->verb == VERB_ROLL_END)
@@ -138,6 +140,12 @@ uint32_t groups_find(const Episodes *self, Moment moment)
     uint32_t at;
     array_search(at, 1, self->groups.count, !moment_is_after(groups_opener(self, at)->at, moment));
     return at - 1;
+}
+
+bool groups_fault_precedes_run(const Episodes *self, const Fault *fault)
+{
+    return fault->kind == FAULT_EXIT && hosts_has(&self->starts_down, fault->host) &&
+           groups_find(self, (Moment){fault->seq, fault->from}) == 0;
 }
 
 IndexRange groups_events(const Episodes *self, IndexRange groups, Moment until)

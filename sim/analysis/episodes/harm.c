@@ -6,9 +6,8 @@
 #include "sim/trace/acquainted.h"
 #include "sim/trace/file/file.h"
 
-#define FEW_SLOTS   (SLOT_COUNT / 200U) /* these would round to 0%, so they are counted */
-#define SHARE_STEP  (SLOT_COUNT / 20U)  /* a smaller change of a share is not reported */
-#define FAULT_DELAY (20 * SIM_MS)
+#define FEW_SLOTS  (SLOT_COUNT / 200U) /* these would round to 0%, so they are counted */
+#define SHARE_STEP (SLOT_COUNT / 20U)  /* a smaller change of a share is not reported */
 /* Requests that were sent during an outage can fail for this long after it, without a new obstacle. */
 #define AFTERMATH (6 * SIM_SEC)
 

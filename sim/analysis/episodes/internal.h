@@ -12,6 +12,7 @@
 #include "sim/trace/record.h"
 
 #define STATE_DELAY (200 * SIM_MS) /* cluster_state changes within this time of its cause */
+#define FAULT_DELAY (20 * SIM_MS)  /* the harm of a fault is assessed this long after it */
 #define FLAP_TIME   (3 * SIM_SEC)  /* an outage that recurs within this time stays one episode */
 #define SHOWN_LEAD  (100 * SIM_MS) /* an episode is usually pictured this long before its end */
 
@@ -207,7 +208,8 @@ struct Episodes {
     TraceState
         state; /* the whole state at the last assessment; it only advances for the next one */
     RunEvent forgetting; /* a peer's removal that may be a FORGET or a RESET; at.seq is 0 if none */
-    uint64_t creation;   /* the first record of the initial cluster creation while it runs, or 0 */
+    HostBits starts_down; /* the nodes that were down when a twin was copied */
+    uint64_t creation;    /* the first record of the initial cluster creation while it runs, or 0 */
     uint32_t migration_count;
     ARRAY_OF(uint32_t) migrating;
     ARRAY_OF(PlannedOperation) operations;
@@ -269,6 +271,8 @@ bool event_is_superseded(const Episodes *self, const RunEvent *event);
 EpisodeKind groups_kind(const Episodes *self, uint32_t group);
 IndexRange groups_events(const Episodes *self, IndexRange groups, Moment until);
 uint32_t groups_find(const Episodes *self, Moment moment);
+/* A node that is down at the start of a twin has failed in an unknown way, at an unknown time. */
+bool groups_fault_precedes_run(const Episodes *self, const Fault *fault);
 const RunEvent *groups_event_at(const Episodes *self,
                                 uint64_t seq); /* of a fault's record, or NULL */
 

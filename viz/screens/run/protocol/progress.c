@@ -288,9 +288,11 @@ static void read_meter(ProtocolLayer *layer, const FigureInput *input, const Cap
     bool runs = candidate != HOST_NONE && state_runs_node(&model->state.hosts.items[candidate]);
     bool waits = runs && !failover->promoted.seq && delay_of(model, candidate) > 0;
     bool has_asked = runs && failover->asked.seq;
+    /* In a twin, a node can have the flag FAIL from the start, without a record of its detection. */
     bool is_detecting =
         !failover->promoted.seq &&
-        (!failover->failed.seq || failover->failed.time + TICK_SPAN >= layer->since);
+        (failover->failed.seq ? failover->failed.time + TICK_SPAN >= layer->since
+                              : model->hosts.items[failover->subject].worst_flag != FLAG_FAIL);
     if (failover->recovered.seq || !failover->begin.seq) return;
     bool is_replacing = has_asked || (runs && is_detecting) || layer->kind == EPISODE_FAILOVER;
     for (uint32_t host = 0; host < model->hosts.count; host++)
