@@ -149,11 +149,12 @@ local function node_at(ip, port)
 end
 
 -- Connects to the node of a CLUSTER NODES line and adds it to state.members, unless it is unreachable or flagged as failing.
+-- It does not wait again for a replica that an operation has found unreachable (state.silent_replicas).
 local function load_peer(state, line)
   local ip, port, flags = line:match "^%S+ ([^@%s]*):(%d+)@%S* (%S+)"
   local node = node_at(ip, port)
   local ok, failure = false, nil
-  if node then
+  if node and not (state.silent_replicas and state.silent_replicas[node]) then
     local member = admin.connect(state, node)
     if core.parse_ip(ip) == "name" then member.address = ip .. ":" .. port end
     local _, err, unreachable = admin.load_member(state, member)

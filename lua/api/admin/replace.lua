@@ -59,7 +59,7 @@ local function all_know(state, node, id)
   if not member then return false end
   for _, each in ipairs(state.nodes) do
     local text = each ~= node and session.request(state, each, "CLUSTER NODES")
-    if text then
+    if text and not topology.is_isolated_replica(text) then
       local line = topology.line_with(text, id)
       local other = topology.line_at(member, each)
       if not line or line:find("handshake", 1, true) or not other or other:find("handshake", 1, true) then return false end

@@ -66,12 +66,12 @@ local function share_out(view, keep, leaving)
   return steps
 end
 
--- Removes a node from `pool` and returns it. To spread nodes over zones, it picks the one whose zone has the fewest of the nodes in `taken`.
+-- Removes a reachable node from `pool` and returns it. To spread nodes over zones, it picks the one whose zone has the fewest of the nodes in `taken`.
 local function pick(pool, taken)
   local best, fewest
   for _, row in ipairs(pool) do
     local count = count_zone(taken, row.node.zone)
-    if not best or count < fewest then best, fewest = row, count end
+    if row.answers and (not best or count < fewest) then best, fewest = row, count end
   end
   return best and tables.remove(pool, best)
 end
@@ -107,9 +107,10 @@ local function sort_rows(view, notes)
   return owners, free
 end
 
+-- Like redis-cli, the operation goes on without an unreachable replica. That replica still counts for its shard, but gets no new role.
 local function must_answer(state, view)
   for _, row in ipairs(view.rows) do
-    if not row.answers then
+    if not row.answers and not row.is_replica then
       operation.abort(state, "%s", causes.describe(state, { row.node }, "Start %s with %s:restart(), or replace it with c:replace(%s).", row.node, row.node, row.node))
     end
   end
@@ -129,7 +130,7 @@ end
 -- Waits for the full synchronization of the nodes of a removed shard that stay in the cluster as replicas of other primaries.
 local function await_reused(state, notes, view)
   for _, row in ipairs(view.rows) do
-    if notes.retiring[row.node] and row.primary then topology.await_sync(state, row.node, row.primary.node) end
+    if notes.retiring[row.node] and row.primary and row.answers then topology.await_sync(state, row.node, row.primary.node) end
   end
   notes.retiring = {}
 end
@@ -158,14 +159,16 @@ function scale.plan(state, view, primaries, replicas)
     return { node = node, slots = 0, is_new = true, answers = true }
   end
 
-  -- Choose the replicas to take from shards that have too many: first those that came from a removed shard, then those that share a zone with another node of their shard.
+  -- Choose the replicas to take from shards that have too many: first those that came from a removed shard, then unreachable ones, then those
+  -- that share a zone with another node of their shard.
   local followers, surplus = {}, {}
   local function dismiss(row, list)
     while #list > replicas do
       local worst, most = nil, -1
       for _, each in ipairs(list) do
         local count = count_zone(list, each.node.zone) + (row.node.zone == each.node.zone and 1 or 0)
-        if notes.retiring[each.node] then count = count + #view.rows end
+        if not each.answers then count = count + #view.rows end
+        if notes.retiring[each.node] then count = count + 2 * #view.rows end
         if count >= most then worst, most = each, count end
       end
       surplus[#surplus + 1] = tables.remove(list, worst)
@@ -182,9 +185,9 @@ function scale.plan(state, view, primaries, replicas)
 
   while #keep < primaries do
     local row = pick(free, keep)
-    if not row and #surplus > 0 then
+    if not row then
       row = pick(surplus, keep)
-      steps[#steps + 1] = { "add", row.node, again = true }
+      steps[#steps + 1] = row and { "add", row.node, again = true }
     end
     row = row and use(row) or use(new_row(keep))
     keep[#keep + 1], followers[row] = row, row.is_new and {} or topology.replicas(view, row)
@@ -198,10 +201,9 @@ function scale.plan(state, view, primaries, replicas)
     local list = followers[row]
     while #list < replicas do
       local taken = { row, table.unpack(list) }
-      local from = #free > 0 and free or #surplus > 0 and surplus or late
-      local each = pick(from, taken) or new_row(taken)
-      if from ~= late or each.is_new then use(each) end
-      local where = from == late and not each.is_new and after or follows
+      local spare = pick(free, taken) or pick(surplus, taken)
+      local each = use(spare or pick(late, taken) or new_row(taken))
+      local where = (spare or each.is_new) and follows or after
       where[#where + 1] = { "follow", each.node, other = row.node, together = state.together }
       list[#list + 1] = each
     end

@@ -19,6 +19,13 @@ local function count_fails(text)
   end
 end
 
+---Whether this output of CLUSTER NODES is that of a replica which flags most nodes as failing.
+---@param text string
+---@return boolean
+function topology.is_isolated_replica(text)
+  return text:find("myself,slave", 1, true) ~= nil and 2 * count_fails(text) > select(2, text:gsub("\n", ""))
+end
+
 ---@param text string
 ---@param needle string
 ---@return string?
@@ -104,10 +111,12 @@ function topology.inspect(state)
   end
   if not speaker then operation.abort(state, "%s", causes.describe(state, { state.nodes[1] }, "No node is reachable.")) end
   local by_id = {}
+  state.silent_replicas = {}
   for _, row in ipairs(rows) do
     if not row.answers then
       local line = topology.line_at(speaker.text, row.node)
       if line then admin.parse_member(row, line) end
+      state.silent_replicas[row.node] = row.is_replica
     end
     row.is_known = row.id ~= "" and speaker.text:find(row.id, 1, true) ~= nil
     by_id[row.id] = row
