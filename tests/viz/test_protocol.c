@@ -363,6 +363,72 @@ static void a_redirect_in_a_reshard_is_never_a_bare_mark(void)
     bench_close(&bench);
 }
 
+/* Returns how many heartbeats are drawn in the second from `from` on. */
+static uint32_t count_heartbeats(SimTime from)
+{
+    uint32_t count = 0;
+    for (SimTime time = from; time < from + SIM_SEC; time += 50 * SIM_MS) {
+        run_seek(app, time);
+        frame(&bench);
+        for (uint32_t i = 0; i < layer->messages.count; i++)
+            count += layer->messages.items[i].transit.purpose == PURPOSE_ROUTINE;
+    }
+    return count;
+}
+
+static void a_reshard_shows_only_the_heartbeats_of_the_selected_node(void)
+{
+    bench_open(&bench, "local c = cluster { primaries = 3, keys = 50000, formed = true } wait '2s' "
+                       "c:reshard { slots = 5000, from = c.n1, to = c.n3 } wait '2s'");
+    run_complete(app);
+    SimTime end = app->index.facts->migrations.list.items[0].end.time;
+    CU_ASSERT(count_heartbeats(SIM_SEC / 2) > 0 && count_heartbeats(end + SIM_SEC / 2) > 0);
+    CU_ASSERT_EQUAL(count_heartbeats(end - 3 * SIM_SEC / 2), 0);
+    app->ui.selected = 1;
+    CU_ASSERT(count_heartbeats(end - 3 * SIM_SEC / 2) > 0);
+    bench_close(&bench);
+}
+
+static void a_meter_replaces_many_rings(void)
+{
+    static const struct {
+        uint32_t primaries, least, most;
+    } rows[] = {{3, 5, 5}, {10, 0, 1}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        char script[160];
+        uint32_t rings = 0;
+        snprintf(script, sizeof(script),
+                 "local c = cluster { primaries = %u, replicas = 1, formed = true } wait '1s' "
+                 "c.n1:kill() wait '8s'",
+                 rows[i].primaries);
+        bench_open(&bench, script);
+        run_complete(app);
+        run_seek(app, 8 * SIM_SEC);
+        frame(&bench);
+        for (uint32_t k = 0; k < layer->diagram.objects.count; k++)
+            rings += strcmp(layer->diagram.objects.items[k].name, "timer") == 0;
+        CU_ASSERT(layer->timers.count > rows[i].primaries && layer->meter.kind == METER_REPORTS);
+        CU_ASSERT(rings >= rows[i].least && rings <= rows[i].most);
+        bench_close(&bench);
+    }
+}
+
+static void a_twin_opens_with_its_failed_node_down(void)
+{
+    bench_open(
+        &bench,
+        "local function line(n, role, slots) return ('%040d 10.0.0.%d:6379@16379 %s 0 0 %d "
+        "connected %s\\n'):format(n, n, role, n, slots) end "
+        "cluster { like = line(1, 'master -', '0-5460') .. line(2, 'master -', '5461-10922') .. "
+        "line(3, 'master,fail -', '10923-16383') .. line(4, ('slave %040d'):format(3), '') } wait "
+        "'5s'");
+    frame(&bench);
+    CU_ASSERT(app->time == 0 && app->model.state.hosts.items[2].status == PROCESS_DEAD);
+    CU_ASSERT(bench_says(&bench, "n3 is down"));
+    CU_ASSERT_EQUAL(layer->meter.kind, METER_NONE); /* nothing is left to detect */
+    bench_close(&bench);
+}
+
 void test_protocol_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the protocol on the stage", NULL, NULL);
@@ -370,4 +436,7 @@ void test_protocol_suite(void)
     CU_ADD_TEST(suite, no_key_leaves_a_source_that_has_finished);
     CU_ADD_TEST(suite, no_key_travels_after_a_fault_has_stopped_its_migration);
     CU_ADD_TEST(suite, a_redirect_in_a_reshard_is_never_a_bare_mark);
+    CU_ADD_TEST(suite, a_reshard_shows_only_the_heartbeats_of_the_selected_node);
+    CU_ADD_TEST(suite, a_meter_replaces_many_rings);
+    CU_ADD_TEST(suite, a_twin_opens_with_its_failed_node_down);
 }

@@ -38,16 +38,22 @@ static float part_of(const ProtocolLayer *layer, const Transit *heartbeat)
     return (float)(((double)(layer->model->time - heartbeat->sent) - wait) / span);
 }
 
+static bool is_chosen(const ProtocolLayer *layer, const Transit *heartbeat)
+{
+    HostId chosen = layer->observer != HOST_NONE ? layer->observer : layer->ui->selected;
+    return heartbeat->from == chosen || heartbeat->to == chosen;
+}
+
 /* A sample keeps the PING and the PONG of two nodes together. `one_in` is a power of two. */
 static bool is_drawn(const ProtocolLayer *layer, const Transit *heartbeat, uint32_t one_in)
 {
     HostId from = heartbeat->from, to = heartbeat->to;
-    HostId chosen = layer->observer != HOST_NONE ? layer->observer : layer->ui->selected;
+    bool has_choice = layer->observer != HOST_NONE || layer->ui->selected != HOST_NONE;
     if (!protocol_shows_traffic(layer, from, to) ||
         !state_runs_node(&layer->model->state.hosts.items[from]))
         return false;
-    if (from == chosen || to == chosen) return layer->messages.count < SELECTED_MAX;
-    if (chosen != HOST_NONE && one_in > 1) return false;
+    if (is_chosen(layer, heartbeat)) return layer->messages.count < SELECTED_MAX;
+    if (has_choice && one_in > 1) return false;
     uint64_t pair = hash_u64(hash_u64(HASH_START, (uint64_t)from * to + from + to),
                              heartbeat->sent / (8 * layer->flight));
     return (pair >> 16 & (one_in - 1)) == 0;
@@ -72,12 +78,13 @@ static void draw_heartbeat(ProtocolLayer *layer, const Transit *heartbeat, uint3
     Fate fate = protocol_fate(layer, heartbeat);
     if (fate == FATE_UNKNOWN) return;
     bool is_blocked = fate == FATE_BLOCKED;
+    bool is_alarming =
+        carries_suspicion(message_contents(layer->ui->bus, heartbeat->seq, heartbeat->sent));
+    if (layer->is_resharding && !is_blocked && !is_alarming && !is_chosen(layer, heartbeat)) return;
     Route route = route_between(layer, heartbeat->from, heartbeat->to, is_blocked);
     if (is_blocked) part = fminf(part * 1.6F, 1); /* it stays at the wall for a moment */
     Point at = route_point(&route, part);
     Rect bounds = diagram_box(at, at, RADIUS);
-    bool is_alarming =
-        carries_suspicion(message_contents(layer->ui->bus, heartbeat->seq, heartbeat->sent));
     Color color =
         color_alpha(is_alarming ? diagram->colors.danger_text : diagram->colors.text, alpha);
     diagram_object(diagram, OBJECT_SHAPE, heartbeat->from, msg_word((MsgKind)heartbeat->kind));

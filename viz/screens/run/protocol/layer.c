@@ -238,7 +238,7 @@ void protocol_draw_over(ProtocolLayer *layer, const Diagram *still, const DrawLi
     if (layer->mode != PROTOCOL_STILL) {
         bool is_slow = protocol_is_in_wave(layer);
         protocol_draw_key(layer, still);
-        draw_links(layer);
+        if (!layer->is_resharding) draw_links(layer);
         protocol_draw_pings(layer);
         if (!is_slow) protocol_draw_requests(layer, still);
         protocol_draw_heartbeats(layer, is_slow ? 0.3F : 1);

@@ -142,7 +142,7 @@ void protocol_draw_key(ProtocolLayer *layer, const Diagram *still)
     Diagram *diagram = &layer->diagram;
     TextStyle style = {PROTOCOL_TEXT_SIZE, .align = ALIGN_RIGHT, .color = diagram->colors.text3};
     Rect row = figure_meter_rect(layer->frame);
-    bool has_heartbeats = layer->model->running > 1 &&
+    bool has_heartbeats = layer->model->running > 1 && !layer->is_resharding &&
                           (layer->ui->bus || trace_header(layer->model->trace)->level == 2);
     if (layer->meter.kind != METER_NONE || !has_heartbeats || !is_free(layer, still, row)) return;
     array_push(NULL, &layer->obstacles, row);

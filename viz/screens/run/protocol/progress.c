@@ -303,6 +303,18 @@ static void read_meter(ProtocolLayer *layer, const FigureInput *input, const Cap
     else if (is_detecting) read_reports(meter, input);
 }
 
+static bool is_resharding(const ProtocolLayer *layer)
+{
+    const Migrations *migrations = &layer->index->facts->migrations;
+    Moment now = {layer->model->state.seq, layer->model->time};
+    for (uint32_t i = array_until(&migrations->list, now.seq); i-- > 0;) {
+        const SlotMigration *migration = &migrations->list.items[i];
+        if (migration->planned > 0 && migration_status(migration, now) == MIGRATION_RUNNING)
+            return true;
+    }
+    return false;
+}
+
 void protocol_read(ProtocolLayer *layer, const Episode *episode, const Caption *caption)
 {
     layer->meter = (ProtocolMeter){0};
@@ -313,6 +325,7 @@ void protocol_read(ProtocolLayer *layer, const Episode *episode, const Caption *
     layer->hides_wave = false;
     layer->kind = episode ? episode->kind : EPISODE_END;
     layer->named = caption->named;
+    layer->is_resharding = is_resharding(layer);
     if (layer->mode == PROTOCOL_OFF || layer->observer != HOST_NONE ||
         trace_header(layer->model->trace)->level == 0)
         return;

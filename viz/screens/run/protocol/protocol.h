@@ -82,8 +82,9 @@ typedef struct ProtocolLayer {
     Rect frame; /* of the figure */
 
     /* The results of the last frame, in the figure's px. */
-    EpisodeKind kind; /* of the episode */
-    HostBits named;   /* the hosts that the caption is about */
+    EpisodeKind kind;   /* of the episode */
+    HostBits named;     /* the hosts that the caption is about */
+    bool is_resharding; /* routine heartbeats are then left out */
     Diagram diagram;
     ProtocolMeter meter;
     ARRAY_OF(DrawnMessage) messages;

@@ -11,6 +11,8 @@
 #define OVERDUE_SPAN ((SimSpan)250 * SIM_MS)
 /* More unanswered pings have lines only if they are those of the selected node. */
 #define LINES_MAX 6U
+/* Of more rings, only the labelled one remains while the meter counts the results of the pings. */
+#define RINGS_MAX 8U
 
 static float radius_of(const ProtocolLayer *layer, HostId host)
 {
@@ -161,11 +163,14 @@ void protocol_draw_timers(ProtocolLayer *layer, const Diagram *still)
     const DrawnTimer *labelled = layer->meter.kind <= METER_REPORTS && !protocol_is_in_wave(layer)
                                      ? draw_label(layer, still)
                                      : NULL;
-    /* A ring that does not move cannot be understood without a label. */
+    bool are_counted = layer->timers.count > RINGS_MAX &&
+                       diagram_find(&layer->diagram, OBJECT_LABEL, HOST_NONE, "meter");
     for (uint32_t i = 0; i < layer->timers.count; i++) {
         const DrawnTimer *timer = &layer->timers.items[i];
-        if (layer->mode != PROTOCOL_STILL || (labelled && timer == labelled) ||
-            timer->host == layer->ui->selected)
+        /* A ring that does not move cannot be understood without a label. */
+        bool is_omitted =
+            layer->mode == PROTOCOL_STILL || (are_counted && timer->kind == DEADLINE_PONG);
+        if (!is_omitted || timer == labelled || timer->host == layer->ui->selected)
             draw_timer(layer, timer);
     }
 }
