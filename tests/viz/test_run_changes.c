@@ -717,6 +717,21 @@ static void the_terminal_changes_the_figure_only_with_its_first_command(void)
     bench_close(&bench);
 }
 
+static void the_menu_has_only_what_the_header_lacks(void)
+{
+    open_free_play();
+    click_on(&bench, RUN_MENU, MENU_CLUSTER);
+    CU_ASSERT(find_hit(&bench, RUN_TOGGLE_MESSAGES, 0) && !find_hit(&bench, RUN_ADD_NODE, 0) &&
+              !find_hit(&bench, RUN_CUT_MODE, 0));
+    press(&bench, KEY_ESCAPE);
+    app_resize(app, 400, 800, 1);
+    frame(&bench);
+    CU_ASSERT(!find_hit(&bench, RUN_ADD_NODE, 0));
+    click_on(&bench, RUN_MENU, MENU_CLUSTER);
+    CU_ASSERT(find_hit(&bench, RUN_ADD_NODE, 0) && !find_hit(&bench, RUN_CUT_MODE, 0));
+    bench_close(&bench);
+}
+
 /* --- large keyspaces --- */
 
 #define SHARD_KEYS 30000U
@@ -814,5 +829,6 @@ void test_run_changes_suite(void)
     CU_ADD_TEST(suite, the_buttons_stay_in_place_beside_meters_and_panels);
     CU_ADD_TEST(suite, the_plan_stays_until_the_migration_is_finished);
     CU_ADD_TEST(suite, the_terminal_changes_the_figure_only_with_its_first_command);
+    CU_ADD_TEST(suite, the_menu_has_only_what_the_header_lacks);
     CU_ADD_TEST(suite, no_frame_visits_all_keys_of_a_node);
 }

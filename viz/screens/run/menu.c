@@ -83,7 +83,9 @@ static void add_actions(Menu *menu, const Model *model, const UiState *ui, Actio
                         HostId host)
 {
     for (ViewAction action = 0; action < VIEW_ACTION_COUNT; action++) {
-        if (!user_action_is_listed(action, place, model, host) ||
+        bool is_in_header =
+            action == RUN_CUT_MODE || (action == RUN_ADD_NODE && !menu->lists_add_node);
+        if (is_in_header || !user_action_is_listed(action, place, model, host) ||
             !user_action_is_enabled(action, model, ui, host))
             continue;
         if (action == RUN_JOIN_SIDE) add_side_rows(menu, model, host);

@@ -25,6 +25,7 @@ typedef struct Menu {
     uint32_t row;     /* the item highlighted by the pointer or the arrow keys, from 1; 0 if none */
     const char *note; /* a message shown instead of the rows, or NULL */
     Rect anchor;      /* the host or the button that the menu belongs to, in the layout's px */
+    bool lists_add_node; /* the header may have no room for that button */
     Surface surface;
 } Menu;
 

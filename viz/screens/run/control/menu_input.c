@@ -29,6 +29,10 @@ static const Surface *surface_of(const App *app)
 
 static void fill(App *app)
 {
+    /* A page hides buttons of its header by itself. */
+    app->menu.lists_add_node =
+        app->menu.kind == MENU_CLUSTER &&
+        (run_screen_is_upright(&app->run.screen) || surface_is_bare(surface_of(app)));
     menu_fill(&app->menu, &app->model, &app->ui);
     if (app->menu.kind == MENU_CLUSTER) run_screen_add_views(&app->run.screen, &app->menu.content);
     if (app->menu.kind == MENU_CLUSTER && learner_has_backup(app))
