@@ -226,7 +226,7 @@ struct Script {
     ScriptOperation first_operation;
     LedgerQuery ledger_query;
     Error error;
-    Text source; /* the scenario's text as it was compiled, after decoding and autocorrection */
+    Text source; /* the scenario's text as it was compiled, after decoding */
     ClusterMetrics measures;
     MeasuredReplay replays[2]; /* with trace levels 1 and 2, for measures that the trace omits */
     MetricsRows measured;      /* the rows that were last computed from `measures` */
@@ -240,7 +240,7 @@ Script *host_of(lua_State *L);
 void host_visit_line(lua_State *L, uint64_t seq);
 /* Dates the lines of the scenario that are running on L, as they submit `command`, or wait if it is NULL. */
 void host_date_lines(lua_State *L, const Command *command);
-/* script.c: compiles a text in any supported encoding, with autocorrection. Pushes the function, and stores the
+/* script.c: compiles a text in any supported encoding. Pushes the function, and stores the
  * compiled text in *source. On an error it calls host_fail and returns false. */
 bool host_compile(Script *script, const char *chunk, Slice bytes, Text *source);
 /* Raises a Lua error that names the line of the user's script. */

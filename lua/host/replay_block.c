@@ -13,7 +13,7 @@
 
 /* --- the seed and the settings --- */
 
-/* Returns false only for plain ASCII without the word, which no decoding or autocorrection can change into a call. */
+/* Returns false only for plain ASCII without the word, which no decoding can change into a call. */
 static bool may_call_replay(Slice source)
 {
     for (uint32_t i = 0; i < source.size; i++) {

@@ -2,7 +2,7 @@
 #include "lua/eval/redis_script.h"
 #include "lua/host/host.h"
 #include "lua/host/script_restart.h"
-#include "lua/syntax/autocorrect.h"
+#include "lua/syntax/hints.h"
 #include "lua/syntax/runtime_errors.h"
 #include "lua/syntax/tokens.h"
 #include "sim/analysis/drill/drill_run.h"
@@ -259,8 +259,7 @@ static void tell_mistake(Script *script, int status, const Text *source)
     SourceProblem better;
     if (status == LUA_ERRMEM) {
         host_fail(script, 0, "the scenario exceeds the memory limit");
-    } else if (sentence &&
-               autocorrect_hint((Slice){text_chars(source), source->size}, line, &better)) {
+    } else if (sentence && hints_find((Slice){text_chars(source), source->size}, line, &better)) {
         fail_syntax(script, source, better.line, better.what.text);
     } else if (sentence) {
         fail_syntax(script, source, line, sentence + 2);
@@ -269,29 +268,6 @@ static void tell_mistake(Script *script, int status, const Text *source)
     } else {
         host_fail(script, 0, "an expression or a block is nested too deeply");
     }
-}
-
-/* Compiles the source into the main process; when Lua refuses it, what its author meant. */
-static bool load_text(Script *script, const char *chunk, Text *source, SourceProblem *problem)
-{
-    Text meant = {0};
-    bool fine = true;
-    int status = compile(script, chunk, source);
-    if (status == LUA_ERRSYNTAX && !is_compiled(text_chars(source), source->size)) {
-        script->is_inside = true;
-        fine = autocorrect_repair(script->L, (Slice){text_chars(source), source->size}, &meant,
-                                  problem);
-        script->is_inside = false;
-        if (fine) {
-            lua_pop(script->L, 1);
-            status = compile(script, chunk, &meant);
-            text_clear(source);
-            text_append_bytes(source, text_chars(&meant), meant.size);
-        }
-    }
-    text_deinit(&meant);
-    if (fine && status != LUA_OK) tell_mistake(script, status, source);
-    return fine && status == LUA_OK;
 }
 
 /* A first line "#!..." is passed over. */
@@ -304,12 +280,15 @@ bool host_compile(Script *script, const char *chunk, Slice bytes, Text *source)
         return false;
     }
     if (is_compiled(bytes.chars, bytes.size)) text_append_bytes(source, bytes.chars, bytes.size);
-    else source_text_read(bytes, source, &problem);
+    else if (!source_text_read(bytes, source, &problem)) {
+        host_fail(script, problem.line, "%s", problem.what.text);
+        return false;
+    }
     if (source->size > 0 && source->chars[0] == '#')
         memset(source->chars, ' ', strcspn(source->chars, "\n"));
-    bool fine = problem.what.text[0] == '\0' && load_text(script, chunk, source, &problem);
-    if (problem.what.text[0] != '\0') fail_syntax(script, source, problem.line, problem.what.text);
-    return fine && problem.what.text[0] == '\0';
+    int status = compile(script, chunk, source);
+    if (status != LUA_OK) tell_mistake(script, status, source);
+    return status == LUA_OK;
 }
 
 static void load(Script *script, const char *bytes, size_t size)

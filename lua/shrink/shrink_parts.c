@@ -1,7 +1,7 @@
 /* shrink_parts.c -- see shrink.h: changes inside statements: nodes, entries of tables, times and numbers. */
 #include "lua/shrink/shrink.h"
 
-#include "lua/syntax/autocorrect.h"
+#include "sim/base/text/scan.h"
 #include "lua/syntax/statements.h"
 
 #include <stdio.h>
@@ -159,7 +159,8 @@ static uint32_t node_at(const Source *source, uint32_t index)
     const char *chars = token->chars + (token->kind == KIND_VALUE);
     bool is_member = token->kind == KIND_NAME && index > 0 && is(source, index - 1, ".");
     bool is_found = token->kind == KIND_VALUE && index > 0 && is(source, index - 1, "find");
-    if ((!is_member && !is_found) || chars[0] != 'n' || !autocorrect_is_digit(chars[1])) return 0;
+    if ((!is_member && !is_found) || chars[0] != 'n' || !scan_is_in(chars[1], SCAN_DIGITS))
+        return 0;
     return (uint32_t)strtoul(chars + 1, NULL, 10);
 }
 

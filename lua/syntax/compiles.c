@@ -1,7 +1,7 @@
 /* compiles.c -- This file checks a scenario for syntax errors without running it (compiles.h). */
 #include "lua/syntax/compiles.h"
 
-#include "lua/syntax/autocorrect.h"
+#include "lua/syntax/source_text.h"
 #include "sim/base/assert.h"
 #include "sim/base/text/scan.h"
 
@@ -9,16 +9,11 @@
 
 static bool text_compiles(Slice source)
 {
-    Text corrected = {0};
-    SourceProblem problem = {0};
     lua_State *L = luaL_newstate();
     SIM_ASSERT(L != NULL);
     if (scan_starts(source, "#")) source = scan_from(source, scan_until(source, 0, "\n"));
-    bool ok = autocorrect_compiles(L, source.chars, source.size) ||
-              (autocorrect_repair(L, source, &corrected, &problem) &&
-               autocorrect_compiles(L, text_chars(&corrected), corrected.size));
+    bool ok = luaL_loadbufferx(L, source.chars, source.size, "=scenario", "t") == LUA_OK;
     lua_close(L);
-    text_deinit(&corrected);
     return ok;
 }
 

@@ -5,7 +5,7 @@
 
 #include "sim/base/slice.h"
 
-/* Returns whether the bytes compile as Lua after conversion to UTF-8 and, if needed, autocorrection. Nothing is run. */
+/* Returns whether the bytes compile as Lua after conversion to UTF-8. Nothing is run. */
 bool scenario_compiles(Slice bytes);
 
 #endif

@@ -1,9 +1,5 @@
-/* source_text.h -- This module converts the bytes of a scenario's file into one form: UTF-8 with line feeds and without
- * a byte order mark. Files may therefore come from any editor.
- *
- * It accepts UTF-8, UTF-16 and UTF-32, with a byte order mark or without one if the bytes are unambiguous, and
- * Windows-1252, which includes Latin-1. Other encodings are refused, because they would silently turn into wrong
- * characters. */
+/* source_text.h -- These functions convert the bytes of a user's file into UTF-8 with line feeds and without a byte
+ * order mark. A file is UTF-8, unless such a mark names another encoding. Nothing is guessed. */
 #ifndef SYNTAX_SOURCE_TEXT_H
 #define SYNTAX_SOURCE_TEXT_H
 
@@ -17,12 +13,11 @@ typedef struct SourceProblem {
     Error what;
 } SourceProblem;
 
-/* Appends the converted text to *out. Returns false and sets *problem if the encoding cannot be determined. */
+/* Stores the converted text in *out, which must be empty. On failure, *out has the text before the problem. */
 bool source_text_read(Slice bytes, Text *out, SourceProblem *problem);
-/* Appends the pasted description of a cluster to *out as UTF-8. Unlike a scenario, that text may be HTML. */
+/* The same for the pasted description of a cluster, which may be HTML. */
 bool source_text_read_pasted(Slice bytes, Text *out, SourceProblem *problem);
-
-/* Returns the code point of the UTF-8 character at `chars`, or -1 if it is invalid. Sets *used to its length. */
-int32_t source_letter(const char *chars, size_t size, uint32_t *used);
+/* The same for a table. If it has no mark and is not UTF-8, it is Windows-1252, which Excel writes. */
+bool source_text_read_table(Slice bytes, Text *out, SourceProblem *problem);
 
 #endif

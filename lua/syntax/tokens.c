@@ -1,7 +1,7 @@
 /* tokens.c -- see tokens.h. */
 #include "lua/syntax/tokens.h"
 
-#include "lua/syntax/autocorrect.h"
+#include "sim/base/text/scan.h"
 
 #include <string.h>
 
@@ -14,7 +14,8 @@ static const char *const signs[][2] = {
     {"<>", "~="},  {"&&", "and"}, {"||", "or"},  {"+=", NULL},  {"-=", NULL},  {"*=", NULL},
     {"/=", NULL},  {"%=", NULL},  {"^=", NULL},  {"++", NULL},  {"**", "^"},   {":=", "="},
     {"==", NULL},  {"~=", NULL},  {"<=", NULL},  {">=", NULL},  {"<<", NULL},  {">>", NULL},
-    {"//", NULL},  {"::", NULL},  {"..", NULL},  {"=>", NULL},  {"->", NULL},  {"!", "not"},
+    {"//", NULL},  {"::", NULL},  {"..", NULL},  {"=>", NULL},  {"->", NULL},  {"/*", NULL},
+    {"!", "not"},
 };
 
 /* The row of the sign at `at`; NULL when it has one letter and is Lua's. */
@@ -27,28 +28,61 @@ static const char *const *find_sign(const char *at, size_t left)
     return NULL;
 }
 
+static bool is_name(char c)
+{
+    return scan_is_in(c, SCAN_ALNUM "_");
+}
+
+/* Returns the position after the long string or comment whose first bracket is at `at`, or NULL if there is none. */
+static const char *long_end(const char *at, const char *end)
+{
+    size_t level = 0;
+    if (at >= end || *at != '[') return NULL;
+    for (at++; at < end && *at == '='; at++) level++;
+    if (at >= end || *at != '[') return NULL;
+    for (at++; at < end; at++) {
+        size_t same = 0;
+        if (*at != ']') continue;
+        while (same < level && at + 1 + same < end && at[1 + same] == '=') same++;
+        if (same == level && at + 1 + level < end && at[1 + level] == ']') return at + level + 2;
+    }
+    return end;
+}
+
+/* Returns the position after the quote that closes the string at `at`, or NULL if it does not end on its line. */
+static const char *string_end(const char *at, const char *end)
+{
+    char quote = *at;
+    for (at++; at < end && *at != '\n'; at++) {
+        if (*at == quote) return at + 1;
+        if (*at != '\\' || at + 1 == end) continue;
+        if (*++at != 'z') continue;
+        while (at + 1 < end && scan_is_in(at[1], " \t\n")) at++;
+    }
+    return NULL;
+}
+
 static const char *token_end(const char *at, const char *end, Kind *kind)
 {
     const char *close;
     *kind = KIND_SIGN;
     if (end - at > 1 && at[0] == '-' && at[1] == '-') {
         *kind = KIND_COMMENT;
-        close = autocorrect_long_end(at + 2, end);
+        close = long_end(at + 2, end);
         if (close) return close;
         close = memchr(at, '\n', (size_t)(end - at));
         return close ? close : end;
     }
-    if (*at == '"' || *at == '\'' || (*at == '[' && autocorrect_long_end(at, end))) {
+    if (*at == '"' || *at == '\'' || (*at == '[' && long_end(at, end))) {
         *kind = KIND_VALUE;
-        close = *at == '[' ? autocorrect_long_end(at, end) : autocorrect_string_end(at, end);
+        close = *at == '[' ? long_end(at, end) : string_end(at, end);
         if (!close) close = memchr(at, '\n', (size_t)(end - at));
         return close ? close : end;
     }
-    if (autocorrect_is_name(*at)) {
-        bool number = autocorrect_is_digit(*at);
+    if (is_name(*at)) {
+        bool number = scan_is_in(*at, SCAN_DIGITS);
         *kind = number ? KIND_VALUE : KIND_NAME;
-        while (at < end && (autocorrect_is_name(*at) || (number && at[0] == '.' && at[1] != '.')))
-            at++;
+        while (at < end && (is_name(*at) || (number && at[0] == '.' && at[1] != '.'))) at++;
         return at;
     }
     const char *const *sign = find_sign(at, (size_t)(end - at));
@@ -161,7 +195,7 @@ uint32_t tokens_pass_expression(const Tokens *tokens, uint32_t index)
         } else if (token_is_binary(tokens, index)) {
             index = token_after(tokens, index);
             wanted = true;
-        } else if (token->kind == KIND_VALUE && !autocorrect_is_digit(token->chars[0])) {
+        } else if (token->kind == KIND_VALUE && !scan_is_in(token->chars[0], SCAN_DIGITS)) {
             index = token_after(tokens, index); /* f "text" */
         } else {
             return index;

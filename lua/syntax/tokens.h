@@ -1,4 +1,4 @@
-/* tokens.h -- This tokenizer serves autocorrection and the other modules that inspect a script's source. It also knows
+/* tokens.h -- This tokenizer serves the hints and the other modules that inspect a script's source. It also knows
  * the operators of similar languages, so "!=" and "+=" are one token each. */
 #ifndef SYNTAX_TOKENS_H
 #define SYNTAX_TOKENS_H

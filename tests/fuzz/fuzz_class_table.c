@@ -88,7 +88,7 @@ int fuzz_class_table(const uint8_t *bytes, size_t size)
     Text text = {0};
     SourceProblem problem;
     if (size <= INPUT_MAX &&
-        source_text_read((Slice){(const char *)bytes, (uint32_t)size}, &text, &problem))
+        source_text_read_table((Slice){(const char *)bytes, (uint32_t)size}, &text, &problem))
         read_text(&text);
     text_deinit(&text);
     return 0;

@@ -28,9 +28,10 @@ bool file_describes_cluster(const char *path)
     Text head = {0}, text = {0};
     SourceProblem problem = {0};
     bool lists = !file_is_named_lua(path) && !file_holds_trace(path) &&
-                 file_read_head(path, LIST_HEAD_SIZE, &head) &&
-                 source_text_read_pasted((Slice){text_chars(&head), head.size}, &text, &problem) &&
-                 twin_text_describes_cluster((Slice){text_chars(&text), text.size});
+                 file_read_head(path, LIST_HEAD_SIZE, &head);
+    /* The head may end inside a character, and whoever reads the whole file reports its encoding. */
+    if (lists) source_text_read_pasted((Slice){text_chars(&head), head.size}, &text, &problem);
+    lists = lists && twin_text_describes_cluster((Slice){text_chars(&text), text.size});
     text_deinit(&head);
     text_deinit(&text);
     return lists;

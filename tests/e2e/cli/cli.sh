@@ -262,7 +262,7 @@ if available "$out/slotscope-view" "render"; then
 fi
 
 . tests/e2e/cli/outputs.sh
-. tests/e2e/cli/autocorrect.sh
+. tests/e2e/cli/typed.sh
 . tests/e2e/cli/story.sh
 . tests/e2e/cli/codegen.sh
 . tests/e2e/cli/metrics.sh

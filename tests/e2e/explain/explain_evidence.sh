@@ -278,7 +278,7 @@ printf -- '-- CLUSTERDOWN\nlocal c = cluster { primaries = 3, formed = true }\nw
 wants 0 explain scenario
 echo 'error("CLUSTERDOWN")' >scenario
 wants 2 explain scenario
-printf '#!/usr/bin/env slotscope\nlocal c = cluster { formed = true }\nexpect(1 != 2, "autocorrected")\n' >scenario
+printf '#!/usr/bin/env slotscope\nlocal c = cluster { formed = true }\nexpect(1 ~= 2, "valid")\n' >scenario
 wants 0 explain scenario
 
 # Text that does not compile is pasted text, unless its file is named as a scenario.

@@ -29,14 +29,14 @@ static bool is_document(const ByteWriter *bytes)
            begins_with(bytes, "%PDF-") || begins_with(bytes, "{\\rtf");
 }
 
-static bool read_text(const char *path, size_t max, const char *refusal, Text *text, Error *err)
+static bool read_text(const char *path, size_t max, typeof(source_text_read) *decode,
+                      const char *refusal, Text *text, Error *err)
 {
     ByteWriter bytes = {0};
     SourceProblem problem = {0};
     bool ok = file_read(path, max, &bytes, err);
     if (ok && is_document(&bytes)) ok = error_set(err, "%s %s", path, refusal);
-    if (ok &&
-        !source_text_read((Slice){(const char *)bytes.bytes, (uint32_t)bytes.size}, text, &problem))
+    if (ok && !decode((Slice){(const char *)bytes.bytes, (uint32_t)bytes.size}, text, &problem))
         ok = error_set(err, "%s:%d: %s", path, problem.line > 0 ? problem.line : 1,
                        problem.what.text);
     bytes_deinit(&bytes);
@@ -45,14 +45,14 @@ static bool read_text(const char *path, size_t max, const char *refusal, Text *t
 
 bool grade_read_text(const char *path, Text *text, Error *err)
 {
-    return read_text(path, SCRIPT_SIZE_MAX,
+    return read_text(path, SCRIPT_SIZE_MAX, source_text_read,
                      "is a document or an archive; expected a plain text file", text, err);
 }
 
 bool grade_read_table(const char *path, Text *text, Error *err)
 {
     return read_text(
-        path, TABLE_SIZE_MAX,
+        path, TABLE_SIZE_MAX, source_text_read_table,
         "is a workbook or an archive, not text; save the sheet as CSV, or unpack the CSV file",
         text, err);
 }

@@ -239,7 +239,7 @@ static bool merge_table(Folder *folder, const ResultFile *file, Slice table, con
     bool ok =
         checksum_of(folder, GRADE_BASE_NAME) == result_files_checksum(&folder->before, file) &&
         file_load(path_of(folder, GRADE_BASE_NAME), RESULT_SIZE_MAX, &base, NULL) &&
-        (source_text_read(table, &edited, &ignored) ||
+        (source_text_read_table(table, &edited, &ignored) ||
          error_set(&why, "it is not CSV in a known encoding")) &&
         gradebook_merge(folder->book, slice_of_bytes(&base), slice_of(text_chars(&edited)), merged,
                         &conflicts, &why);

@@ -1,8 +1,8 @@
-# The same script, typed and saved the way people do, comes in by every way: sourced by cli.sh, whose words it uses.
+# The same script, saved the way people do, comes in by every way: sourced by cli.sh, whose words it uses.
 # shellcheck shell=sh disable=SC2154,SC2034
 
 group "a script is read the same by every way"
-printf 'title \342\200\234My lesson\342\200\235\r\nlocal c = cluster { primaries = 3, formed = true }\r\nif #c != 3 then say "?" end\r\nexpect(#c == 3)\r\n' >"$work/typed.lua"
+printf 'title "My lesson"\r\nlocal c = cluster { primaries = 3, formed = true }\r\nif #c ~= 3 then say "?" end\r\nexpect(#c == 3)\r\n' >"$work/typed.lua"
 iconv -f UTF-8 -t UTF-16 "$work/typed.lua" >"$work/typed-16.lua"
 for file in "$work/typed.lua" "$work/typed-16.lua"; do
     wants 0 run "$file"

@@ -1,7 +1,9 @@
-/* autocorrect_hints.c -- see autocorrect.h. What people write and Lua cannot mean, with the words that it has
- * for it. Each rule is about something that no script of Lua can hold. */
-#include "lua/syntax/autocorrect.h"
+/* hints.c -- see hints.h. Each rule matches only what no valid script contains. */
+#include "lua/syntax/hints.h"
+
 #include "lua/syntax/tokens.h"
+#include "sim/base/text/scan.h"
+#include "sim/base/text/utf8.h"
 
 #include <string.h>
 #include <strings.h>
@@ -18,6 +20,8 @@ typedef struct Place {
     const Tokens *tokens;
     uint32_t at, next, last; /* a token, and those behind and before it that are no comments */
     const Token *token;
+    Slice rest;    /* the source from that token on */
+    bool is_error; /* Lua has reported the error on its line */
     Error *what;
 } Place;
 
@@ -35,7 +39,7 @@ static bool is_word(const Tokens *tokens, uint32_t index)
 static bool is_number(const Tokens *tokens, uint32_t index)
 {
     return index != NO_TOKEN && tokens->items[index].kind == KIND_VALUE &&
-           autocorrect_is_digit(tokens->items[index].chars[0]);
+           scan_is_in(tokens->items[index].chars[0], SCAN_DIGITS);
 }
 
 static bool is_string(const Tokens *tokens, uint32_t index)
@@ -106,12 +110,92 @@ static bool hint_sign(const Place *place)
         {"$", "$ is not Lua; variable names have no prefix"},
         {"@", "@ is not Lua; variable names have no prefix"},
         {"\\", "\\ is only valid inside a string"},
+        {"`", "` is not Lua; write a string as \"...\", and join strings with .."},
+        {"++", "++ is not Lua; write i = i + 1"},
+        {"/*", "/* does not begin a comment in Lua; write --[[ ... ]]"},
     };
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         if (token_is(place->tokens, place->at, rows[i].sign))
             return !error_set(place->what, "%s", rows[i].says);
     }
-    return false;
+    static const char *const assignments[] = {"+=", "-=", "*=", "/=", "%=", "^=", "..=", "//="};
+    const Token *token = place->token;
+    if (token_is_any(place->tokens, place->at, assignments, ARRAY_LENGTH(assignments)))
+        return !error_set(place->what, "%.*s is not Lua; write x = x %.*s ...", size_of(token),
+                          token->chars, size_of(token) - 1, token->chars);
+    return tokens_meaning(token) && !error_set(place->what, "%.*s is not Lua; write %s",
+                                               size_of(token), token->chars, tokens_meaning(token));
+}
+
+/* // and # are operators in Lua, so a comment is assumed only where Lua fails, and where words or nothing follow. */
+static bool hint_comment(const Place *place)
+{
+    const Tokens *tokens = place->tokens;
+    bool is_slashes = token_is(tokens, place->at, "//");
+    if (!is_slashes && !token_is(tokens, place->at, "#")) return false;
+    uint32_t second = token_after(tokens, place->next);
+    bool is_spaced = !scan_at(place->rest, 1, SCAN_ALNUM "_(");
+    bool is_prose = is_word(tokens, place->next) && on_line(place, second) &&
+                    (is_word(tokens, second) || is_string(tokens, second));
+    bool follows_operator =
+        token_is_binary(tokens, place->last) || token_is(tokens, place->last, "=");
+    bool is_comment = is_slashes
+                          ? !on_line(place, place->last) || is_prose ||
+                                !(is_word(tokens, place->last) || is_number(tokens, place->last))
+                          : is_spaced && !follows_operator;
+    return place->is_error && is_comment &&
+           !error_set(place->what, "%.*s does not begin a comment in Lua; write --",
+                      size_of(place->token), place->token->chars);
+}
+
+/* Characters that word processors, chat programs and terminals insert. */
+static bool hint_character(const Place *place)
+{
+    static const struct {
+        uint32_t first, last;
+        const char *remedy;
+    } rows[] = {
+        {0x0001, 0x001F, "delete it"},
+        {0x00A0, 0x00A0, "write an ordinary space"},
+        {0x00AB, 0x00AB, "write \""},
+        {0x00B4, 0x00B4, "write '"},
+        {0x00BB, 0x00BB, "write \""},
+        {0x00D7, 0x00D7, "write *"},
+        {0x2000, 0x200A, "write an ordinary space"},
+        {0x200B, 0x200F, "delete it"},
+        {0x2010, 0x2015, "write - for a minus, or -- for a comment"},
+        {0x2018, 0x201B, "write '"},
+        {0x201C, 0x201F, "write \""},
+        {0x2026, 0x2026, "write ..."},
+        {0x202F, 0x202F, "write an ordinary space"},
+        {0x2212, 0x2212, "write -"},
+        {0x2260, 0x2260, "write ~="},
+        {0x2264, 0x2264, "write <="},
+        {0x2265, 0x2265, "write >="},
+        {0x3000, 0x3000, "write an ordinary space"},
+        {0xFEFF, 0xFEFF, "delete it"},
+        {0xFF01, 0xFF5E, "write its ASCII form"},
+    };
+    uint32_t code = 0, size = utf8_decode(place->rest, 0, &code);
+    if (size == 0 || (code >= ' ' && code < 0x7F)) return false;
+    const char *remedy = "names consist of a-z, A-Z, 0-9 and _, and strings require quotes";
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++)
+        if (code >= rows[i].first && code <= rows[i].last) remedy = rows[i].remedy;
+    bool is_visible = code > 0xA0 && !strstr(remedy, "delete") && !strstr(remedy, "space");
+    return !error_set(place->what, "unexpected character %.*s%s(U+%04X); %s",
+                      is_visible ? (int)size : 0, place->rest.chars, is_visible ? " " : "", code,
+                      remedy);
+}
+
+/* A string that begins with a straight quote and ends with a curly one. */
+static bool hint_quote(const Place *place)
+{
+    Slice text = {place->token->chars, place->token->size};
+    bool is_open =
+        scan_at(text, 0, "\"'") && (text.size == 1 || text.chars[text.size - 1] != text.chars[0]);
+    const char *curly = text.chars[0] == '"' ? "”" : "’";
+    return is_open && scan_has(text, curly) &&
+           !error_set(place->what, "%s does not end a string; write %c", curly, text.chars[0]);
 }
 
 /* [1, 2, 3] and { name: "x" } */
@@ -138,6 +222,9 @@ static bool hint_call(const Place *place)
     const Tokens *tokens = place->tokens;
     const Token *next = place->next != NO_TOKEN ? &tokens->items[place->next] : NULL;
     if (!is_word(tokens, place->at) || token_is(tokens, place->at, "to")) return false;
+    if (is_number(tokens, place->next) &&
+        !scan_at((Slice){next->chars, next->size}, next->size - 1, SCAN_DIGITS))
+        return false; /* hint_word explains the unit */
     bool is_wait = token_is(tokens, place->at, "wait");
     int size = size_of(place->token);
     const char *name = place->token->chars;
@@ -188,9 +275,14 @@ static bool hint_word(const Place *place)
         is_number(tokens, place->next))
         return !error_set(place->what, "write a numeric loop as for i = 1, 3 do");
     if (is_number(tokens, place->at)) {
+        Slice text = {token->chars, token->size};
+        Slice unit = scan_from(text, scan_over(text, 0, SCAN_DIGITS "."));
+        if (scan_is_one_of(unit, "ns us ms s sec min h d b kb mb gb"))
+            return !error_set(place->what, "a number with a unit requires quotes: \"%.*s\"", size,
+                              token->chars);
         const char *dot = memchr(token->chars, '.', token->size);
         uint32_t rest = dot ? token->size - (uint32_t)(dot - token->chars) - 1 : 0;
-        if (rest > 0 && memchr(dot + 1, '.', rest))
+        if ((rest > 0 && memchr(dot + 1, '.', rest)) || scan_starts(unit, "_"))
             return !error_set(place->what,
                               "%.*s is not a valid number; write the digits without separators",
                               size, token->chars);
@@ -220,6 +312,11 @@ static bool hint_statement(const Place *place)
         {"def", "function f() ... end"},
         {"func", "function f() ... end"},
         {"fn", "function f() ... end"},
+        {"let", "local"},
+        {"var", "local"},
+        {"const", "local"},
+        {"elif", "elseif"},
+        {"elsif", "elseif"},
         {"switch", "if ... then ... elseif ... then ... end"},
         {"case", "if ... then ... elseif ... then ... end"},
         {"foreach", "for _, x in ipairs(list) do ... end"},
@@ -249,11 +346,11 @@ static uint32_t pass_long_line(const Tokens *tokens, uint32_t index)
     return end - index > LINE_TOKENS_MAX ? end : index;
 }
 
-bool autocorrect_hint(Slice source, int line, SourceProblem *problem)
+bool hints_find(Slice source, int line, SourceProblem *problem)
 {
     static bool (*const rules[])(const Place *place) = {
-        hint_statement, hint_block,  hint_sign,   hint_table,
-        hint_call,      hint_method, hint_equals, hint_word,
+        hint_character, hint_quote, hint_comment, hint_statement, hint_block, hint_sign,
+        hint_table,     hint_call,  hint_method,  hint_equals,    hint_word,
     };
     Tokens tokens = {0};
     bool found = false;
@@ -267,6 +364,8 @@ bool autocorrect_hint(Slice source, int line, SourceProblem *problem)
                        .next = token_after(&tokens, i),
                        .last = token_before(&tokens, i),
                        .token = &tokens.items[i],
+                       .rest = scan_from(source, (uint32_t)(tokens.items[i].chars - source.chars)),
+                       .is_error = tokens.items[i].line == line,
                        .what = &problem->what};
         if (tokens.items[i].kind == KIND_COMMENT) continue;
         for (size_t rule = 0; rule < ARRAY_LENGTH(rules) && !found; rule++)
