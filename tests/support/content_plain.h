@@ -2,7 +2,7 @@
 #ifndef TESTS_CONTENT_PLAIN_H
 #define TESTS_CONTENT_PLAIN_H
 
-#include "viz/screens/lesson/content.h"
+#include "viz/screens/surface/content.h"
 
 /* Appends the texts without markup, a line each. */
 void content_append_plain(const Content *content, Text *out);

@@ -4,7 +4,7 @@
 #define APP_FREE_PLAY_H
 
 #include "viz/app/source.h"
-#include "viz/screens/lesson/content.h"
+#include "viz/screens/surface/content.h"
 
 #define FREE_PLAY_FILE   "free-play.lua"
 #define EMPTY_NODES_FILE "empty-nodes.lua" /* this scenario also opens as free play */

@@ -3,7 +3,7 @@
 
 #include "viz/draw/letters.h"
 #include "viz/scene/markup.h"
-#include "viz/screens/lesson/content.h"
+#include "viz/screens/surface/content.h"
 
 #include <string.h>
 

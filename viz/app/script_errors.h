@@ -3,7 +3,7 @@
 #ifndef APP_SCRIPT_ERRORS_H
 #define APP_SCRIPT_ERRORS_H
 
-#include "viz/screens/lesson/banner.h"
+#include "viz/screens/surface/banner.h"
 
 typedef struct App App;
 

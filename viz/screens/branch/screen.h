@@ -7,7 +7,7 @@
 #define SCREENS_BRANCH_SCREEN_H
 
 #include "sim/analysis/branch/diff.h"
-#include "viz/screens/lesson/surface.h"
+#include "viz/screens/surface/surface.h"
 
 #define BRANCH_SCREEN_OTHERS 3u /* most "what if" alternatives that the screen offers */
 

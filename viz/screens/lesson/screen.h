@@ -6,7 +6,7 @@
 #define LESSON_SCREEN_H
 
 #include "viz/course/part.h"
-#include "viz/screens/lesson/surface.h"
+#include "viz/screens/surface/surface.h"
 #include "viz/screens/lesson/turn.h"
 
 #define LESSON_MARGIN  ((Rect){0, 24, 40, 32}) /* left of the header's text */

@@ -4,7 +4,7 @@
 #ifndef RUN_MENU_H
 #define RUN_MENU_H
 
-#include "viz/screens/lesson/surface.h"
+#include "viz/screens/surface/surface.h"
 
 typedef enum MenuKind {
     MENU_NODE,

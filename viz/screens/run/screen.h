@@ -5,7 +5,7 @@
 #ifndef RUN_SCREEN_H
 #define RUN_SCREEN_H
 
-#include "viz/screens/lesson/surface.h"
+#include "viz/screens/surface/surface.h"
 #include "viz/screens/run/cut.h"
 #include "viz/screens/run/live_figure.h"
 #include "viz/screens/run/protocol/protocol.h"

@@ -1,4 +1,4 @@
-// content.ts -- the texts and controls of a screen (viz/screens/lesson/content.h) as HTML.
+// content.ts -- the texts and controls of a screen (viz/screens/surface/content.h) as HTML.
 //
 // Elements are reused from frame to frame, so that the focus, a drag, a selection and a browser's translation survive.
 import { element, setChildren, setText } from "./dom";

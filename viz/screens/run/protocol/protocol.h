@@ -8,7 +8,7 @@
 
 #include "sim/analysis/episodes/episodes.h"
 #include "viz/figures/election/voters.h"
-#include "viz/screens/lesson/content.h"
+#include "viz/screens/surface/content.h"
 #include "viz/screens/run/travel.h"
 
 #define PROTOCOL_FLIGHT_MS 400U /* the wall time in which a heartbeat is drawn to fly */

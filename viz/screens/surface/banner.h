@@ -1,6 +1,6 @@
 /* banner.h -- A Banner reports a problem of the script over the stage, in a lesson and on the run screen. */
-#ifndef LESSON_BANNER_H
-#define LESSON_BANNER_H
+#ifndef SURFACE_BANNER_H
+#define SURFACE_BANNER_H
 
 #include "sim/base/error.h"
 #include "viz/figures/diagram/diagram.h"

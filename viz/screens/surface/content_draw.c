@@ -1,5 +1,5 @@
 /* content_draw.c -- draws a Content in the window, as a column of texts or a row of buttons; see surface.h. */
-#include "viz/screens/lesson/surface.h"
+#include "viz/screens/surface/surface.h"
 
 #include "sim/base/text/utf8.h"
 #include "viz/ui/rect.h"

@@ -1,13 +1,10 @@
-/* buttons.c -- draws the buttons of the lesson screen, and symbols of keyboard keys; see parts.h. */
-#include "viz/screens/lesson/parts.h"
+/* buttons.c -- draws large buttons, and symbols of keyboard keys; see surface.h. */
+#include "viz/screens/surface/surface.h"
 
 #include "viz/ui/rect.h"
 
-#include <math.h>
-
-#define PADDING       30.0f
-#define RING_SEGMENTS 24u
-#define CHEVRON       20.0f
+#define PADDING 30.0f
+#define CHEVRON 20.0f
 
 static const TextStyle label_style = {
     .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .width = 520};
@@ -56,61 +53,6 @@ void keycap_draw(Surface *surface, Point center, const char *key, Color on)
     draw_rect(&page->list, (Rect){center.x - 14, center.y - 14, 28, 28}, 6, COLOR_NONE,
               stroke_solid(style.color, 1.5f));
     diagram_text(page, center, style, key);
-}
-
-void navigation_buttons_draw(LessonScreen *screen, bool is_done)
-{
-    if (lesson_screen_has_back(screen))
-        button_draw(&screen->surface, (Rect){1048, 630, BUTTON_HEIGHT, BUTTON_HEIGHT},
-                    BUTTON_OUTLINED, "", LESSON_BACK);
-    button_draw(&screen->surface, (Rect){1112, 630, 128, BUTTON_HEIGHT},
-                is_done ? BUTTON_FILLED : BUTTON_OUTLINED, "Next", LESSON_NEXT);
-}
-
-/* Draws an arc clockwise from the top, or counterclockwise if `turns` is negative. */
-static void draw_ring_part(Diagram *page, Point center, float radius, float turns)
-{
-    Point points[RING_SEGMENTS + 1];
-    for (uint32_t i = 0; i < ARRAY_LENGTH(points); i++) {
-        float angle = 6.2832f * turns * (float)i / (float)RING_SEGMENTS;
-        points[i] = (Point){center.x + radius * sinf(angle), center.y - radius * cosf(angle)};
-    }
-    draw_polyline(&page->list, points, ARRAY_LENGTH(points), stroke_round(page->colors.text, 2));
-}
-
-static void draw_triangle(Diagram *page, Point at, float size)
-{
-    Point points[] = {{at.x - size, at.y - size},
-                      {at.x + size, at.y},
-                      {at.x - size, at.y + size},
-                      {at.x - size, at.y - size}};
-    draw_polyline(&page->list, points, ARRAY_LENGTH(points),
-                  stroke_round(page->colors.text, 1.3f * size));
-}
-
-/* Draws the pause, resume or replay button. Its ring fills while the animation waits for the learner to read. */
-void motion_button_draw(LessonScreen *screen, Point center)
-{
-    Diagram *page = &screen->surface.page;
-    MotionControl control = lesson_screen_control(screen);
-    uint32_t left = lesson_screen_reading_ms(screen);
-    if (control == MOTION_NO_CONTROL) return;
-    hit_add(&screen->surface.hits, (Rect){center.x - 20, center.y - 18, 40, 40}, LESSON_MOTION, 0);
-    diagram_object(page, OBJECT_SHAPE, HOST_NONE, "motion");
-    draw_disc(&page->list, center, 16, COLOR_NONE, stroke_solid(page->colors.text3, 1.5f));
-    if (left > 0)
-        draw_ring_part(page, center, 16, (float)screen->waited / (float)(screen->waited + left));
-    if (control == MOTION_REPLAY) {
-        draw_ring_part(page, center, 7.5f, -0.78f);
-        draw_triangle(page, (Point){center.x + 2, center.y - 7.5f}, 2);
-    } else if (control == MOTION_RESUME) {
-        draw_triangle(page, (Point){center.x + 1, center.y}, 4);
-    } else {
-        draw_rect(&page->list, (Rect){center.x - 6, center.y - 7, 4, 14}, 1, page->colors.text,
-                  STROKE_NONE);
-        draw_rect(&page->list, (Rect){center.x + 2, center.y - 7, 4, 14}, 1, page->colors.text,
-                  STROKE_NONE);
-    }
 }
 
 void option_draw(Surface *surface, Rect rect, TraceText label, float size, bool is_chosen)

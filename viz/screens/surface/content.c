@@ -1,5 +1,5 @@
-/* content.c -- lists the texts and controls of a lesson screen for the browser; see content.h. */
-#include "viz/screens/lesson/parts.h"
+/* content.c -- see content.h. */
+#include "viz/screens/surface/content.h"
 
 #include <stdarg.h>
 
@@ -38,17 +38,6 @@ ContentItem *content_format(Content *content, ContentKind kind, const char *form
     return item;
 }
 
-void content_add_navigation(const LessonScreen *screen, Content *content, const char *next,
-                            bool is_done)
-{
-    content_add(content, CONTENT_BACK, trace_text("Back"))->action =
-        lesson_screen_has_back(screen) ? LESSON_BACK : 0;
-    if (!next) return;
-    ContentItem *item = content_add(content, CONTENT_NEXT, trace_text(next));
-    item->action = LESSON_NEXT;
-    item->mark = is_done ? CONTENT_PRIMARY : CONTENT_UNMARKED;
-}
-
 void content_deinit(Content *content)
 {
     for (uint32_t i = 0; i < content->items.count; i++) {
@@ -57,26 +46,4 @@ void content_deinit(Content *content)
     }
     array_deinit(NULL, &content->items);
     *content = (Content){0};
-}
-
-void lesson_screen_content(LessonScreen *screen, Content *content)
-{
-    screen->surface.page.metrics = screen->source.metrics;
-    work_notice_content(screen, content);
-    banner_content(&screen->surface, content);
-    if (screen->beat >= screen->beats.count) {
-        end_card_content(screen, content);
-        return;
-    }
-    const Beat *beat = &screen->beats.items[screen->beat];
-    bool has_ended = lesson_screen_has_ended(screen);
-    header_content(screen, content);
-    if (beat->kind == BEAT_TURN) {
-        turn_content(screen, content);
-    } else if (beat->question) {
-        prediction_content(screen, beat, has_ended, content);
-    } else {
-        content_add(content, CONTENT_SENTENCE, beat_text(screen->source.model->trace, beat));
-        content_add_navigation(screen, content, "Next", has_ended);
-    }
 }

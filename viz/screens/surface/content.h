@@ -1,11 +1,11 @@
 /* content.h -- A Content lists the texts and controls of a screen in reading order, without a layout. The window draws
  * it (content_draw.c) and the browser shows it as HTML, so that both offer the same. */
-#ifndef LESSON_CONTENT_H
-#define LESSON_CONTENT_H
+#ifndef SURFACE_CONTENT_H
+#define SURFACE_CONTENT_H
 
 #include "viz/figures/input/input.h"
 
-/* The kinds of text and control on a lesson's screen. viz/web/content.c lists their names, and must be kept in step. */
+/* The kinds of text and control on a screen. viz/web/content.c lists their names, and must be kept in step. */
 typedef enum ContentKind {
     CONTENT_SENTENCE,
     CONTENT_PREMISE, /* context above a question or its result: the previous sentence, or the question */

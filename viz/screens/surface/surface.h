@@ -1,13 +1,13 @@
-/* surface.h -- A Surface holds one frame of a lesson, a run, a branch or a menu. These functions draw texts and buttons
+/* surface.h -- A Surface holds one frame of a screen or a menu. These functions draw texts and buttons
  * into its page, in the px of a layout that is later scaled to the window. */
-#ifndef LESSON_SURFACE_H
-#define LESSON_SURFACE_H
+#ifndef SURFACE_SURFACE_H
+#define SURFACE_SURFACE_H
 
 #include "viz/draw/transform.h"
 #include "viz/figures/motion/motion.h"
 #include "viz/scene/actions.h"
-#include "viz/screens/lesson/banner.h"
-#include "viz/screens/lesson/content.h"
+#include "viz/screens/surface/banner.h"
+#include "viz/screens/surface/content.h"
 #include "viz/ui/hit.h"
 
 #define LESSON_GRID   ((Rect){0, 0, 1280, 720})

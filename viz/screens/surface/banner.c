@@ -1,5 +1,5 @@
 /* banner.c -- draws the banner with a problem of the script; see banner.h. */
-#include "viz/screens/lesson/surface.h"
+#include "viz/screens/surface/surface.h"
 
 #include "viz/scene/markup.h"
 #include "viz/ui/rect.h"

@@ -1,5 +1,5 @@
 /* text.c -- the sentences of a lesson; see surface.h. */
-#include "viz/screens/lesson/surface.h"
+#include "viz/screens/surface/surface.h"
 
 #include "viz/ui/rect.h"
 #include "viz/ui/rich.h"
