@@ -121,7 +121,7 @@ return {
   { "slots", problem = slots_problem,
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", slot = "slot", upto = { "key", "hash", "slot", "owner" },
                 filled = "integer", labels = "texts" },
-    parts = { "lanes", "nodes", "client", "bits", "bitmap", "steps", "crc16", "owners", "remainders", "pattern", "table", "maps", "routes" } },
+    parts = { "lanes", "nodes", "bits", "bitmap", "steps", "crc16", "owners", "remainders", "pattern", "table", "maps", "routes" } },
 
   -- "claim" draws the target's claim on its way to the source. "detours" compares the last ASK with the last MOVED.
   { "migration", nodes = 2, watch = "slot",
@@ -134,7 +134,7 @@ return {
     options = { keys = "keys", show = "parts", hide = "parts", title = "text", since = "time", span = "span", unknown = "node", upto = "integer",
                 slot = "slot" },
     parts = { "acks", "cap", "claims", "election", "failover", "grant", "handover", "instants", "keys", "lag", "lost", "map", "migration", "offsets",
-              "pair", "pauses", "pings", "promotion", "queue", "race", "restarts", "rows", "stale", "thread", "timeout", "timers", "unknown", "writes" } },
+              "pair", "pauses", "pings", "promotion", "queue", "race", "rows", "stale", "thread", "timeout", "timers", "unknown", "writes" } },
 
   -- "sides", "strangers", "coverage", "disks", "timers" and "ignored" add to "lists"; "news" and "unclaimed" add to "owners"; "votes" adds to
   -- "connections". "bitmaps" shows how large gossip entries would be with a slot bitmap each.
@@ -142,7 +142,7 @@ return {
     options = { show = "parts", hide = "parts", subject = "node", observer = "node", slot = "slot", fact = { "node", "slots", "suspicion" },
                 title = "text" },
     parts = { "addresses", "bitmaps", "card", "connections", "coverage", "disks", "entries", "epochs", "fact", "flags", "ids", "ignored", "lists", "mesh", "news",
-              "owners", "reports", "sides", "slots", "spread", "strangers", "timers", "truth", "unclaimed", "votes" } },
+              "owners", "reports", "sides", "slots", "spread", "strangers", "timers", "unclaimed", "votes" } },
 
   -- "frames" outlines two overlapping majorities. "copies" compares the holders of a write with the voters, and "raft" does so for Raft.
   -- "rounds" shows the waits after an election without a winner. "view" shows which nodes reply to the observer.

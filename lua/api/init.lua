@@ -38,12 +38,6 @@ local DEFERRED_METHODS = { -- methods of a cluster whose modules are loaded on t
     "spread_zones" },
   { modules = { "guarantees.check" }, "guarantees" },
 }
--- Globals that were added after the first release. A scenario may define its own with the same name.
-local REPLACEABLE = { picture = true, hash_of = true, pace = true, firewall = true, publish = true, reseed = true, nemesis = true, invariant = true,
-  lab = true, goal = true, replay = true,
-  beat = true, backstage = true, branch = true, figure = true, takeaway = true, about = true, knob = true, challenge = true,
-  drop_message = true, delay_message = true, real_clients = true, drop_reply = true, terminal = true, ask = true,
-  allow_commands = true, command_counts = true }
 
 local UNAVAILABLE = {
   os = "scenarios cannot access the operating system; now() returns the virtual time",
@@ -58,7 +52,7 @@ local UNAVAILABLE = {
 }
 local REMOVED = { ["math.randomseed"] = "set the seed with --seed", ["string.dump"] = "scenarios cannot load code" }
 
--- The API's globals are kept apart from the scenario's own globals, so that an assignment to a built-in name can be refused.
+-- The API's globals are kept apart from the scenario's own globals, which may replace them.
 ---@type table<string, any>
 local builtins = { picture = require "picture" } -- the built-in names; lua/host later adds `seed` to this table
 for name, value in next, scenario do builtins[name], scenario[name] = value, nil end
@@ -107,9 +101,6 @@ setmetatable(builtins, { __index = function(_, key)
   fail("undefined variable %s%s", shown(key), suggestions.hint("global", key, names))
 end })
 
-setmetatable(scenario, { __metatable = false, __index = builtins, __newindex = function(_, key, value)
-  if rawget(builtins, key) ~= nil and not REPLACEABLE[key] then fail("\"%s\" is a built-in name and cannot be assigned; choose another name", key) end
-  rawset(scenario, key, value)
-end })
+setmetatable(scenario, { __metatable = false, __index = builtins })
 
 return builtins

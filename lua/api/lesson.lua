@@ -9,10 +9,6 @@ local lesson = {}
 local state = narration.lesson
 local TAKEAWAYS_MAX = 3
 
-require("base.scheduler").at_end(function()
-  if core.unread_settings()[1] then require("retired").ask_answered() end
-end)
-
 ---@param text string
 ---@param ... any
 function lesson.beat(text, ...)

@@ -30,11 +30,4 @@ function retired.ask_all()
   for _, row in ipairs(retired.questions) do ask(row) end
 end
 
----Asks each question of the lesson's 1.0 version that a --set option answers, unless the present lesson has read that option itself.
-function retired.ask_answered()
-  for _, row in ipairs(retired.questions) do
-    if tables.index_of(core.unread_settings(), row[1]) then ask(row) end
-  end
-end
-
 return retired

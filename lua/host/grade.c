@@ -59,18 +59,5 @@ static int l_file_name(lua_State *L)
     return 1;
 }
 
-/* core.unread_settings(): the list of their names */
-static int l_unread_settings(lua_State *L)
-{
-    const Script *script = host_of(L);
-    lua_newtable(L);
-    for (uint32_t i = 0, count = 0; i < script->options.setting_count && i < 64; i++) {
-        if (script->settings_used & UINT64_C(1) << i) continue;
-        lua_pushstring(L, script->options.settings[i].name);
-        lua_rawseti(L, -2, ++count);
-    }
-    return 1;
-}
-
 const luaL_Reg core_grade_functions[] = {
-    {"file_name", l_file_name}, {"unread_settings", l_unread_settings}, {NULL, NULL}};
+    {"file_name", l_file_name}, {NULL, NULL}};

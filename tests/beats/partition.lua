@@ -23,8 +23,8 @@ beat "The network heals, and the write for Mrs Okafor is lost."
   partition:heal()
   wait "10s"
   expect(ward:get(key) == "Lindqvist", "the majority wins")
-figure { "gossip", c, show = "reports", observer = c.n1, hide = "truth" }
-beat "The reports alone do not show what is true."
+figure { "gossip", c, show = "reports", observer = c.n1 }
+beat "The reports stand beside the true state."
 figure { "cluster", c }
 beat("*%s* restarts with a new node ID, so its replica follows a node that is gone.", new)
   new:restart { wipe = true }

@@ -64,6 +64,15 @@ def make_targets() -> Iterator[Name]:
         yield from (("make targets", name) for name in line.split())
 
 
+def is_documented(name: Name) -> bool:
+    """Of the make targets, only those that the manual shows are promised."""
+    if name[0] != "make targets":
+        return True
+    pages = [Path("README.md"), *(page for page in Path("docs").rglob("*.md") if page.name != "CHANGELOG.md")]
+    usage = re.compile(rf"\bmake(?: [^`|\n]*)? {re.escape(name[1])}(?![\w-])")
+    return any(usage.search(page.read_text()) for page in pages)
+
+
 def fields(group: str, value: object) -> Iterator[Name]:
     if isinstance(value, list):
         for item in value:
@@ -124,7 +133,7 @@ def main(program: Path, is_recording: bool) -> int:
     if failures:
         return 1
     if is_recording:
-        write_interface(current)
+        write_interface(released | set(filter(is_documented, current - released)))
     print(f"released: all uses work, and all {len(released)} names exist; {len(current - released)} are new")
     return 0
 

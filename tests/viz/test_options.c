@@ -31,8 +31,8 @@ static void released_names_of_tabs_open_their_successors(void)
     static const struct {
         const char *command;
         DockTab tab;
-    } rows[] = {{"view a.lua --tab timeline", DOCK_EVENTS},
-                {"view a.lua --tab requests", DOCK_COMMANDS},
+    } rows[] = {{"view a.lua --tab events", DOCK_EVENTS},
+                {"view a.lua --tab commands", DOCK_COMMANDS},
                 {"view a.lua --tab slots", DOCK_SLOTS},
                 {"view a.lua --tab log", DOCK_LOG}};
     Parsed parsed = {0};

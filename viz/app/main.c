@@ -75,13 +75,13 @@ static bool show_step(App *app, const Options *options, Error *err)
     if (options->beat != CLI_END_CARD && options->last_beat > count) {
         if (!render_check_script(app, SIM_TIME_MAX, err)) return false;
         cli_describe_missing_beat(options->file, options->last_beat, count, err);
-        report_warning(err->text); /* the run may have had this step in an earlier version */
+        return false;
     }
     if (!options->render) run_go_to(app, options->beat - 1, true);
     return true;
 }
 
-static bool show_beat(App *app, Options *options, Error *err)
+static bool show_beat(App *app, const Options *options, Error *err)
 {
     const LessonScreen *screen = &app->lesson.screen;
     if (!lesson_show(app, options->beat > 0 ? options->beat - 1 : 0)) {
@@ -97,12 +97,7 @@ static bool show_beat(App *app, Options *options, Error *err)
         return true;
     if (screen->failure) return error_set(err, "%s", screen->failure);
     cli_describe_missing_beat(options->file, options->last_beat, screen->beats.count, err);
-    if (screen->beats.count == 0) return false;
-    report_warning(err->text); /* the lesson may have had this beat in an earlier version */
-    options->last_beat = screen->beats.count;
-    if (options->beat > options->last_beat) options->beat = options->last_beat;
-    lesson_go_to(app, options->beat - 1);
-    return true;
+    return false;
 }
 
 /* Without a choice of beats or times, a lesson is exported in lesson mode, and any other run step by step. */
@@ -188,11 +183,6 @@ static int view(Options *options)
 
 static int run(Options *options)
 {
-    if (options->pictures.is_misnamed)
-        report_print(stderr,
-                     "slotscope-view: -o %s: the ending is none of " RENDER_ENDINGS
-                     ", so the format is PNG\n",
-                     options->pictures.output);
     warnings_print_options(options);
     if (options->plot) return plot_pictures(options);
     if (!options->render) return view(options);

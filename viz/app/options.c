@@ -237,8 +237,7 @@ static bool read_format(const CommandLine *line, Options *o, Error *err)
     size_t found = 0;
     while (found < ARRAY_LENGTH(endings) && !(dot && strcasecmp(dot, endings[found]) == 0)) found++;
     if (found < ARRAY_LENGTH(endings)) pictures->format = (RenderFormat)found;
-    else if (pictures->times || o->has_beat || is_single) pictures->is_misnamed = dot != NULL;
-    else
+    else if (dot || !(pictures->times || o->has_beat || is_single)) /* a device has no ending */
         return error_set(err, "-o %s: the ending chooses the format; expected " RENDER_ENDINGS,
                          output);
 
@@ -276,12 +275,6 @@ static bool check_combination(const CommandLine *line, Options *o, Error *err)
 }
 
 /* The last two values of --tab, "requests" and "timeline", are other names of Commands and Events. */
-static DockTab tab_of(uint64_t choice)
-{
-    if (choice <= DOCK_SLOTS) return (DockTab)choice;
-    return choice == DOCK_SLOTS + 1 ? DOCK_COMMANDS : DOCK_EVENTS;
-}
-
 bool options_parse(int argc, char *const *argv, CommandLine *line, Options *o, Error *err)
 {
     bool has_command = argc > 1 && strcmp(argv[0], COMMAND_PROGRAM) == 0;
@@ -299,7 +292,7 @@ bool options_parse(int argc, char *const *argv, CommandLine *line, Options *o, E
                                       .level = (uint8_t)v[OPTION_LEVEL].number,
                                       .setting_count = line->settings.count},
                            .theme = (ThemeName)v[OPTION_THEME].number,
-                           .tab = tab_of(v[OPTION_TAB].number),
+                           .tab = (DockTab)v[OPTION_TAB].number,
                            .has_tab = v[OPTION_TAB].given,
                            .lens = (Lens)v[OPTION_LENS].number,
                            .select = v[OPTION_SELECT].text,

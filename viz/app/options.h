@@ -22,7 +22,6 @@ typedef struct RenderOptions {
     /* The output file (-o). For several images, "-1", "-2" and so on are inserted before its extension. */
     const char *output;
     RenderFormat format;
-    bool is_misnamed; /* the extension of -o is unknown, so PNG is written with a warning */
 } RenderOptions;
 #define PLOT_FILES_MAX 4
 typedef struct PlotOptions {

@@ -40,7 +40,7 @@
 #define SEEDS(DEFAULT) OPTION(SEEDS, TEXT, "--seeds", "A..B", "the range of seeds", .fallback = (DEFAULT))
 #define TIMEOUT(DEFAULT) \
     OPTION(TIMEOUT, NUMBER, "--timeout", "SECONDS", "limit on the real time of one run", \
-           .fallback = (DEFAULT), .alias = "--patience", .high = 86400)
+           .fallback = (DEFAULT), .high = 86400)
 #define ALLOW_SECRETS FLAG(ALLOW_SECRETS, "--allow-secrets", "also publish passwords, and twins that are not anonymous")
 #define SCENARIO_OUTPUT OPTION(OUTPUT, TEXT, "-o", "FILE", "write the scenario to this file, not to standard output")
 /* Options for what the window shows. Their choices must stay in the order of the enums Lens, DockTab and ThemeName. */
@@ -50,7 +50,7 @@
     OPTION(LENS, CHOICE, "--lens", "NAME", "point of view", .choices = "truth, node, client"), \
     OPTION(TAB, CHOICE, "--tab", "NAME", "side panel", \
            .choices = "inspector, why, agreement, metrics, console, source, commands, sequence, events, log, " \
-                      "slots, requests, timeline")
+                      "slots")
 #define APPEARANCE \
     OPTION(SIZE, TEXT, "--size", "WxH", "the size in pixels", .fallback = "1920x1080"), \
     OPTION(SCALE, TEXT, "--scale", "F", "text scale, 0.5 to 4; of a lesson or run, 1 to 1.5"), \

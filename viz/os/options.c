@@ -39,7 +39,7 @@ const char *command_line_copy(CommandLine *line, const char *text, size_t size)
 static const Option *find_option(const CliCommand *command, const char *name)
 {
     for (const Option *option = command->options; option->name; option++)
-        if (strcmp(option->name, name) == 0 || (option->alias && strcmp(option->alias, name) == 0))
+        if (strcmp(option->name, name) == 0)
             return option;
     return NULL;
 }

@@ -55,7 +55,6 @@ typedef struct Option {
     const char *value; /* the value's name in the help; for FILE and DIR, shells complete paths */
     const char *help;
     const char *fallback; /* the default, as it would be typed */
-    const char *alias;    /* an older name, which the help does not list */
     const char *choices;  /* the allowed values, such as "dark, light, contrast" */
     uint64_t low, high;
     bool is_required;

@@ -10,7 +10,6 @@ local fail, shown, format, cluster_methods = errors.fail, errors.shown, string.f
 
 local operation = {}
 operation.methods = {} -- the methods of a cluster that start an operation; lua/api/init.lua calls them
-local PAUSED = "somebody lets it go on" -- what a paused operation reports in its field waits_for; existing scenarios compare with this text
 local Operation = object.class("operation")
 local operation_methods, states = Operation.methods, {}
 Operation.__index = function(self, key)
@@ -83,7 +82,7 @@ end
 ---@param state table
 function operation.record_step(state)
   if state.over or not state.at then return end
-  local words = state.waits_for == PAUSED and core.operation_paused or state.waits_for
+  local words = state.waits_for
   if state.stops then words = (words == "" and "the end of this step" or words) .. core.operation_stops end
   core.operation(5, state.number, words, state.at)
 end
@@ -91,7 +90,7 @@ end
 ---@param state table
 function operation.await_resume(state)
   local before = state.waits_for
-  state.waits_for = PAUSED
+  state.waits_for = core.operation_paused
   operation.record_step(state)
   scheduler.wait_until(function() return state.over or not state.paused end)
   if state.over then return end

@@ -380,23 +380,8 @@ static bool has_records(const Sentence *sentence)
            (sentence->numbers[0] > 0 ? sentence->numbers[0] : 1);
 }
 
-/* Only the reporters may be drawn, in the table of their reports. */
-static bool hides_truth(const Sentence *sentence)
-{
-    const DiagramObject *table = diagram_find(sentence->still, OBJECT_SHAPE, HOST_NONE, "reports");
-    FigureInput options = reading_options(sentence);
-    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
-    for (HostId host = 0; host < sentence->state->hosts.count; host++) {
-        const DiagramObject *node = diagram_find(sentence->still, OBJECT_NODE, host, NULL);
-        if (node && !(table && rect_contains(table->bounds, rect_center(node->bounds))))
-            return false;
-    }
-    return figure_lists(&options, "hide", "truth");
-}
-
 const SentencePattern gossip_sentences[] = {
     {"A line joins each pair of connected nodes.", has_records, TRACE_PEER_ADDED},
-    {"The true state of the nodes is hidden.", hides_truth, 0},
     {"The operator sends \"*\" to @, with the result \"*\".", operator_has_called, 0},
     {"The operator sends \"*\" to @.", operator_has_called, 0},
     {"The operator sends \"*\" to # nodes*.", has_records, TRACE_CALL_SENT},

@@ -42,8 +42,6 @@ END
     holds "$headings: not $points" grep -q "$points" editions/Anna/marks.txt
     holds "$headings: not $notices notices" test "$(cat out err | grep -c 'version 1.0')" = "$notices"
 done
-wants 0 run 12-healing-epochs-factions.lua --set order=dbecfa --set recover=cab
-wants 1 run 12-healing-epochs-factions.lua --set recover=bac
 printf 'name,prediction 2\nAnna,All six nodes\n' >reworded.csv
 wants 0 grade 15 --answers reworded.csv -o reworded
 holds "the earlier wording of a choice is not graded" grep -q '1 of 1' reworded/Anna/marks.txt
@@ -268,8 +266,6 @@ printf 'cause 2\ncause frozen n1\nrepair c.n4:thaw()\n' | "$program" exam --seed
 holds "the wrong node passes" grep -q '^Points: 46 of 100, failed' out
 holds "the attempt is not counted" test "$(head -3 named.txt | tr '\n' ';')" = 'seed 5 rules 2 attempt 3;name =A/<b>;cause frozen n1;'
 wants 2 exam --name "$(printf 'A\ncause 1')"
-echo 'repair c.n5:plug_in()' | "$program" exam --seed 107 >out 2>err
-holds "a piped repair of version 1.0 fails without a warning" grep -q 'no diagnosis.*--rules 1' err
 mkdir -p lms/Ann_123
 printf 'seed 5 rules 2\nname m\ncause frozen n4\nrepair c.n4:thaw()\nname mia\n' >lms/Ann_123/e.txt
 wants 0 grade lms -o traced

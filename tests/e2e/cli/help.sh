@@ -40,12 +40,6 @@ advises "slotscope new other.lua" other.lua
 advises "did you mean view?" veiw
 for name in my.lua 9; do advises "slotscope run $name" check "$name"; done
 
-# --patience is the older name of --timeout.
-for command in sweep drill odds shrink; do
-    wants 2 "$command" 9 --timeout 5 --patience 5
-    holds "$command: $(cat err)" grep -q 'option --patience is given twice' err
-done
-
 if available "$program-view" "the generated reference"; then
     (cd "$root" && .ci/cli_docs.py "$1" --check) >stale 2>&1
     holds "$(cat stale)" test ! -s stale

@@ -279,15 +279,15 @@ class RunEndings(unittest.TestCase):
             for name, start in {"named.svg": b"<?xml", "named.PDF": b"%PDF-"}.items():
                 self.check(f"{line} -o {name}", 0)
                 self.assertEqual(Path(name).read_bytes()[:5], start, line)
-            self.check(line + " -o named.jpg --size 640x360", 0, "the format is PNG")
+            self.check(line + " -o named.jpg", 2, "the ending chooses the format")
             self.check(line + " -o named.gif", 2, "a single picture")
         for line in ["page --player ./ -o a.pdf", "run --measures a.csv", "run --trace a.json", "sweep --seeds 1 -o b.csv"]:
             self.check(line + " plain.lua", 0, "whatever the name says")
 
     def test_a_moment_after_the_end_is_reported(self) -> None:
         self.check("page lesson.lua --player ./ --beat 3", 0)
-        self.check("page lesson.lua --player ./ --beat 4", 0, "lesson.lua has 3 beats")
-        self.check("render lesson.lua --beat 4 " + IMAGE, 0, "lesson.lua has 3 beats")
+        self.check("page lesson.lua --player ./ --beat 4", 2, "lesson.lua has 3 beats")
+        self.check("render lesson.lua --beat 4 " + IMAGE, 2, "lesson.lua has 3 beats")
         self.check("page new.trace --player ./ --from 9", 0, "--from is after the end")
         self.check("render new.trace --at 9 " + IMAGE, 0, "--at is after the end")
 

@@ -74,7 +74,7 @@ if seed == 4 then error "broken" end
 if seed == 5 then while true do wait "5us" end end
 wait "1s"
 END
-wants 1 sweep trouble.lua --seeds 1..8 --patience 2 -o trouble
+wants 1 sweep trouble.lua --seeds 1..8 --timeout 2 -o trouble
 holds "the mistake is not told" grep -q '"seed":"4","end":"mistake","why":"trouble.lua:2: broken"' trouble/results.jsonl
 holds "the endless run is not told" grep -q '"seed":"3","end":"endless"' trouble/results.jsonl
 holds "the slow run is not told" grep -q '"seed":"5","end":"endless","why":"no end within 2 s"' trouble/results.jsonl

@@ -72,12 +72,10 @@ wants 0 render "$root/scenarios/examples/library.lua" --beat 6 --size 640x360 -o
 holds "--beat 6 differs from the sixth of --beat all" cmp one.png all-6.png
 wants 0 render "$root/scenarios/examples/library.lua" --beat end --size 640x360 -o end.png
 holds "--beat end does not draw the end card" grep -q 'end card' out
-wants 0 render "$root/scenarios/examples/library.lua" --beat 7 --size 640x360 -o seven.png
-holds "a beat beyond the end does not show the last one" cmp seven.png one.png
+wants 2 render "$root/scenarios/examples/library.lua" --beat 7 --size 640x360 -o seven.png
 holds "the number of beats is not named" grep -q 'has 6 beats' err
 wants 0 render crash --beat end --size 640x360 -o last.png
-wants 0 render crash --beat 99 --size 640x360 -o beyond.png
-holds "a step beyond the end does not show the end" cmp last.png beyond.png
+wants 2 render crash --beat 99 --size 640x360 -o beyond.png
 holds "the beats of a walkthrough are not counted" grep -q 'has [0-9]* beats' err
 wants 0 render crash --beat 7s --size 640x360 -o time.png
 holds "--beat 7s does not draw that time" grep -q 't = 7.000 s' out

@@ -137,10 +137,9 @@ holds "a figure is not XML" python3 -c 'import sys, xml.dom.minidom as x; [x.par
 # --- endings and options ---
 wants 2 render 13 -o no.pptx
 says err ".png, .svg, .pdf, .mp4, .webm or .gif"
-wants 0 render short.lua --beat 1 --size 320x240 -o old.img
-says err "the format is PNG"
-holds "an unknown ending no longer gets a PNG" test "$(head -c 4 old.img | tail -c 3)" = PNG
-wants 0 render short.lua --beat 1..3 -o beyond.pdf
+wants 2 render short.lua --beat 1 -o picture.jpg
+says err "the ending chooses the format"
+wants 2 render short.lua --beat 1..3 -o beyond.pdf
 says err "has 2 beats"
 for wrong in "--beat 2..1" "--beat 0..1" "--beat 1.." "--beat 1 --until 2" "--from 2 --until 1" "--from 99" \
     "--at 1 --from 0" "--select n9"; do

@@ -121,20 +121,7 @@ async function testPhone(setup: Setup, site: string): Promise<void> {
   }
 }
 
-async function testOldAddresses(setup: Setup, site: string): Promise<void> {
-  const tab = await Tab.create(setup),
-    lines = readDocs(setup, "moved.txt").trim().split("\n");
-  for (const line of lines.filter((it) => !it.startsWith("#"))) {
-    const [old, successor] = line.split(" ") as [string, string],
-      name = old.replace("guide/", "").replace("/", "-").replace(".md", ".html"),
-      title = /^# (.*)/.exec(readDocs(setup, successor))![1]!;
-    await tab.page.goto(`file://${site}/${name}#a-section-of-the-old-page`, { waitUntil: "commit" });
-    await tab.page.getByRole("heading", { level: 1, name: title.replaceAll("`", "") }).waitFor();
-  }
-  await tab.close();
-}
-
 export async function testManual(setup: Setup): Promise<void> {
-  for (const test of [testSearch, testCorrections, testPhone, testOldAddresses, testSidebar])
+  for (const test of [testSearch, testCorrections, testPhone, testSidebar])
     await test(setup, join(setup.build, "site"));
 }

@@ -67,18 +67,6 @@ end
 real["Task:stop"] = every("1h", function() end).stop
 expect_same("functions", functions, real)
 
--- Only the globals of the first release are reserved. An older scenario may use any other name, so never extend this list.
-local reserved = {}
-for name in ([[at bus_bytes client cluster cut duration every exercise expect fault find heal isolate link node now on one_way predict print
-  profile report say seed setting slot_of spawn step title wait wait_until zone_link]]):gmatch "%S+" do
-  reserved[name] = true
-end
-for name in pairs(api_require "init") do
-  if not LUA[name] and not reserved[name] then
-    expect(pcall(function() _ENV[name] = nil end), "a scenario can assign %s, which REPLACEABLE in init.lua must list", name)
-  end
-end
-
 -- Some take `...` only to reject or forward further arguments.
 local function named(parameters) return (parameters:gsub("^self,? ?", ""):gsub(",? ?%.%.%.$", "")) end
 for name, parameters in pairs(functions) do

@@ -32,9 +32,6 @@ typedef struct Sitting {
     uint32_t host;             /* that commands of Redis go to */
     double asked;
     Text name_line; /* of --name, or of the replayed record */
-    bool
-        may_fall_back; /* to rules 1: the input is piped, and nothing has shown yet which rules it is for */
-    Text piped; /* its lines so far */
 } Sitting;
 
 /* --- the record --- */
@@ -46,7 +43,6 @@ static void save_record(Sitting *sitting)
     const Text *record = &sitting->record;
     FILE *stream = sitting->stream.stream;
     if (!sitting->output || sitting->saved == record->size) return;
-    if (stream && sitting->may_fall_back) return; /* a stream cannot be rewritten */
     sigset_t all, before;
     sigfillset(&all);
     bool ok;
@@ -189,60 +185,6 @@ static bool take_line(Sitting *sitting, const char *line, bool *ok)
     return !exam_is_over(sitting->session.exam);
 }
 
-/* --- piped sessions that were written for rules 1 --- */
-
-/* Clears may_fall_back at the first line that only one version of the rules accepts. */
-static bool needs_rules_1(Sitting *sitting, const char *line)
-{
-    Text translated = {0};
-    ExamLine read;
-    Error ignored;
-    uint32_t host = 0;
-    bool is_read = sitting->session.reads == SESSION_NONE &&
-                   exam_translate_line(sitting->session.exam, line, &host, &translated, &ignored) &&
-                   exam_line_read(text_chars(&translated), &read, NULL);
-    text_deinit(&translated);
-    if (!is_read) return false;
-    ExamRules rules;
-    if (read.kind == EXAM_LINE_SEED) rules = read.header.rules;
-    else if (read.kind == EXAM_LINE_CAUSE && read.number > 0) rules = read.rules;
-    else if (read.kind == EXAM_LINE_TRY) rules = EXAM_RULES_1;
-    else if (read.kind == EXAM_LINE_NAME) rules = EXAM_RULES_2;
-    else return false;
-    sitting->may_fall_back = false;
-    return rules == EXAM_RULES_1;
-}
-
-/* Begins again under rules 1, and repeats the lines so far. */
-static bool fall_back(Sitting *sitting)
-{
-    Error err;
-    Text out = {0};
-    ExamHeader header = {.seed = exam_seed(sitting->session.exam), .rules = EXAM_RULES_1};
-    Exam *exam = exam_create(header.seed, header.rules, &err);
-    if (!exam) {
-        cli_refuse("%s", err.text);
-        return false;
-    }
-    report_warning("this input is written for version 1.0, so the exam begins again under rules 1, "
-                   "with another fault; --rules selects the rules");
-    exam_destroy(sitting->session.exam);
-    session_deinit(&sitting->session);
-    sitting->session = (Session){.exam = exam};
-    sitting->host = sitting->saved = 0;
-    text_clear(&sitting->record);
-    exam_header_write(&header, &sitting->record);
-    session_greet(&sitting->session, &out);
-    show(&out);
-    text_deinit(&out);
-    bool ok = true;
-    for (char *at = sitting->piped.chars; at && *at; at += strlen(at) + 1) {
-        at[strcspn(at, "\n")] = '\0';
-        take_line(sitting, at, &ok);
-    }
-    return ok;
-}
-
 /* --- input --- */
 
 static bool read_input(Sitting *sitting)
@@ -255,17 +197,9 @@ static bool read_input(Sitting *sitting)
         ssize_t size = getline(&line, &capacity, stdin);
         if (size < 0) break;
         while (size > 0 && (line[size - 1] == '\n' || line[size - 1] == '\r')) line[--size] = '\0';
-        if (sitting->may_fall_back && needs_rules_1(sitting, line)) ok = fall_back(sitting);
-        if (sitting->may_fall_back) text_append(&sitting->piped, "%s\n", line);
         goes_on = take_line(sitting, line, &ok);
     }
     free(line);
-    /* Falling back here would let a repair alone pass. */
-    if (sitting->may_fall_back && sitting->session.repairs.count > 0)
-        report_warning(
-            "this input has no diagnosis, so it cannot pass; --rules 1 is the exam of version 1.0");
-    sitting->may_fall_back = false;
-    if (sitting->stream.stream) save_record(sitting);
     return ok;
 }
 
@@ -364,8 +298,6 @@ int cmd_exam(const CommandLine *line)
     bool is_live = strcmp(path, "-") == 0;
     Sitting sitting = {
         .output = output->text, .is_terminal = is_live && isatty(STDIN_FILENO), .is_live = is_live};
-    sitting.may_fall_back =
-        is_live && !sitting.is_terminal && !name->given && !line->values[OPTION_RULES].given;
     output_protect(path);
     bool ok = line->operands.count <= 1 ||
               error_set(&err, "too many arguments; expected one recorded exam");
@@ -384,7 +316,6 @@ int cmd_exam(const CommandLine *line)
     session_deinit(&sitting.session);
     exam_record_deinit(&record);
     text_deinit(&sitting.pending);
-    text_deinit(&sitting.piped);
     text_deinit(&sitting.name_line);
     text_deinit(&sitting.record);
     return ok ? status : cli_refuse("%s", err.text);

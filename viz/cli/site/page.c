@@ -83,23 +83,17 @@ static bool records_beats(const Trace *trace)
     return false;
 }
 
-static bool lacks_beat(Page *page, const Trace *trace)
+static bool check_beat(Page *page, const Trace *trace, Error *err)
 {
-    if (!page->has_beats) return false; /* the player checks the beat of a walkthrough */
+    if (!page->has_beats) return true; /* the player checks the beat of a walkthrough */
     while (page->beats.count < page->beat && page->scanned < trace_count(trace)) {
         TraceRecord record;
         trace_get(trace, ++page->scanned, &record);
         beat_scan_take(&page->beats, trace, &record);
     }
-    return page->beats.count < page->beat;
-}
-
-static void warn_of_beat(Page *page, const Trace *trace)
-{
-    Error warning;
-    if (!lacks_beat(page, trace)) return;
-    cli_describe_missing_beat(page->path, page->beat, page->beats.count, &warning);
-    report_warning(warning.text);
+    if (page->beats.count >= page->beat) return true;
+    cli_describe_missing_beat(page->path, page->beat, page->beats.count, err);
+    return false;
 }
 
 static void append_base64(Text *out, const uint8_t *bytes, size_t size)
@@ -129,7 +123,10 @@ static bool add_trace(Page *page, const CommandLine *line, Error *err)
     take_title(trace, &page->title);
     page->has_beats = records_beats(trace);
     unused_options_warn(line, UNUSED_TRACE, page->path);
-    warn_of_beat(page, trace);
+    if (!check_beat(page, trace, err)) {
+        trace_destroy(trace);
+        return false;
+    }
     Error warning;
     SimTime from = line->values[OPTION_FROM].number;
     if (from != SIM_TIME_MAX && !runner_check_time("--from", from, trace_end(trace), &warning))
@@ -153,7 +150,7 @@ static bool has_unchecked_options(void *state)
 {
     Page *page = state;
     const Sim *sim = script_sim(page->script);
-    return lacks_beat(page, sim_trace(sim)) || script_unused_setting(page->script) ||
+    return !check_beat(page, sim_trace(sim), &(Error){}) || script_unused_setting(page->script) ||
            script_overridden_profile(page->script) ||
            (script_setting(page->script, 0) && sim_host_count(sim) == 0);
 }
@@ -175,7 +172,7 @@ static bool check_run(Page *page, Error *err)
         return false;
     if (!continues) return true;
     if (!runner_is_ok(status)) report_warning(problem.text);
-    if (status == RUN_FINISHED) warn_of_beat(page, sim_trace(script_sim(page->script)));
+    if (status == RUN_FINISHED && !check_beat(page, sim_trace(script_sim(page->script)), err)) return false;
     cli_warn_of_settings(page->script, status);
     return true;
 }

@@ -46,8 +46,6 @@ static bool plays_shipped(const Site *site, const char *name)
 bool site_publishes(const Site *site, const char *page)
 {
     const cJSON *json = find_page(site, page);
-    const char *successor = site_string(json, "movedTo");
-    if (*successor != '\0') json = find_page(site, successor);
     if (!json) return false;
     const char *only = site_string(json, "only"), *scenario = site_string(json, "guideOf");
     if (strcmp(only, "answers") == 0) return site->has_answers;
@@ -80,9 +78,6 @@ static void append_page(Text *out, const Site *site, const cJSON *page)
     Text title = {0};
     append_parts(&title, site, first_of(page, "title"));
     site_begin_page(out, HTML_ENGLISH, text_chars(&title));
-    const char *successor = site_string(page, "movedTo");
-    if (*successor != '\0')
-        text_append(out, "<meta http-equiv=\"refresh\" content=\"0; url=%s.html\">\n", successor);
     html_begin_body(out, HTML_ENGLISH, site_string(page, "kind"));
     append_parts(out, site, first_of(page, "body"));
     html_link_script(out, "", site_string(page, "script"));

@@ -36,7 +36,7 @@ static uint32_t find_reporters(const FigureInput *input, const Lineup *lineup, H
     return count;
 }
 
-/* Draws the nodes in their true states. With the option hide = "truth", their place shows only the word "unknown". */
+/* Draws the nodes in their true states. */
 static void draw_truth(Diagram *diagram, const FigureInput *input, const Lineup *lineup)
 {
     Point at = {input->area.x + PADDING, rect_center(lineup->row).y};
@@ -47,20 +47,7 @@ static void draw_truth(Diagram *diagram, const FigureInput *input, const Lineup 
         style.width = TRUTH_WIDTH;
     }
     paragraph_label(diagram, at, style, "True state");
-    if (!figure_lists(input, "hide", "truth")) {
-        lineup_draw(diagram, input, lineup);
-        return;
-    }
-    description_add_text(&diagram->description, TOPIC_OVERVIEW,
-                         "The true state of the nodes is hidden.");
-    Rect cover =
-        lineup->is_column ? rect_inset(lineup->row, 0, 8) : rect_inset(lineup->row, 8, PADDING);
-    diagram_object(diagram, OBJECT_LABEL, HOST_NONE, "unknown");
-    draw_rect(&diagram->list, cover, 13, COLOR_NONE, stroke_dashed(diagram->colors.text3, 2, 6, 5));
-    diagram_text(diagram, rect_center(cover),
-                 (TextStyle){lineup->is_column ? TEXT_SIZE_SMALL : 24, .align = ALIGN_CENTER,
-                             .color = diagram->colors.text2},
-                 "unknown");
+    lineup_draw(diagram, input, lineup);
 }
 
 /* Draws the figure's client as a laptop no larger than `screen`. */
@@ -157,17 +144,9 @@ static void draw_report(Diagram *diagram, const FigureInput *input, const Lineup
     diagram_object(diagram, OBJECT_SHAPE, reporter, "report");
     draw_line(&diagram->list, (Point){row.x + PADDING, row.y},
               (Point){rect_right(row) - PADDING, row.y}, stroke_solid(diagram->colors.line, 1));
-    if (figure_lists(input, "hide", "truth")) {
-        NodeLook look = figure_node_look(input->model, reporter);
-        float size = fminf(row.h - 8, 56), width = diagram_node_width(diagram, look, size);
-        diagram_node(diagram, look, (Point){row.x + PADDING + width / 2, y}, size);
-        diagram_label(diagram, (Point){row.x + PADDING + width + 10, y},
-                      (TextStyle){.size = 24, .weight = WEIGHT_BOLD}, "reports");
-    } else {
         diagram_label(diagram, (Point){row.x + PADDING, y},
                       (TextStyle){24, WEIGHT_BOLD, .width = LABELS_WIDTH - PADDING}, "%s reports",
                       state->hosts.items[reporter].name);
-    }
     draw_entries(diagram, input, lineup, reporter, row);
 }
 
@@ -184,8 +163,7 @@ static void draw_column(Diagram *diagram, const FigureInput *input, const Lineup
     NodeLook look = figure_node_look(input->model, reporter);
     Point at = {rect_center(column).x, column.y - 56};
     TextStyle style = {24, WEIGHT_BOLD, .align = ALIGN_CENTER, .width = column.w};
-    if (figure_lists(input, "hide", "truth")) diagram_node(diagram, look, at, 44);
-    else diagram_label(diagram, (Point){at.x, at.y + 10}, style, "%s", look.name);
+    diagram_label(diagram, (Point){at.x, at.y + 10}, style, "%s", look.name);
     style.size = TEXT_SIZE_SMALL;
     diagram_label(diagram, (Point){at.x, column.y - 18}, style, "reports");
     draw_entries(diagram, input, lineup, reporter, column);

@@ -187,19 +187,6 @@ static void read_ack(const Reader *reader)
     if (signal) signal->is_periodic = true;
 }
 
-/* Adds an arrow "restart". The trace does not say who started a process, so the arrow comes from the first actor. */
-static void read_restart(const Reader *reader)
-{
-    if (reader->record->type != TRACE_PROCESS_STARTED) return;
-    Signal *signal = add(reader, reader->track, PILL_REQUEST, "restart");
-    if (!signal) return;
-    signal->flight.sent =
-        sequence_restart_begin(&reader->self->tracks[reader->track], signal->flight.sent);
-    signal->flight.from = 0;
-    signal->flight.arrived = signal->flight.sent;
-    signal->flight.sent.order--;
-}
-
 static bool delivers(const Sequence *self, const TraceRecord *record, const Signal *signal)
 {
     if (record->type == TRACE_MSG_RECEIVED)
@@ -242,15 +229,14 @@ void sequence_read_signals(Sequence *self)
     bool migration = figure_lists(self->input, "show", "migration") ||
                      figure_lists(self->input, "show", "handover") ||
                      figure_lists(self->input, "show", "grant");
-    bool acks = figure_lists(self->input, "show", "acks"),
-         restarts = figure_lists(self->input, "show", "restarts");
+    bool acks = figure_lists(self->input, "show", "acks");
     uint32_t slot = 0;
     bool claims = figure_lists(self->input, "show", "claims") &&
                   figure_number(self->input, "slot", SLOT_COUNT - 1, &slot);
     TraceRecord record;
     Reader reader = {self, &record, .paused = TRACK_NONE, .winner = TRACK_NONE};
     self->signal_count = 0;
-    if (!failover && !pings && !migration && !claims && !acks && !restarts) return;
+    if (!failover && !pings && !migration && !claims && !acks) return;
     for (uint64_t seq = self->start.seq + 1;
          seq <= self->end.seq && seq - self->start.seq < RECORDS_MAX; seq++) {
         trace_get(self->input->model->trace, seq, &record);
@@ -267,7 +253,6 @@ void sequence_read_signals(Sequence *self)
         if (migration) read_migration(&reader);
         if (pings) read_pings(&reader);
         if (acks) read_ack(&reader);
-        if (restarts) read_restart(&reader);
         if (claims) read_claims(&reader, slot);
     }
     drop_recent_pings(self, TRACK_NONE, TRACK_NONE, self->end.time);
@@ -288,8 +273,7 @@ void sequence_draw_signals(const Sequence *self)
 {
     bool has_numbers = !figure_lists(self->input, "show", "pings") &&
                        !figure_lists(self->input, "show", "grant") &&
-                       !figure_lists(self->input, "show", "acks") &&
-                       !figure_lists(self->input, "show", "restarts");
+                       !figure_lists(self->input, "show", "acks");
     for (uint32_t i = self->signal_count; i-- > 0;) { /* the last label queued is placed first */
         const Signal *signal = &self->signals[i];
         Transfer flight = signal->flight;

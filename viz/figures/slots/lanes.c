@@ -14,7 +14,6 @@ static HostId client_of(const FigureInput *input)
 {
     const TraceState *state = &input->model->state;
     HostId first = HOST_NONE;
-    if (figure_lists(input, "hide", "client")) return HOST_NONE;
     /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < state->hosts.count; host++) {
         if (!figure_has_actor(input, host) || state->hosts.items[host].client_map.count == 0)

@@ -26,12 +26,6 @@ const markdownIn = (folder: string): string[] =>
     .filter((path) => path.endsWith(".md"))
     .sort();
 
-/** Returns the successor of each page that an earlier release had. */
-function readMoved(): Map<string, string> {
-  const lines = readFileSync("docs/moved.txt", "utf8").matchAll(/^([^#\s]+) +(\S+)$/gm);
-  return new Map([...lines].map(([, old, successor]) => [join("docs", old!), join("docs", successor!)]));
-}
-
 /** Headings get the anchors that GitHub gives them. */
 function withAnchors(html: string): string {
   const counts = new Map<string, number>();
@@ -126,16 +120,10 @@ const TOP = `<a class="skip" href="#main.text">Skip to the text</a>
 <a href="accessibility.html">Accessibility</a>
 </nav>`;
 
-function movedPage(successor: string): Page {
-  const body = `<main>\n<h1>This page has moved</h1>\n<p><a href="${successor}.html">Open its successor.</a></p>\n</main>`;
-  return { ...htmlPage("This page has moved", "start", body), movedTo: successor };
-}
-
 /** Returns the pages by name, and copies their pictures to `output`. */
 export function renderManual(output: string, scenarios: Scenario[]): Record<string, Page> {
   const pages: Record<string, Page> = {},
-    moved = readMoved(),
-    paths = markdownIn("docs").filter((path) => !moved.has(path)),
+    paths = markdownIn("docs"),
     names = new Map(paths.map((path) => [path, pageOf(path, scenarios)])),
     contents = convert(CONTENTS, names).html;
   for (const [path, name] of names) {
@@ -153,6 +141,5 @@ export function renderManual(output: string, scenarios: Scenario[]): Record<stri
       sections: path === CONTENTS ? [] : sectionsOf(name, html),
     };
   }
-  for (const [old, successor] of moved) pages[pageOf(old, scenarios)] = movedPage(pageOf(successor, scenarios));
   return pages;
 }

@@ -11,7 +11,7 @@ wait "3s"
 operation:stop_after_step()
 wait "5s"
 expect(c:operation() == operation, "the last operator is this one")
-expect(operation.waits_for == "somebody lets it go on", "it waits for a hand, and not for: %s", operation.waits_for)
+expect(operation.waits_for == "it is resumed", "it waits for a hand, and not for: %s", operation.waits_for)
 operation:go()
 wait "1s"
 operation:kill()
