@@ -167,10 +167,10 @@ static void a_migration_has_four_steps_and_a_click_follows_a_slot(void)
 {
     open_run(CLUSTER "c:reshard { slots = 200, to = c.n3 } wait '1s'");
     work();
-    for (uint32_t step = 1; step <= 7; step++) {
+    for (uint32_t step = 1; step <= 8; step++) {
         press(&bench, KEY_RIGHT);
         CU_ASSERT(kind() == EPISODE_MIGRATION &&
-                  (run_screen_slot(screen) != NULL) == (step >= 2 && step <= 6));
+                  (run_screen_slot(screen) != NULL) == (step >= 2 && step <= 7));
     }
     SimTime middle = app->time;
     run_follow(app, 5);
