@@ -616,9 +616,66 @@ VERB_HOLDS(MIGRATED)
            has_received(claim, other, has_plan ? 1 : other.moved);
 }
 
+/* Counts the slots that moved between two plans. Of those, *kept are still with a target of
+ * the first plan when the second begins. */
+static uint32_t count_between(const Claim *claim, const LoggedInput *first, const LoggedInput *next,
+                              uint32_t *kept)
+{
+    uint64_t unused[LOGGED_WORDS] = {0}, seen[LOGGED_WORDS] = {0};
+    HostMask targets = read_plan(first->text, unused).targets;
+    ClusterSample then = cluster_at(claim->log, next->at.last, true);
+    HostId owners[SLOT_COUNT];
+    uint32_t count = 0;
+    cluster_owners(&then, owners);
+    *kept = 0;
+    for (uint32_t i = 0; i < claim->log->moves.count; i++) {
+        const LoggedMove *move = &claim->log->moves.items[i];
+        if (move->at.last.time < first->at.last.time || move->at.last.time > next->at.last.time ||
+            bitset_has(seen, move->slot))
+            continue;
+        bitset_add(seen, move->slot);
+        count++;
+        *kept += owners[move->slot] == move->to && targets & mask_of(move->to) &&
+                 is_reported_by(first, move);
+    }
+    return count;
+}
+
+/* Whether {n} of {m} are the slots of a plan with this event, together with those since an earlier one that stopped. */
+static bool counts_all_parts(Claim *claim, PlanEvent event)
+{
+    for (EACH_INPUT(input, claim)) {
+        if (!is_news(input, OPERATION_PLANS) || moment_is_after(input->at.first, claim->end) ||
+            !*input->text)
+            continue;
+        Progress plan = progress_of(claim, input);
+        if (event == PLAN_RUNS ? plan.is_running : !has_event(claim, input, &plan, event)) continue;
+        uint32_t own = event == PLAN_BEGINS ? 0 : plan.moved, least, most;
+        for (const LoggedInput *first = claim->log->inputs.items; first < input; first++) {
+            if (!is_news(first, OPERATION_PLANS) || !*first->text) continue;
+            Progress stopped = progress_of(claim, first);
+            if (!stopped.has_stopped) continue;
+            most = count_between(claim, first, input, &least);
+            if (count_is_within(claim->text.n, least + own - (own ? plan.disputed : 0),
+                                most + own) &&
+                (count_is(claim->text.m, stopped.planned) ||
+                 count_is_within(claim->text.m, least + plan.planned, most + plan.planned)))
+                return true;
+        }
+    }
+    return false;
+}
+
+/* clang-format off */
+SENTENCE_HOLDS(MIGRATE_RESUMES) { return counts_all_parts(claim, PLAN_BEGINS); }
+SENTENCE_HOLDS(RESUMED_LABEL)   { return counts_all_parts(claim, PLAN_BEGINS); }
+SENTENCE_HOLDS(RESUMED_ENDS)    { return counts_all_parts(claim, PLAN_FINISHES); }
+/* clang-format on */
+
 VERB_HOLDS(INTERRUPT)
 {
     Progress sum = sum_plans(claim, PLAN_STOPS);
+    if (counts_all_parts(claim, PLAN_STOPS)) return true;
     if (!claim->text.n.is_given && sentence_holds_INTERRUPT_UNPLANNED(claim))
         return true; /* the label */
     return sum.plans > 0 && count_is_within(claim->text.n, sum.moved - sum.disputed, sum.moved) &&
@@ -653,7 +710,7 @@ SENTENCE_HOLDS(UNFINISHED)
             count_is(claim->text.m, plan.planned))
             return true;
     }
-    return false;
+    return counts_all_parts(claim, PLAN_RUNS); /* any plan that has ended */
 }
 
 static uint32_t find_open_slots(const Claim *claim, uint64_t *slots)
@@ -679,6 +736,12 @@ SENTENCE_HOLDS(LEFT_OPEN_MANY)
 }
 
 /* --- rules of migrations --- */
+
+SENTENCE_HOLDS(NONE_LEFT_OPEN)
+{
+    uint64_t slots[LOGGED_WORDS] = {0};
+    return sum_plans(claim, PLAN_STOPS).is_atomic && find_open_slots(claim, slots) == 0;
+}
 
 SENTENCE_HOLDS(KEY_BY_KEY)
 {

@@ -159,7 +159,9 @@ bool sentences_label_holds(const Claim *scope, const char *label)
     bool holds = false;
     for (EACH_ROW(row)) {
         PrintedList matches = {0};
-        if (row->kind != ROW_LABEL && row->holds != sentence_holds_MIGRATE_LABEL) continue;
+        if (row->kind != ROW_LABEL && row->holds != sentence_holds_MIGRATE_LABEL &&
+            row->holds != sentence_holds_RESUMED_LABEL)
+            continue;
         if (strstr(label, row->key)) printed_match(scope->log->sim, row->plain, label, &matches);
         for (uint32_t i = 0; i < matches.count && !holds; i++) {
             Claim claim = *scope;

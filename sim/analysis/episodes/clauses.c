@@ -62,16 +62,31 @@ static const RunEvent *collect(const Episodes *self, Verb verb, IndexRange event
     return last;
 }
 
+/* The events of a resumed migration count the slots of all its parts. */
+static void describe_resumed(const SlotMigration *migration, Verb verb, Moment at,
+                             EventClause *clause)
+{
+    MigrationCount count = migration_count(migration, at);
+    if (verb == VERB_MIGRATED && count.status != MIGRATION_FINISHED) return;
+    clause->values.n = verb == VERB_MIGRATE ? migration->moved_before : count.moved;
+    clause->values.m = count.planned;
+    if (verb == VERB_MIGRATED) clause->full = template_text(SENTENCE_RESUMED_ENDS);
+    if (verb != VERB_MIGRATE) return;
+    use(clause, SENTENCE_MIGRATE_RESUMES);
+    clause->label = template_text(SENTENCE_RESUMED_LABEL);
+}
+
 static void describe_migrations(const Episodes *self, Verb verb, IndexRange events, Moment at,
                                 EventClause *clause)
 {
     MigrationProgress progress = {0};
     uint64_t count = clause->values.n, planned = 0, moved = 0, keys = 0;
     SimTime begin = SIM_TIME_NEVER;
+    const SlotMigration *migration = NULL;
     for (uint32_t i = events.first; i < events.end; i++) {
         const RunEvent *event = &self->events.items[i];
         if (event->verb != verb) continue;
-        const SlotMigration *migration = &self->facts->migrations.list.items[event->number];
+        migration = &self->facts->migrations.list.items[event->number];
         migration_progress(migration, at, &progress);
         for (uint32_t k = 0; k < progress.pairs.count; k++) {
             bitset_add(clause->values.who.words, progress.pairs.items[k].from);
@@ -96,6 +111,8 @@ static void describe_migrations(const Episodes *self, Verb verb, IndexRange even
         use(clause, SENTENCE_MIGRATE_UNPLANNED);
         clause->label = template_text(SENTENCE_MIGRATE_LABEL);
     }
+    if (count == 1 && migration && migration->earlier_parts > 0 && migration->operation > 0)
+        describe_resumed(migration, verb, at, clause);
     migration_progress_deinit(&progress);
 }
 
@@ -301,7 +318,8 @@ void clause_of(const Episodes *self, Verb verb, IndexRange events, Moment at, Ev
     case VERB_MIGRATE:
     case VERB_MIGRATED: describe_migrations(self, verb, events, at, clause); break;
     case VERB_INTERRUPT:
-        if (read_error(self, last, clause)) clause->full = template_text(SENTENCE_INTERRUPT_REASON);
+        if (last->rule != SENTENCE_NONE_LEFT_OPEN && read_error(self, last, clause))
+            clause->full = template_text(SENTENCE_INTERRUPT_REASON);
         describe_migrations(self, verb, events, at, clause);
         break;
     case VERB_ERROR: describe_error(self, last, clause); break;

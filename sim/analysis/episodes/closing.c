@@ -312,12 +312,23 @@ static bool say_stopped_migration(const Captioning *self)
     const SlotMigration *last = migrations_last(migrations, self->at.seq);
     while (last && strcmp(last->name, "fix") == 0)
         last = migrations_last(migrations, last->begin.seq - 1);
-    if (!last || last->status != MIGRATION_STOPPED) return false;
-    bool is_short = last->moves.count < last->planned;
-    if (is_short)
-        captioning_say(self, SENTENCE_UNFINISHED,
-                       (Clause){.n = last->moves.count, .m = last->planned}, &self->out->effect);
-    return is_short;
+    if (!last) return false;
+    MigrationCount count = migration_count(last, self->at);
+    return count.status == MIGRATION_STOPPED && count.moved < count.planned &&
+           captioning_say(self, SENTENCE_UNFINISHED, (Clause){.n = count.moved, .m = count.planned},
+                          &self->out->effect);
+}
+
+/* Returns whether a later operation has taken over all that a failed one had left to do. */
+static bool is_taken_over(const Captioning *self, uint64_t operation)
+{
+    const Migrations *migrations = &self->episodes->facts->migrations;
+    const SlotMigration *migration = migrations_of_operation(migrations, operation);
+    const PlannedOperation *plan = admin_events_operation(self->episodes, operation);
+    return migration && !(plan && plan->has_late_steps) &&
+           migration_count(migrations_last_part(migrations, migration, self->at.seq), self->at)
+                   .status == MIGRATION_FINISHED &&
+           migration->resumed_at > 0;
 }
 
 /* An unfinished operation is harm that no request shows. */
@@ -331,7 +342,7 @@ static void say_unfinished(const Captioning *self, const Verdict *verdict)
         captioning_say(self, SENTENCE_ROLL_UNFINISHED,
                        (Clause){.n = hosts_count(&plan->restarted), .m = plan->restarts},
                        &self->out->effect);
-    else if (failed && !has_stopped)
+    else if (failed && !has_stopped && !is_taken_over(self, failed->run.seq))
         captioning_say(self, SENTENCE_NOT_FINISHED, (Clause){.state = failed->run.name},
                        &self->out->effect);
     say_open_slots(self, verdict);
@@ -377,8 +388,9 @@ void closing_text(const Captioning *self, const Verdict *verdict)
     MainCauses causes = select_causes(episodes, impact);
     bool has_outage = impact_downtime(impact) > 0 || impact->failed > 0 || impact->is_open ||
                       impact->is_unserved || (!impact->has_requests && causes.longest);
-    if (episodes->failed_checks > 0)
-        captioning_say(self, SENTENCE_END_FAILED, (Clause){.n = episodes->failed_checks},
+    if (episodes->failed_checks > episodes->excused_checks)
+        captioning_say(self, SENTENCE_END_FAILED,
+                       (Clause){.n = episodes->failed_checks - episodes->excused_checks},
                        &out->event);
     if (verdict->knows_slots) say_service(self, verdict, has_outage);
     say_data(self, impact);

@@ -364,6 +364,11 @@ void episodes_set_sim(Episodes *self, Sim *sim)
     self->sim = sim;
 }
 
+void episodes_excuse_checks(Episodes *self, uint32_t count)
+{
+    self->excused_checks = count;
+}
+
 static bool is_same_moment(Moment a, Moment b)
 {
     return a.seq == b.seq && a.time == b.time;

@@ -85,6 +85,8 @@ Episodes *episodes_create_with(const Trace *trace, Metrics *metrics);
 void episodes_destroy(Episodes *self);
 /* Names the simulator that writes the trace, so that the verdict on the whole run can count its evictions. */
 void episodes_set_sim(Episodes *self, Sim *sim);
+/* Leaves this many of the failed expectations out of the verdict. */
+void episodes_excuse_checks(Episodes *self, uint32_t count);
 
 /* Reads the next record and also stores it in *record, for a caller that needs it too. The list of episodes changes
  * only with the next episodes_update. */

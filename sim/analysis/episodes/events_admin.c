@@ -80,7 +80,23 @@ static void take_membership(Episodes *self, const TraceRecord *record)
 
 /* --- operations --- */
 
-static void follow_migrations(Episodes *self)
+static bool has_open_slot(const TraceState *outline)
+{
+    for (uint32_t i = 0; i < outline->hosts.count; i++)
+        if (outline->hosts.items[i].open_slots.count > 0) return true;
+    return false;
+}
+
+/* If a fault stops an atomic migration, what is left says more than the tool's error. */
+static bool stops_cleanly(const Episodes *self, const SlotMigration *migration,
+                          const TraceRecord *record)
+{
+    return migration->atomic.count > 0 && record->type == TRACE_OPERATION_ENDED &&
+           run_facts_is_stopped_by_fault(self->facts, record) &&
+           !has_open_slot(&self->facts->outline);
+}
+
+static void follow_migrations(Episodes *self, const TraceRecord *record)
 {
     const Migrations *migrations = &self->facts->migrations;
     for (uint32_t i = self->migrating.count; i-- > 0;) {
@@ -88,8 +104,11 @@ static void follow_migrations(Episodes *self)
         MigrationStatus status = migration_status(&migrations->list.items[index], self->now);
         if (status == MIGRATION_RUNNING) continue;
         array_remove(&self->migrating, i);
-        groups_add(self, status == MIGRATION_STOPPED ? VERB_INTERRUPT : VERB_MIGRATED, HOST_NONE,
-                   HOST_NONE, index);
+        bool has_stopped = status == MIGRATION_STOPPED;
+        RunEvent *event = groups_add(self, has_stopped ? VERB_INTERRUPT : VERB_MIGRATED, HOST_NONE,
+                                     HOST_NONE, index);
+        if (has_stopped && stops_cleanly(self, &migrations->list.items[index], record))
+            event->rule = SENTENCE_NONE_LEFT_OPEN;
     }
     for (; self->migration_count < migrations->list.count; self->migration_count++) {
         array_push(NULL, &self->migrating, self->migration_count);
@@ -103,11 +122,9 @@ static void follow_migrations(Episodes *self)
 static bool needs_fix(const TraceState *outline)
 {
     uint32_t slots = 0;
-    for (uint32_t i = 0; i < outline->hosts.count; i++) {
-        if (outline->hosts.items[i].open_slots.count > 0) return true;
+    for (uint32_t i = 0; i < outline->hosts.count; i++)
         slots += bitpool_members(outline->slots, service_claim(outline, (HostId)i));
-    }
-    return slots != SLOT_COUNT;
+    return slots != SLOT_COUNT || has_open_slot(outline);
 }
 
 PlannedOperation *admin_events_operation(const Episodes *self, uint64_t seq)
@@ -129,8 +146,10 @@ static void take_steps(Episodes *self, const TraceRecord *record)
     if (operation.seq == 0 || operation.seq >= record->seq ||
         admin_events_operation(self, operation.seq))
         return;
-    for (uint32_t number = 1; steps_at(steps, number, &step); number++)
+    for (uint32_t number = 1; steps_at(steps, number, &step); number++) {
         operation.restarts += step.kind == STEP_RESTART;
+        operation.has_late_steps = step.kind != STEP_MOVE;
+    }
     trace_get(self->trace, operation.seq, &begun);
     if (begun.type != TRACE_OPERATION_BEGUN) return;
     TraceText name = begun.u.OPERATION_BEGUN.name;
@@ -261,7 +280,7 @@ static void take_rules(Episodes *self, const TraceRecord *record)
 void admin_events_take(Episodes *self, const TraceRecord *record)
 {
     confirm_forgetting(self);
-    follow_migrations(self);
+    follow_migrations(self, record);
     take_narration(self, record);
     if (record->type == TRACE_CALL_SENT || record->type == TRACE_CALL_REPLIED)
         take_call(self, record);

@@ -158,6 +158,7 @@ typedef struct PlannedOperation {
     uint32_t restarts; /* the nodes in the first plan of a rolling restart; else 0 */
     HostBits restarted;
     bool has_failed;
+    bool has_late_steps; /* its last step moves no slots, as when it removes the emptied nodes */
 } PlannedOperation;
 
 typedef enum EpisodeTimer {
@@ -201,7 +202,7 @@ struct Episodes {
     /* cluster-require-full-coverage, as it was read when there were this many groups */
     bool needs_coverage;
     uint32_t coverage_groups;
-    uint32_t failed_checks, open_operations;
+    uint32_t failed_checks, excused_checks, open_operations;
     HostBits evictors;       /* the hosts that have ever evicted keys */
     HostBits cross_slot;     /* the clients with a request whose keys were in different slots */
     uint64_t last_operation; /* its first record, or 0 */

@@ -43,7 +43,8 @@ static Sentence rule_of_migration(const Captioning *self, const RunEvent *event)
 bool rule_text_of(const Captioning *self, const RunEvent *event)
 {
     bool migrates = event->verb == VERB_MIGRATE || event->verb == VERB_INTERRUPT;
-    Sentence rule = migrates ? rule_of_migration(self, event) : event->rule;
+    Sentence rule =
+        migrates && event->rule == SENTENCE_NONE ? rule_of_migration(self, event) : event->rule;
     Clause clause = {hosts_one(event->host), hosts_one(event->other), .m = event->voters,
                      .n = sides_quorum(event->voters)};
     if (rule == SENTENCE_NONE || (clause.m < 2 && strstr(template_text(rule), "{m}")) ||

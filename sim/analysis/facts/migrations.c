@@ -114,8 +114,9 @@ static void take_steps(Migrations *migrations, const TraceRecord *record)
 }
 
 /* Begins a migration from a recorded plan such as "0-99=0>3 5462=1>3", where each word is slots=source>target. */
-static void take_plan(Migrations *migrations, uint32_t hosts, const TraceRecord *record)
+static void take_plan(Migrations *migrations, const TraceState *outline, const TraceRecord *record)
 {
+    uint32_t hosts = outline->hosts.count;
     const RunningOperation *operation =
         find_operation(migrations, record->u.OPERATION_PLAN.operation);
     TraceText text = record->u.OPERATION_PLAN.slots;
@@ -134,6 +135,7 @@ static void take_plan(Migrations *migrations, uint32_t hosts, const TraceRecord 
                   (PlannedRange){(uint16_t)first, (uint16_t)last, (HostId)from, (HostId)to});
     }
     mem_free(NULL, words, (size_t)text.size + 1);
+    if (migration) migrations_link_plan(migrations, outline);
 }
 
 /* Returns the last move of a slot if its operation has yet to report it, or else NULL. */
@@ -491,11 +493,9 @@ static void move_atomic(SlotMigration *migration, const AtomicEvent *event, cons
     }
 }
 
-/* Returns the migration of a phase's slots, even an ended one. Returns NULL if the phase begins a new one, as a retry does. */
-static SlotMigration *find_atomic(const Migrations *migrations, const AtomicEvent *event,
-                                  uint32_t slot)
+/* Returns the last migration that has had a phase of the same slots and target, or NULL. */
+static SlotMigration *find_repeated(const Migrations *migrations, const AtomicEvent *event)
 {
-    if (event->step == ATOMIC_CONNECTS) return find_running(migrations, slot, event->target);
     for (uint32_t i = migrations->list.count; i-- > 0;) {
         SlotMigration *migration = &migrations->list.items[i];
         for (uint32_t k = migration->atomic.count; k-- > 0;) {
@@ -504,7 +504,26 @@ static SlotMigration *find_atomic(const Migrations *migrations, const AtomicEven
                 return migration;
         }
     }
-    return find_planned(migrations, slot, event->target);
+    return NULL;
+}
+
+/* Returns the migration of a phase's slots, even an ended one. Returns NULL if the phase begins a new one, as a retry does. */
+static SlotMigration *find_atomic(const Migrations *migrations, const AtomicEvent *event,
+                                  uint32_t slot)
+{
+    if (event->step == ATOMIC_CONNECTS) return find_running(migrations, slot, event->target);
+    SlotMigration *migration = find_repeated(migrations, event);
+    return migration ? migration : find_planned(migrations, slot, event->target);
+}
+
+/* A target of Redis retries a failed import by itself every second, also while the source is down. */
+static bool is_futile_retry(const SlotMigration *migration, const AtomicEvent *event,
+                            const TraceState *outline)
+{
+    if (migration->atomic.count == 0 || outline->hosts.items[event->source].status != PROCESS_DEAD)
+        return false;
+    const AtomicEvent *last = &migration->atomic.items[migration->atomic.count - 1];
+    return last->is_target && last->step == ATOMIC_FAILED && last->slots == event->slots;
 }
 
 static void take_atomic(Migrations *migrations, const TraceState *outline,
@@ -524,10 +543,14 @@ static void take_atomic(Migrations *migrations, const TraceState *outline,
                          .slots = step->slots,
                          .keys = step->keys};
     const uint64_t *slots = bitpool_words(outline->slots, step->slots);
-    SlotMigration *migration = find_atomic(migrations, &event, bitset_next(slots, SLOT_COUNT, 0));
+    uint32_t first = bitset_next(slots, SLOT_COUNT, 0);
+    const SlotMigration *earlier = find_repeated(migrations, &event);
+    if (earlier && is_futile_retry(earlier, &event, outline)) return;
+    SlotMigration *migration = find_atomic(migrations, &event, first);
     if (!migration) {
         migration = begin(migrations, NULL, record);
         plan_atomic(migration, &event, slots);
+        migrations_link_plan(migrations, outline);
     }
     event.planned_source = event.source;
     for (uint32_t i = 0; i < migration->plan.count; i++)
@@ -545,7 +568,7 @@ void migrations_take(Migrations *migrations, const TraceState *outline, const Tr
     switch ((unsigned)record->type) {
     case TRACE_OPERATION_BEGUN: take_begun(migrations, record); break;
     case TRACE_OPERATION_STEPS: take_steps(migrations, record); break;
-    case TRACE_OPERATION_PLAN: take_plan(migrations, hosts, record); break;
+    case TRACE_OPERATION_PLAN: take_plan(migrations, outline, record); break;
     case TRACE_OPERATION_MOVED: take_moved(migrations, hosts, record); break;
     case TRACE_OPERATION_ENDED: take_ended(migrations, outline, record); break;
     default: break;

@@ -1,9 +1,13 @@
 /* migrations.h -- This module lists the slots that move between primaries (protocol.md §9, §13.4 and §13.6), grouped
  * into migrations. A migration is either the work of one command, or a *series*: consecutive moves without a recorded
- * plan, such as those of a real redis-cli. */
+ * plan, such as those of a real redis-cli.
+ *
+ * A plan *resumes* a stopped one if it gives slots to the same shards, and only migrations without a plan, such as
+ * repairs, lie between them. All these are the *parts* of one migration, which has one count of its slots. */
 #ifndef ANALYSIS_FACTS_MIGRATIONS_H
 #define ANALYSIS_FACTS_MIGRATIONS_H
 
+#include "sim/base/bitset.h"
 #include "sim/trace/moment.h"
 #include "sim/trace/state/state.h"
 
@@ -68,6 +72,12 @@ typedef struct SlotMigration {
     char name[MIGRATION_NAME_SIZE]; /* its operation, such as "reshard"; else "migration" */
     uint32_t planned;               /* number of slots in the plan; 0 without a plan */
     uint32_t open;                  /* the number of its slots that are still open */
+    uint32_t
+        earlier_parts;     /* if it resumes a migration, the entries before it that are its parts */
+    uint32_t moved_before; /* the slots that those have moved */
+    uint32_t total;        /* the planned slots of all parts */
+    uint64_t resumed_at;   /* the record at which a later plan has resumed it, or 0 */
+    uint64_t receivers[BITSET_WORDS(HOSTS_MAX)]; /* the targets of all parts, and their replicas */
     ARRAY_OF(PlannedRange) plan;
     ARRAY_OF(MovedSlot) moves;
     ARRAY_OF(SlotTransfer) transfers;
@@ -103,6 +113,27 @@ static inline bool migration_only_assigns(const SlotMigration *migration)
 static inline bool atomic_step_is_final(AtomicStep step)
 {
     return step == ATOMIC_DONE || step == ATOMIC_FAILED || step == ATOMIC_CANCELLED;
+}
+
+/* --- migration_resume.c --- */
+
+/* The progress of a migration together with its earlier parts. */
+typedef struct MigrationCount {
+    MigrationStatus status; /* stopped, too, if this part has finished but leaves slots to move */
+    uint32_t planned, moved;
+} MigrationCount;
+
+/* For migrations.c: the last migration has got its plan. */
+void migrations_link_plan(Migrations *migrations, const TraceState *outline);
+MigrationCount migration_count(const SlotMigration *migration, Moment at);
+/* Returns the last plan up to record `seq` that resumes `migration`, or else `migration` itself. */
+const SlotMigration *migrations_last_part(const Migrations *migrations,
+                                          const SlotMigration *migration, uint64_t seq);
+
+/* Whether its plan has all slots that the earlier parts have left. */
+static inline bool migration_plans_rest(const SlotMigration *migration)
+{
+    return migration->moved_before + migration->planned >= migration->total;
 }
 
 /* --- migration_progress.c. No result depends on a record after `at`. --- */

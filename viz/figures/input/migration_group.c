@@ -6,7 +6,8 @@
 /* Whether `earlier` belongs to the group that so far begins with `first`. */
 static bool belongs(const SlotMigration *earlier, const SlotMigration *first, uint64_t seq)
 {
-    MigrationStatus status = migration_status(earlier, first->begin);
+    if (earlier->resumed_at >= first->begin.seq && earlier->resumed_at <= seq) return true;
+    MigrationStatus status = migration_count(earlier, first->begin).status;
     if (status == MIGRATION_RUNNING) return earlier->planned > 0;
     if (earlier + 1 != first) return false;
     bool is_repair = first->planned == 0 && array_until(&first->moves, seq) <= 1;
@@ -25,9 +26,26 @@ static void add_progress(MigrationProgress *sum, const MigrationProgress *one)
     if (one->open_slot < SLOT_COUNT) sum->open_slot = one->open_slot;
     sum->planned += one->planned;
     sum->moved += one->moved;
+    sum->keys += one->keys;
     sum->is_atomic |= one->is_atomic;
     for (uint32_t i = 0; i < one->pairs.count; i++)
         array_push(NULL, &sum->pairs, one->pairs.items[i]);
+}
+
+/* Reads the progress of one migration. Of the parts of a resumed one, the last has the counts of all. */
+static void read_part(const Migrations *all, const SlotMigration *part, Moment now,
+                      MigrationProgress *out)
+{
+    const SlotMigration *last = migrations_last_part(all, part, now.seq);
+    MigrationCount count = {MIGRATION_FINISHED, 0, 0};
+    migration_progress(part, now, out);
+    if (last == part) count = migration_count(part, now);
+    else if (migration_plans_rest(last))
+        for (uint32_t i = 0; i < out->pairs.count; i++)
+            out->pairs.items[i].planned = out->pairs.items[i].moved;
+    out->status = count.status;
+    out->planned = count.planned;
+    out->moved = count.moved;
 }
 
 MigrationGroup migration_group_read(const Model *model, const RunIndex *index)
@@ -42,7 +60,7 @@ MigrationGroup migration_group_read(const Model *model, const RunIndex *index)
         if (belongs(at - 1, group.first, now.seq)) group.first = at - 1;
     MigrationProgress one = {0}, *sum = &group.progress;
     for (const SlotMigration *at = group.first; at <= group.last; at++) {
-        migration_progress(at, now, &one);
+        read_part(all, at, now, &one);
         add_progress(sum, &one);
     }
     if (sum->planned > 0 && sum->moved > sum->planned) sum->moved = sum->planned;

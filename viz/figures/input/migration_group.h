@@ -1,5 +1,5 @@
 /* migration_group.h -- A MigrationGroup is what the figures of a run show as one migration: the last one, together with
- * those that ran beside it, directly before it, or that it repairs. It also decides the colours of the shards, so that
+ * those that ran beside it, directly before it, or that it repairs or resumes. It also decides the colours of the shards, so that
  * all these figures agree. */
 #ifndef INPUT_MIGRATION_GROUP_H
 #define INPUT_MIGRATION_GROUP_H
