@@ -243,10 +243,19 @@ typedef struct RowLayout {
     Rect title, chart, cells[CELL_COUNT];
 } RowLayout;
 
-static RowLayout lay_out_row(Rect row, bool has_requests)
+/* A chart of failed requests would be empty if none has failed or had to wait. */
+static bool has_charts(const ResultTable *table)
+{
+    bool has_harm = false;
+    for (const ResultRow *row = table->rows; row < table->rows + table->count; row++)
+        has_harm |= row->cells[CELL_FAILED].harm + row->cells[CELL_OUTAGE].harm > 0;
+    return has_harm && table->result.verdict->impact.has_requests;
+}
+
+static RowLayout lay_out_row(Rect row, bool wants_chart)
 {
     RowLayout layout = {0};
-    bool is_narrow = row.w < NARROW_FRAME, has_chart = has_requests && row.w > WIDE_FRAME;
+    bool is_narrow = row.w < NARROW_FRAME, has_chart = wants_chart && row.w > WIDE_FRAME;
     if (is_narrow) layout.title = rect_take_top(&row, fminf(row.h * 0.4F, 30));
     float width = is_narrow ? row.w : fmaxf(row.w * 0.39F, 370);
     layout.cells[CELL_LOST] = rect_take_right(&row, width * 0.42F);
@@ -310,7 +319,7 @@ static void draw_result_row(Diagram *diagram, const RunScreen *screen, const Res
                             const ResultRow *row, Rect rect)
 {
     const Alternative *change = row->change;
-    RowLayout layout = lay_out_row(rect, table->result.verdict->impact.has_requests);
+    RowLayout layout = lay_out_row(rect, has_charts(table));
     bool is_narrow = rect.w < NARROW_FRAME;
     diagram_object(diagram, OBJECT_SHAPE, HOST_NONE, change ? ROW_OBJECT : "original");
     diagram->background = change ? diagram->colors.panel : diagram->colors.raised;
@@ -330,8 +339,7 @@ static void draw_table(Diagram *diagram, const RunScreen *screen, const ResultTa
                        Rect room)
 {
     bool is_narrow = room.w < NARROW_FRAME;
-    RowLayout head =
-        lay_out_row(rect_take_top(&room, 50), table->result.verdict->impact.has_requests);
+    RowLayout head = lay_out_row(rect_take_top(&room, 50), has_charts(table));
     draw_line_of(diagram, head.title, (TextStyle){is_narrow ? 20 : 26, .weight = WEIGHT_BOLD},
                  table->is_terse ? "Changes" : "The same run with one change");
     if (head.chart.w > 0 && !table->is_brief)
@@ -367,7 +375,7 @@ static void draw_single(Diagram *diagram, const RunScreen *screen, const ResultT
 {
     bool is_narrow = room.w < NARROW_FRAME;
     float needed = is_narrow ? 270 : 170;
-    bool has_chart = table->result.verdict->impact.has_requests && room.h > needed + 70;
+    bool has_chart = has_charts(table) && room.h > needed + 70;
     Rect figures = has_chart ? rect_take_top(&room, needed)
                              : rect_inset(room, 0, fmaxf(room.h - needed, 0) / 2);
     float height = figures.h / (float)CELL_COUNT;

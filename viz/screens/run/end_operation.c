@@ -2,6 +2,8 @@
  * have got, and what they have left behind, such as open slots. */
 #include "viz/screens/run/parts.h"
 
+#include "viz/figures/input/migration_group.h"
+
 #include <stdarg.h>
 
 #define ITEMS_MAX 10U
@@ -32,54 +34,115 @@ static const char *plural(uint64_t count)
     return count == 1 ? "" : "s";
 }
 
-static void add_procedure(OperationSummary *summary, const ProcedureModel *procedure)
+/* Says how many nodes an operation with steps has restarted, added and removed. */
+static void add_nodes(OperationSummary *summary, const ProcedureModel *procedure)
 {
     static const char *const verbs[] = {
         [STEP_RESTART] = "restarted", [STEP_ADD] = "added", [STEP_REMOVE] = "removed"};
-    if (procedure->done)
-        add_item(summary, false, "%s%s finished in %s s", procedure->is_first ? "" : "last ",
-                 procedure->name, impact_seconds(procedure->ended - procedure->begun).chars);
-    else
-        add_item(summary, true, "%s %s: %u of %u step%s", procedure->name,
-                 procedure->ended ? "stopped" : "unfinished", procedure->now,
-                 procedure->steps.count, plural(procedure->steps.count));
     for (StepKind kind = 0; kind < ARRAY_LENGTH(verbs); kind++) {
-        uint32_t count = 0;
-        for (uint32_t i = 0; i < (procedure->done ? procedure->steps.count : procedure->now); i++)
-            count += procedure->steps.items[i].kind == kind;
+        uint32_t count = 0, planned = 0;
+        if (!verbs[kind]) continue;
+        for (uint32_t i = 0; i < procedure->steps.count; i++) {
+            if (procedure->steps.items[i].kind != kind) continue;
+            planned++;
+            count += procedure->done || i < procedure->now;
+        }
         /* A step that has failed may still have restarted its node. */
         if (kind == STEP_RESTART) count = bitset_count(procedure->restarted, BITSET_WORDS_HOSTS);
-        if (verbs[kind] && count > 0)
+        if (count < planned && !procedure->done)
+            add_item(summary, true, "%u of %u node%s %s", count, planned, plural(planned),
+                     verbs[kind]);
+        else if (count > 0)
             add_item(summary, false, "%u node%s %s", count, plural(count), verbs[kind]);
     }
 }
 
-/* Adds the progress of the last migration to the summary. A migration of a single slot is passed over in favour of an
- * earlier one, so that a one-slot repair does not make an unfinished resharding look complete. */
-static void add_migration(OperationSummary *summary, const MotionSource *source)
+static void add_procedure(OperationSummary *summary, const ProcedureModel *procedure)
 {
-    const Migrations *migrations = &source->index->facts->migrations;
-    Moment now = {source->model->state.seq, source->model->time};
-    const SlotMigration *last = migrations_last(migrations, now.seq);
+    if (procedure->done)
+        add_item(summary, false, "%s%s finished in %s s", procedure->is_first ? "" : "last ",
+                 procedure->name, impact_seconds(procedure->ended - procedure->begun).chars);
+    else
+        add_item(summary, true, "%s %s", procedure->name,
+                 procedure->ended ? "stopped" : "unfinished");
+}
+
+/* Returns the last migration, or NULL. That of a single slot is passed over in favour of an earlier one, so that a
+ * one-slot repair does not make an unfinished resharding look complete. */
+static const SlotMigration *find_migration(const Migrations *migrations, uint64_t seq)
+{
+    const SlotMigration *last = migrations_last(migrations, seq);
+    while (last && last > migrations->list.items && last->total <= 1 && last->moves.count <= 1)
+        last--;
+    return last;
+}
+
+/* Returns the count that the stage shows, which includes later repairs. */
+static MigrationCount count_slots(const MotionSource *source, const SlotMigration *migration)
+{
+    MigrationCount count =
+        migration_count(migration, (Moment){source->model->state.seq, source->model->time});
+    MigrationGroup group = migration_group_read(source->model, source->index);
+    if (count.status == MIGRATION_STOPPED && group.first && group.first <= migration &&
+        group.progress.planned == count.planned)
+        count.moved = group.progress.moved;
+    migration_group_deinit(&group);
+    return count;
+}
+
+static void add_finished(OperationSummary *summary, const MotionSource *source,
+                         const SlotMigration *migration)
+{
     MigrationProgress progress = {0};
-    if (!last) return;
-    while (last > migrations->list.items && last->planned <= 1 && last->moves.count <= 1) last--;
-    migration_progress(last, now, &progress);
-    if (progress.status != MIGRATION_FINISHED && progress.moved < progress.planned) {
-        add_item(summary, true, "%s %s at %u%%", summary->count > 0 ? "migration" : last->name,
-                 progress.status == MIGRATION_STOPPED ? "stopped" : "unfinished",
-                 progress.moved * 100 / progress.planned);
-        add_item(summary, false, "%s of %s slot%s moved", count_text(progress.moved).chars,
-                 count_text(progress.planned).chars, plural(progress.planned));
-    } else if (progress.status == MIGRATION_FINISHED && progress.planned > 1 &&
-               last->operation > source->model->procedure.ended_seq &&
-               last->operation != source->model->procedure.seq) {
-        add_item(summary, false, "%s%s finished", last > migrations->list.items ? "last " : "",
-                 last->name);
-        add_item(summary, false, "%s slots with %s key%s moved", count_text(progress.moved).chars,
-                 count_text(progress.keys).chars, plural(progress.keys));
-    }
+    migration_progress(migration, (Moment){source->model->state.seq, source->model->time},
+                       &progress);
+    add_item(summary, false, "%s%s finished",
+             migration > source->index->facts->migrations.list.items ? "last " : "",
+             migration->name);
+    add_item(summary, false, "%s slots with %s key%s moved", count_text(progress.moved).chars,
+             count_text(progress.keys).chars, plural(progress.keys));
     migration_progress_deinit(&progress);
+}
+
+/* Adds the last operation with steps and the last migration. If the one has begun the other, and that has been
+ * interrupted, the slots say how far both are. */
+static void add_operations(OperationSummary *summary, const MotionSource *source)
+{
+    const ProcedureModel *procedure = &source->model->procedure;
+    const SlotMigration *last =
+        find_migration(&source->index->facts->migrations, source->model->state.seq);
+    const SlotMigration *first = last ? last - last->earlier_parts : NULL;
+    MigrationCount count = last ? count_slots(source, last) : (MigrationCount){0};
+    bool is_short = count.status != MIGRATION_FINISHED && count.moved < count.planned;
+    bool is_mended = last && !is_short && count.planned > 0 &&
+                     (last != first || count.status == MIGRATION_STOPPED);
+    bool is_one = (is_short || is_mended) && first && procedure->seq > 0 &&
+                  (first->operation == procedure->seq || last->operation == procedure->seq);
+    bool has_rest = false; /* steps besides moves, which no later migration does */
+    for (uint32_t i = procedure->now; is_one && !procedure->done && i < procedure->steps.count; i++)
+        has_rest |= procedure->steps.items[i].kind != STEP_MOVE;
+
+    if (procedure->seq > 0 && !is_one) {
+        add_procedure(summary, procedure);
+        add_nodes(summary, procedure);
+    }
+    if (!last) return;
+    const char *name = summary->count > 0 || (is_mended && has_rest) ? "migration" : first->name;
+    if (is_short) {
+        add_item(summary, true, "%s %s at %u%%", name,
+                 count.status == MIGRATION_STOPPED ? "stopped" : "unfinished",
+                 count.moved * 100 / count.planned);
+        add_item(summary, false, "%s of %s slot%s moved", count_text(count.moved).chars,
+                 count_text(count.planned).chars, plural(count.planned));
+    } else if (is_mended) {
+        if (last != first) add_item(summary, false, "%s resumed and finished", name);
+        add_item(summary, false, "%s%s slot%s moved", count.moved > 1 ? "all " : "",
+                 count_text(count.moved).chars, plural(count.moved));
+    } else if (count.status == MIGRATION_FINISHED && count.planned > 1 &&
+               last->operation > procedure->ended_seq && last->operation != procedure->seq) {
+        add_finished(summary, source, last);
+    }
+    if (is_one) add_nodes(summary, procedure);
 }
 
 static void add_open_slots(OperationSummary *summary, const TraceState *state)
@@ -115,8 +178,7 @@ static OperationSummary read_summary(const RunScreen *screen)
 {
     const MotionSource *source = screen->source;
     OperationSummary summary = {0};
-    if (source->model->procedure.seq > 0) add_procedure(&summary, &source->model->procedure);
-    add_migration(&summary, source);
+    add_operations(&summary, source);
     add_open_slots(&summary, &source->model->state);
     add_versions(&summary, source->model);
     return summary;

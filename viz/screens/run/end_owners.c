@@ -6,8 +6,9 @@
 #include <ctype.h>
 
 #define HEADING_HEIGHT 54.0F
-#define HUE_NEW_OWNER  2  /* index of green in Theme.shard */
-#define NAMED_SHARDS   8U /* with more shards, every cell of the owners shows "14" for "n14" */
+#define HUE_NEW_OWNER  2   /* index of green in Theme.shard */
+#define NAMED_SHARDS   8U  /* with more shards, every cell of the owners shows "14" for "n14" */
+#define NAMED_SLOTS    64U /* no name fits into a range with fewer slots */
 #define AXIS_HEIGHT    30.0F
 
 typedef struct DetailRow {
@@ -45,7 +46,7 @@ static uint16_t first_shard_of(const Model *model, HostId host)
 }
 
 static void draw_owner(Diagram *diagram, const Model *model, HostId owner, bool is_first,
-                       Color highlight, Rect rect)
+                       Color highlight, bool has_name, Rect rect)
 {
     bool is_new = highlight != COLOR_NONE;
     const Theme *colors = &diagram->colors;
@@ -62,8 +63,17 @@ static void draw_owner(Diagram *diagram, const Model *model, HostId owner, bool 
     draw_rect(&diagram->list, rect, 0, style.on, STROKE_NONE);
     if (model->shards.count > NAMED_SHARDS && name[0] == 'n' && isdigit((unsigned char)name[1]))
         name++;
-    if (diagram_text_width(diagram, style, name) + 4 < rect.w)
+    if (has_name && diagram_text_width(diagram, style, name) + 4 < rect.w)
         diagram_text(diagram, rect_center(rect), style, name);
+}
+
+/* Returns whether a wider range of the same owner touches the slots from `first` to before `end`. It has the name. */
+static bool has_wider_neighbor(const HostId *owners, uint32_t first, uint32_t end)
+{
+    uint32_t left = first, right = end;
+    while (left > 0 && owners[left - 1] == owners[first]) left--;
+    while (right < SLOT_COUNT && owners[right] == owners[first]) right++;
+    return first - left >= end - first || right - end > end - first;
 }
 
 /* Draws slot ranges with their `owners` in a bar. Given a `highlight` colour, it draws only the slots that have another
@@ -80,6 +90,7 @@ static void draw_ranges(Diagram *diagram, const Model *model, const HostId *owne
         if (is_new == (highlight != COLOR_NONE) && owners[first] < model->hosts.count)
             draw_owner(
                 diagram, model, owners[first], is_first, highlight,
+                end - first >= NAMED_SLOTS && !has_wider_neighbor(owners, first, end),
                 (Rect){bar.x + (float)first * unit, bar.y, (float)(end - first) * unit, bar.h});
     }
 }
