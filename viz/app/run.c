@@ -437,7 +437,6 @@ static void bind_screen(App *app)
     screen->problem = source_limit_label(source);
     script_errors_show(app);
     listing_update(app);
-    screen->is_frozen = run->pending.action && app->lesson.screen.surface.page.objects.count > 0;
     screen->is_still = app->shell->is_still || run->has_jumped;
     if (run->has_jumped) screen->figure.change_ms = 0;
     run->has_jumped &= screen->is_frozen;
@@ -461,6 +460,9 @@ void run_frame(App *app)
     run_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
     if (run_screen_has_terminal(screen) && screen->panel.h > 0)
         app_terminal_draw(app, screen->panel, screen->to_window, &screen->figure.still.palette);
+    screen->acted_at = screen->has_acted ? source->by_hand.items[0].time : 0;
+    screen->is_frozen = run->pending.action && app->lesson.screen.surface.page.objects.count > 0;
+    run_screen_note_failures(screen);
 }
 
 /* --- playing --- */

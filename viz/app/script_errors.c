@@ -156,15 +156,22 @@ static void append_results(const App *app, Text *out)
     else if (before[0]) text_append(out, "\nBefore your edit: %s.", before);
 }
 
-/* Names the failed expectations in the title, and returns the number of all expectations. */
-static uint32_t name_failures(const App *app, Banner *banner)
+typedef struct CheckCounts {
+    uint32_t all, passed;
+} CheckCounts;
+
+/* Names the failed expectations in the title, except for those that the user has caused. */
+static CheckCounts name_failures(const App *app, Banner *banner)
 {
     Records all = records_between(&app->index.records, TRACE_EXPECT, 0, UINT64_MAX);
     TraceRecord record;
     Text names = {0};
-    uint32_t failed = 0, count = 0;
-    for (; records_take_first(&all, &record); count++) {
-        if (record.u.EXPECT.held || failed++ >= ITEMS_NAMED) continue;
+    CheckCounts counts = {0};
+    uint32_t failed = 0;
+    for (; records_take_first(&all, &record); counts.all++) {
+        counts.passed += record.u.EXPECT.held;
+        if (!run_screen_reports_failure(&app->run.screen, &record) || failed++ >= ITEMS_NAMED)
+            continue;
         if (failed == 1 && app->file.is_watched && run_screen_is_end(&app->run.screen))
             banner->moment = record.time;
         text_append(&names, "%s\"%s\" at %.1f s", failed > 1 ? "; " : "",
@@ -175,7 +182,7 @@ static uint32_t name_failures(const App *app, Banner *banner)
         error_set(&banner->title, "Failed expectation%s: %s.%s", failed > 1 ? "s" : "", names.chars,
                   banner->moment > 0 ? " Click here to see that moment." : "");
     text_deinit(&names);
-    return count;
+    return counts;
 }
 
 uint32_t script_errors_passed(const App *app)
@@ -183,8 +190,8 @@ uint32_t script_errors_passed(const App *app)
     Banner banner = {0};
     bool is_known = app->source.status == SCRIPT_FINISHED &&
                     app->run.read.seq >= trace_count(app->source.trace);
-    uint32_t count = is_known ? name_failures(app, &banner) : 0;
-    return banner.title.text[0] ? 0 : count;
+    CheckCounts counts = is_known ? name_failures(app, &banner) : (CheckCounts){0};
+    return counts.passed == counts.all ? counts.passed : 0;
 }
 
 /* The expectations and the results of a script that has ended. Only its author is told of a success. */
@@ -192,12 +199,13 @@ static Banner describe_outcome(const App *app)
 {
     Banner banner = {0};
     Text detail = {0};
-    uint32_t count = name_failures(app, &banner);
+    CheckCounts counts = name_failures(app, &banner);
+    uint32_t count = counts.all;
     if (shows_warnings(app)) append_warnings(app, 0, 0, &detail);
     bool has_warnings = detail.size > 0;
     if (app->file.is_watched && run_screen_is_end(&app->run.screen)) append_results(app, &detail);
     error_set(&banner.detail, "%s", text_chars(&detail));
-    if (!banner.title.text[0] && app->file.is_watched && !app->file.hides_hint &&
+    if (counts.passed == count && app->file.is_watched && !app->file.hides_hint &&
         count + detail.size > 0) {
         if (count == 0)
             error_set(&banner.title, has_warnings ? "The script has ended with warnings."

@@ -58,7 +58,7 @@ static void append_failed_check(RunScreen *screen)
                         run_screen_episode(screen)->begin.seq, source->model->state.seq);
     TraceRecord record;
     while (screen->note.size == 0 && records_take_first(&checks, &record)) {
-        if (record.u.EXPECT.held) continue;
+        if (!run_screen_reports_failure(screen, &record)) continue;
         text_append(&screen->note, "The script's check has failed: \"");
         markup_escape(figure_text(record.u.EXPECT.text).chars, &screen->note);
         text_append(&screen->note, "\".");

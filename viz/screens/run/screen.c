@@ -423,6 +423,7 @@ void run_screen_deinit(RunScreen *screen)
 {
     episodes_destroy(screen->episodes);
     array_deinit(NULL, &screen->steps);
+    array_deinit(NULL, &screen->own_failures);
     caption_deinit(&screen->step_caption.words);
     state_deinit(&screen->step_caption.search.state);
     caption_deinit(&screen->caption);

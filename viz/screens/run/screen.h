@@ -78,6 +78,9 @@ typedef struct RunScreen {
     const char *file_name;
     const char *notice; /* a message about the learner's stored work, or NULL */
     bool can_undo, has_acted;
+    SimTime acted_at; /* the time of the user's first action, if has_acted */
+    /* Hashes of the texts of the expectations that have failed without any action of the user. */
+    ARRAY_OF(uint64_t) own_failures;
     bool is_restored; /* the saved actions have been replayed, and the user has not acted since */
     char setup[96];   /* the label of free play's setup; "" in any other run */
     char file[96];    /* the state of the scenario's file, such as "reloaded"; or "" */
@@ -149,6 +152,9 @@ bool run_screen_is_upright(const RunScreen *screen); /* taller than wide, or as 
 const SlotWalk *run_screen_slot(const RunScreen *screen);
 /* Returns that slot, unless the request that is shown needs the whole cluster. */
 const SlotWalk *run_screen_close_up(const RunScreen *screen);
+/* Whether an EXPECT record is a failure that is reported: one that is not merely due to an action of the user. */
+bool run_screen_reports_failure(const RunScreen *screen, const TraceRecord *check);
+void run_screen_note_failures(RunScreen *screen); /* call before each frame */
 bool run_screen_offers_request(const RunScreen *screen);
 /* Returns the slot under a point of the window, in the figure's slot bar or in the slot map; -1 if there is none. */
 int run_screen_slot_at(const RunScreen *screen, Point at);

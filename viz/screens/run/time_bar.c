@@ -99,7 +99,7 @@ static void draw_failed_expectations(RunScreen *screen)
     float taken = 0;
     for (TraceRecord record; records_take_first(&all, &record);) {
         float x = x_of(screen, record.time);
-        if (record.u.EXPECT.held || x < taken) continue;
+        if (!run_screen_reports_failure(screen, &record) || x < taken) continue;
         taken = x + 16;
         diagram_object(page, OBJECT_SHAPE, HOST_NONE, "failed expectation");
         symbol_error(page, (Point){x, screen->axis.y + 8}, 8);
