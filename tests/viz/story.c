@@ -342,7 +342,7 @@ void story_view_frame(StoryView *view, SimTime time)
     if (!screen->episodes) screen->episodes = episodes_create(view->trace);
     episodes_update(screen->episodes, (Moment){trace_count(view->trace), trace_end(view->trace)},
                     false);
-    walk_steps_read(&screen->steps, screen->episodes, &view->index);
+    walk_steps_read(&screen->steps, screen->episodes, &view->index, STEPS_RECORDED);
     screen->step = walk_steps_find(&screen->steps,
                                    (Moment){view->model.state.seq, view->model.time}, UINT32_MAX);
     run_screen_frame(&view->list, screen, view->ui.width, view->ui.height);

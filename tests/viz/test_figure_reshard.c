@@ -277,7 +277,7 @@ static void a_slot_is_followed_through_its_true_steps(void)
         for (uint32_t k = 0; k < walk->count; k++) {
             draw(&play, FIGURE_MIGRATION, walk->steps[k].at, FIGURE_AREA, THEME_DARK);
             walk->shown = k;
-            slot_walk_caption(walk, &play.model, NULL, &event, &effect);
+            slot_walk_caption(walk, &play.model, &play.index, NULL, &event, &effect);
             CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&event), rows[i].captions[k]));
             CU_ASSERT_EQUAL(play.model.holder_host[walk->slot], k + 2 < walk->count ? 0 : 1);
             CU_ASSERT(k != 2 || still_has_text(&play.still, rows[i].shown));

@@ -248,6 +248,7 @@ void run_follow(App *app, uint16_t slot)
 void run_follow_step(App *app, uint32_t step)
 {
     SlotWalk *followed = &app->run.screen.followed;
+    if (step == followed->count && followed->awaited > 0 && run_has_work(app)) return;
     if (step >= followed->count) {
         run_stop_following(app);
         return;
@@ -256,9 +257,34 @@ void run_follow_step(App *app, uint32_t step)
     move_to(app, followed->steps[step].at);
 }
 
+void run_follow_crash(App *app, const SlotWalk *walk)
+{
+    RunPlayer *run = &app->run;
+    const WalkSteps *steps = &run->screen.steps;
+    SlotWalk found;
+    if (walk->count == 0) return;
+    run_read_to(app, (Moment){trace_count(app->source.trace), source_end(&app->source)});
+    const SlotMigration *migration =
+        migrations_last(&app->index.facts->migrations, walk->migration);
+    if (!migration || !slot_walk_find(&app->index, migration, walk->slot, &found)) return;
+    found.shown = slot_walk_crash(&found);
+    if (found.shown == found.count || found.steps[found.shown].at.time != app->time) return;
+    uint32_t step = 0;
+    for (const WalkStep *at = steps->items; step < steps->count; step++, at++)
+        if (at->slot.count > 0 && at->slot.migration == found.migration &&
+            at->slot.slot == found.slot && at->slot.shown == found.shown)
+            break;
+    jump_to(app, step, found.steps[found.shown].at);
+    run->has_jumped = false;
+    if (step < steps->count) return;
+    run->screen.followed = found;
+    run->resume = (Moment){0};
+}
+
 void run_stop_following(App *app)
 {
     if (app->run.screen.followed.count == 0) return;
+    if (app->run.resume.seq == 0) app->run.resume = now_of(app); /* it began with a crash */
     jump_to(app, UINT32_MAX, app->run.resume);
     app->ui.paused = true;
 }
@@ -434,6 +460,9 @@ static void bind_screen(App *app)
     screen->hidden_after = screen->is_endless ? 0 : first_unanswered(app);
     screen->can_undo = run_can_undo(app);
     screen->has_acted = source->by_hand.count > 0;
+    screen->acted_at = screen->has_acted ? source->by_hand.items[0].time : 0;
+    screen->is_frozen = run->pending.action && app->lesson.screen.surface.page.objects.count > 0;
+    run_screen_note_failures(screen);
     screen->problem = source_limit_label(source);
     script_errors_show(app);
     listing_update(app);
@@ -460,9 +489,6 @@ void run_frame(App *app)
     run_screen_frame(&app->list, screen, app->ui.width, app->ui.height);
     if (run_screen_has_terminal(screen) && screen->panel.h > 0)
         app_terminal_draw(app, screen->panel, screen->to_window, &screen->figure.still.palette);
-    screen->acted_at = screen->has_acted ? source->by_hand.items[0].time : 0;
-    screen->is_frozen = run->pending.action && app->lesson.screen.surface.page.objects.count > 0;
-    run_screen_note_failures(screen);
 }
 
 /* --- playing --- */

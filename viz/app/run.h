@@ -85,9 +85,10 @@ typedef struct RunPlayer {
     DockTab details_tab; /* the tab that Details showed last */
     /* The terminal was opened because the script uses it; that happens only once. */
     bool has_opened_terminal;
-    Moment resume; /* where to return after showing the migration of one slot */
+    Moment resume; /* where to return after showing the migration of one slot; zero to stay */
 
-    RunCommand pending; /* a user's command, held until the run is replayed up to its time */
+    RunCommand pending;    /* a user's command, held until the run is replayed up to its time */
+    SlotWalk pending_walk; /* the close-up in which it was given; its count is 0 if none */
     SimTime pending_at;
     uint32_t pending_ms; /* how long it has waited */
     bool has_killed;     /* it has killed its node, and waits until the keys are freed */
@@ -135,6 +136,8 @@ void run_follow(App *app, uint16_t slot);
 bool run_find_move(const App *app, uint16_t slot, SlotWalk *walk);
 /* Shows a step of the followed slot. Beyond its last one, returns to where the user was. */
 void run_follow_step(App *app, uint32_t step);
+/* If the user's action in the close-up of this slot has crashed its source or target, shows that step of it. */
+void run_follow_crash(App *app, const SlotWalk *walk);
 void run_stop_following(App *app);
 bool run_is_at_present(const App *app); /* the latest simulated moment is shown */
 /* Advances playback by `wall_ms`, then simulates ahead in the spare time of `wall`; if `wall` is NULL, only briefly. */
@@ -172,6 +175,8 @@ void run_complete(App *app);               /* simulates to the end, and finds al
 bool run_has_long_start(const App *app);
 /* Simulates the start of the run (time 0). If that is too much work, sets `is_loading` and continues later. */
 void run_begin(App *app);
+/* Whether an endless run must be simulated ahead, to find the outcome of a crash in the close-up. */
+bool run_awaits_outcome(const App *app);
 bool run_can_simulate(const App *app);
 bool run_has_work(const App *app);
 void run_work(App *app, const Wall *wall);

@@ -58,6 +58,20 @@ static void open_terminal_of_script(App *app)
     app_terminal_focus(app, false);
 }
 
+/* Adds the outcome of a crash to the slot that the user follows, once it has been simulated. */
+static void update_followed(App *app)
+{
+    SlotWalk *followed = &app->run.screen.followed, found;
+    if (followed->count == 0 || followed->awaited == 0) return;
+    const SlotMigration *migration =
+        migrations_last(&app->index.facts->migrations, followed->migration);
+    if (!slot_walk_find(&app->index, migration, followed->slot, &found) ||
+        found.count <= followed->shown)
+        return;
+    found.shown = followed->shown;
+    *followed = found;
+}
+
 void run_read_to(App *app, Moment moment)
 {
     RunPlayer *run = &app->run;
@@ -79,7 +93,9 @@ void run_read_to(App *app, Moment moment)
     episodes_update(screen->episodes, moment, has_ended);
     run->read = moment;
     run->has_ended = has_ended;
-    walk_steps_read(&screen->steps, screen->episodes, &app->index);
+    walk_steps_read(&screen->steps, screen->episodes, &app->index,
+                    screen->is_endless || app->ui.is_served ? STEPS_LIVE : STEPS_RECORDED);
+    update_followed(app);
     screen->step = walk_steps_find(&screen->steps, (Moment){app->model.state.seq, app->model.time},
                                    screen->step);
 }
@@ -132,6 +148,14 @@ void run_begin(App *app)
     app->run.screen.is_loading = is_starting(source) || run_has_long_start(app);
 }
 
+bool run_awaits_outcome(const App *app)
+{
+    const SlotWalk *followed = &app->run.screen.followed;
+    return app->run.screen.is_endless && !app->ui.is_served && !app->source.limit.text[0] &&
+           followed->count > 0 && followed->awaited > 0 &&
+           source_end(&app->source) < followed->awaited + SIM_SEC;
+}
+
 bool run_can_simulate(const App *app)
 {
     const Source *source = &app->source;
@@ -143,6 +167,7 @@ bool run_can_simulate(const App *app)
         return source_end(source) < app->run.pending_at || source_is_suspended(source);
     if (app->run.opens_free_play) return true;
     if (is_needed && app->run.wanted_time <= app->run.run_until) return true;
+    if (run_awaits_outcome(app)) return true;
     if (app->run.screen.is_endless) return source_end(source) < run_foresight(app);
     if (is_needed) return !is_simulated(app);
     return source->script && !is_simulated(app) && !app->ui.is_served &&
@@ -161,6 +186,7 @@ static void simulate_slice(App *app)
     if (!is_starting(source)) until += SLICE_MAX / (app->index.facts->outline.hosts.count + 1);
     if (run->pending.action) last = run->pending_at;
     else if (seeks_end) last = runner_limit_time(RUN_LIMIT_PICTURE);
+    else if (run_awaits_outcome(app)) last = SIM_TIME_MAX;
     else if (run->screen.is_endless && !run->wants_time && !run->screen.is_loading)
         until = last = run_foresight(app);
     else if (!is_running) last = run->run_until;

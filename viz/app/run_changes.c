@@ -62,6 +62,7 @@ void run_carry_out(App *app)
         run_notify(app, "Your last action is undone. Press Play to continue.");
     else if (!run_act(app, command)) run->pending = command;
     else if (source->by_hand.count == earlier) app->ui.paused = was_paused; /* it was refused */
+    else run_follow_crash(app, &run->pending_walk);
     uint32_t count = run->replayed = source->by_hand.count;
     run->run_until = count > 0 ? source->by_hand.items[count - 1].time + AFTERMATH : 0;
 }
@@ -240,6 +241,8 @@ void run_command(App *app, RunCommand command)
         command.action != RUN_REPAIR)
         time = run_action_time(app, time);
     bool is_present = source->script && time >= source_end(source) && !is_undo;
+    const SlotWalk *walk = run_is_shown(app) ? run_screen_close_up(&run->screen) : NULL;
+    run->pending_walk = walk ? *walk : (SlotWalk){0};
     run->replayed = source->by_hand.count;
     if (!is_present && !(is_undo ? undo(app, &command, &time) : rewind_run(app, time))) return;
     text_clear(&run->screen.event);

@@ -165,6 +165,19 @@ static uint64_t end_of_loading(const FigureInput *input, HostId host, uint64_t m
     return marked + 1;
 }
 
+/* A source sends the deletions of a MIGRATE to its replicas together with the reply. Returns the keys of one that it has
+ * not answered before its crash. */
+static uint32_t unreplicated_deletions(const FigureInput *input, const Migration *migration,
+                                       uint64_t crash)
+{
+    Orders orders = orders_between(input, migration->began, input->model->state.seq);
+    uint32_t left = counts_at(input, migration, SIDE_SOURCE, crash), before = left;
+    for (Order order; orders_take(&orders, &order) && order.sent < crash;)
+        if (order.is_unanswered && order_key(order.command, migration->slot, 0).size > 0)
+            before = counts_at(input, migration, SIDE_SOURCE, order.sent);
+    return before - least(before, left);
+}
+
 static void count_side(const FigureInput *input, const Migration *migration, Side side,
                        KeyCounts *counts)
 {
@@ -179,7 +192,12 @@ static void count_side(const FigureInput *input, const Migration *migration, Sid
                                           end_of_loading(input, migration->hosts[side], marked))
                               : 0;
         if (marked < crash) counts->stored[side] = 0;
-
+        if (migration->heirs[side] != HOST_NONE) {
+            if (side == SIDE_SOURCE)
+                counts->copies = unreplicated_deletions(input, migration, crash);
+            counts->stored[side] = had + (side == SIDE_SOURCE ? counts->copies : 0);
+            return;
+        }
         if (side == SIDE_SOURCE && has_failed_over(input, migration)) return;
         add_crashed(input->model, migration->hosts[side], side, had - least(had, loaded), counts);
     } else if (drop > 0) {
@@ -223,7 +241,10 @@ static KeyCounts count_atomic(const FigureInput *input, const Migration *migrati
                                 has_failed(atomic->takes) ? 0 : atomic->came};
     KeyCounts counts = {.is_known = atomic->keys > 0 || atomic->gives != ATOMIC_CONNECTS};
     for (Side side = 0; side < SIDE_COUNT; side++) {
-        is_crashed[side] = last_crash(input, migration, side) > 0;
+        /* The heir of a target has the keys only if it has the slots. */
+        HostId heir = migration->heirs[side];
+        bool is_kept = heir != HOST_NONE && heir == migration->owner;
+        is_crashed[side] = last_crash(input, migration, side) > 0 && !is_kept;
         counts.stored[side] = is_crashed[side] ? 0 : had[side];
     }
     Side keeper = is_taken && counts.stored[SIDE_SOURCE] == 0 ? SIDE_TARGET : SIDE_SOURCE;
@@ -240,6 +261,6 @@ KeyCounts counts_find(const FigureInput *input, const Migration *migration)
     if (migration->began == 0) return counts;
     count_side(input, migration, SIDE_SOURCE, &counts);
     count_side(input, migration, SIDE_TARGET, &counts);
-    allow_for_transfer(input, migration, &counts);
+    if (counts.copies == 0) allow_for_transfer(input, migration, &counts);
     return counts;
 }

@@ -129,10 +129,10 @@ static bool is_second_mark(const FigureInput *input, const Migration *migration,
 }
 
 /* Reads the slot's SLOT_OPENED records backwards, as long as they name the same source and target. */
-static void find_marks(const FigureInput *input, Migration *migration)
+static void find_marks(const FigureInput *input, uint64_t until, Migration *migration)
 {
     bool is_open = model_slot_is_open(input->model, migration->slot, HOST_NONE, NULL);
-    Records records = figure_records(input, TRACE_SLOT_OPENED, 0);
+    Records records = records_between(&input->index->records, TRACE_SLOT_OPENED, 0, until);
     TraceRecord record;
     for (uint32_t others = 0; others < OTHER_MARKS_MAX && records_take_last(&records, &record);) {
         const TraceSLOT_OPENED *mark = &record.u.SLOT_OPENED;
@@ -244,12 +244,36 @@ static void read_state(const FigureInput *input, Migration *migration)
     migration->is_operator_down = is_operator_down(input, migration);
 }
 
+/* A replica records no key counts. It has the keys of its primary if none has been lost, or is still at risk. */
+static HostId find_heir(const FigureInput *input, const Migration *migration, Side side)
+{
+    const RunFacts *facts = input->index->facts;
+    const Model *model = input->model;
+    const HostState *host = &model->state.hosts.items[migration->hosts[side]];
+    HostId heir = failovers_successor(&facts->failovers, migration->hosts[side], model->state.seq);
+    if (heir == HOST_NONE || host->status != PROCESS_DEAD || host->observed.keys_at_risk > 0 ||
+        !state_runs_node(&model->state.hosts.items[heir]) || !model_has_observations(model))
+        return HOST_NONE;
+    Stretch since = {host->since, model->time + 1};
+    return discards_within(&facts->lost_keys, migration->hosts[side], since) > 0 ? HOST_NONE : heir;
+}
+
+void migration_show_heirs(const FigureInput *input, Migration *migration)
+{
+    for (Side side = 0; side < SIDE_COUNT; side++) {
+        if (migration->heirs[side] == HOST_NONE) continue;
+        migration->hosts[side] = migration->heirs[side];
+        migration->is_marked[side] = false;
+        read_state(input, migration);
+    }
+}
+
 bool migration_find(const FigureInput *input, Migration *migration)
 {
     int slot = migration_named_slot(input);
     uint32_t followed = SLOT_COUNT; /* the slot in the option `follow`, which walkthroughs set */
     figure_number(input, "follow", SLOT_COUNT - 1, &followed);
-    *migration = (Migration){.hosts = {HOST_NONE, HOST_NONE}};
+    *migration = (Migration){.hosts = {HOST_NONE, HOST_NONE}, .heirs = {HOST_NONE, HOST_NONE}};
     if (!find_atomic(input, slot, followed, migration)) {
         if (followed < SLOT_COUNT) slot = (int)followed;
         if (slot < 0) slot = current_slot(input->model);
@@ -257,7 +281,10 @@ bool migration_find(const FigureInput *input, Migration *migration)
         migration->slot = migration->last_slot = (uint16_t)slot;
         migration->slot_count = 1;
         Migration unmarked = *migration;
-        find_marks(input, migration);
+        uint32_t crash = UINT32_MAX; /* after it, Valkey marks the slot again on other nodes */
+        bool is_late =
+            figure_number(input, "crash", UINT32_MAX, &crash) && crash < input->model->state.seq;
+        find_marks(input, is_late ? crash : input->model->state.seq, migration);
         if (is_past(input, migration)) *migration = unmarked;
         choose_nodes(input, migration);
     }
@@ -265,5 +292,7 @@ bool migration_find(const FigureInput *input, Migration *migration)
     if (migration->hosts[SIDE_SOURCE] >= count || migration->hosts[SIDE_TARGET] >= count)
         return false;
     read_state(input, migration);
+    for (Side side = 0; side < SIDE_COUNT && followed < SLOT_COUNT; side++)
+        migration->heirs[side] = find_heir(input, migration, side);
     return true;
 }

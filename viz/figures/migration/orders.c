@@ -26,7 +26,7 @@ static void find_reply(const Orders *orders, uint32_t call, Order *order)
         if (!entry->is_end || entry->call != call) continue;
         TraceRecord record;
         trace_get(orders->input->model->trace, entry->seq, &record);
-        order->is_unanswered = false;
+        order->is_unanswered = entry->end == CLIENT_LOST;
         order->is_ok = record.type == TRACE_CALL_REPLIED &&
                        request_is_word(record.u.CALL_REPLIED.reply, "+ok");
         return;

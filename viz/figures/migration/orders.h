@@ -9,7 +9,7 @@ typedef struct Order {
     uint64_t sent;
     HostId node;
     TraceText command;
-    bool is_unanswered, is_ok; /* not answered yet; answered with OK */
+    bool is_unanswered, is_ok; /* not answered yet, or never; answered with OK */
 } Order;
 
 typedef struct Orders {

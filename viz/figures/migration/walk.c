@@ -3,6 +3,7 @@
 
 #include "sim/trace/record.h"
 #include "viz/figures/migration/migration.h"
+#include "viz/figures/migration/walk_crash.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -116,20 +117,42 @@ static void complete_turn(const RunIndex *index, Moment *at)
     trace_get(index->records.trace, at->seq, &first);
     for (; at->seq < index->seq; at->seq++) {
         trace_get(index->records.trace, at->seq + 1, &next);
-        if (next.time != first.time ||
+        if (next.time != first.time || next.type == TRACE_PROCESS_EXITED ||
             (next.host != first.host && next.type != TRACE_SLOTS_DEFINED))
             return;
     }
 }
 
+/* Returns the last step of a move that has ended, or else a moment without a record. */
+static Moment end_of(const SlotWalk *walk)
+{
+    uint32_t closes = 0;
+    for (uint32_t i = 0; i < walk->count; i++) {
+        SlotStepKind kind = walk->steps[i].kind;
+        closes += kind == SLOT_STEP_TARGET_CLOSES || kind == SLOT_STEP_SOURCE_CLOSES ||
+                  kind == SLOT_STEP_SWITCH || kind == SLOT_STEP_RELEASE;
+        if (closes == 2 || kind == SLOT_STEP_ABORT) return walk->steps[i].at;
+    }
+    return (Moment){0};
+}
+
+uint32_t slot_walk_crash(const SlotWalk *walk)
+{
+    uint32_t step = 0;
+    while (step < walk->count && walk->steps[step].kind != SLOT_STEP_CRASH) step++;
+    return step;
+}
+
 bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint16_t slot,
                     SlotWalk *walk)
 {
-    *walk = (SlotWalk){.slot = slot, .atomic_slots = SLOTS_EMPTY};
+    *walk =
+        (SlotWalk){.migration = migration->begin.seq, .slot = slot, .atomic_slots = SLOTS_EMPTY};
     if (slot >= SLOT_COUNT) return false;
     snprintf(walk->rows, sizeof(walk->rows), "follow\t%u\nmigration\t%" PRIu64 "\nhide\tepochs\n",
              slot, migration->begin.seq);
     add_atomic(index, migration, walk);
+    Moment end = end_of(walk);
     for (uint32_t i = 0; walk->count == 0 && i < migration->transfers.count; i++) {
         const SlotTransfer *transfer = &migration->transfers.items[i];
         if (transfer->slot != slot) continue;
@@ -138,31 +161,53 @@ bool slot_walk_find(const RunIndex *index, const SlotMigration *migration, uint1
         add_marks(index, transfer, walk);
         add_batch(index, transfer, walk);
         add_request(transfer, walk);
+        end = transfer->closed;
     }
+    TraceRecord exit;
+    bool has_crash = walk->count > 0 &&
+                     walk_crash_find(index, walk->from, walk->to, walk->steps[0].at, end, &exit);
     for (uint32_t i = 0; i < walk->count; i++) complete_turn(index, &walk->steps[i].at);
+    if (has_crash) walk_crash_add(index, &exit, walk);
     return walk->count > 0;
 }
 
 /* --- slides --- */
 
-/* Chooses the example slot of a migration: an early one with several keys, or else the first one with any. Returns
- * SLOT_COUNT if none has begun to move. */
-static uint16_t choose_slot(const RunIndex *index, const SlotMigration *migration, uint64_t until)
+static bool is_due(SimTime time, Moment until)
+{
+    return time <= until.time + 1; /* an episode ends just before the crash that follows it */
+}
+
+static bool has_crash(const RunIndex *index, const SlotTransfer *transfer, Moment until)
+{
+    TraceRecord exit;
+    return walk_crash_find(index, transfer->from, transfer->to, transfer->opened, transfer->closed,
+                           &exit) &&
+           is_due(exit.time, until);
+}
+
+/* Chooses the example slot of a migration: an early one with several keys, or else the first one with any. A slot that
+ * a crash interrupts before that is found becomes the example, so a crash in the close-up does not change its slot.
+ * Returns SLOT_COUNT if none has begun to move. */
+static uint16_t choose_slot(const RunIndex *index, const SlotMigration *migration, Moment until)
 {
     if (migration->atomic.count > 0) {
-        const AtomicEvent *best = migration->atomic.items;
-        for (uint32_t i = 1; i < array_until(&migration->atomic, until) && best->keys == 0; i++)
-            if (migration->atomic.items[i].keys > 0) best = &migration->atomic.items[i];
+        const AtomicEvent *best = migration->atomic.items, *end = best + migration->atomic.count;
+        for (const AtomicEvent *at = best; at < end && is_due(at->time, until) && best->keys == 0;
+             at++)
+            if (at->keys > 0) best = at;
         return (uint16_t)bitset_next(bitpool_words(index->facts->outline.slots, best->slots),
                                      SLOT_COUNT, 0);
     }
-    uint32_t count = array_until(&migration->transfers, until);
-    if (count == 0) return SLOT_COUNT;
-    const SlotTransfer *best = migration->transfers.items;
-    for (uint32_t i = 1; i < count && best->keys < (i < count / 4 ? ENOUGH_KEYS : 1); i++) {
-        if (migration->transfers.items[i].keys > best->keys) best = &migration->transfers.items[i];
+    const SlotTransfer *all = migration->transfers.items, *best = NULL;
+    uint32_t count = array_until(&migration->transfers, until.seq);
+    uint32_t early = (migration->planned > 0 ? migration->planned : count) / 4;
+    while (count < migration->transfers.count && is_due(all[count].opened.time, until)) count++;
+    for (uint32_t i = 0; i < count && (!best || best->keys < (i < early ? ENOUGH_KEYS : 1)); i++) {
+        if (i + 2 >= count && has_crash(index, &all[i], until)) return all[i].slot;
+        if (!best || all[i].keys > best->keys) best = &all[i];
     }
-    return best->slot;
+    return best ? best->slot : SLOT_COUNT;
 }
 
 /* Returns a moment at which a little over half of the slots have moved. At exactly half, an evenly divided migration
@@ -190,8 +235,11 @@ void migration_slides(const RunIndex *index, const SlotMigration *migration, Mom
 {
     SlotWalk *walk = &slides->slot;
     *slides = (MigrationSlides){.plan = migration->begin, .result = until};
-    slot_walk_find(index, migration, choose_slot(index, migration, until.seq), walk);
+    slot_walk_find(index, migration, choose_slot(index, migration, until), walk);
+    uint32_t crash = slot_walk_crash(walk);
+    if (crash < walk->count && is_due(walk->steps[crash].at.time, until)) return;
     while (walk->count > 0 && walk->steps[walk->count - 1].at.seq > until.seq) walk->count--;
+    walk->awaited = 0;
     slides->middle = find_middle(migration, slides);
 }
 
@@ -302,12 +350,16 @@ static void append_request(const SlotWalk *walk, const Model *model, const Reque
     }
 }
 
-void slot_walk_caption(const SlotWalk *walk, const Model *model, const RequestPath *path,
-                       Text *event, Text *effect)
+void slot_walk_caption(const SlotWalk *walk, const Model *model, const RunIndex *index,
+                       const RequestPath *path, Text *event, Text *effect)
 {
     text_clear(event);
     text_clear(effect);
     SlotStepKind kind = walk->steps[walk->shown].kind;
+    if (kind >= SLOT_STEP_CRASH) {
+        walk_crash_caption(walk, model, index, event, effect);
+        return;
+    }
     const StepText *text = &texts[kind];
     if (kind == SLOT_STEP_TARGET_CLOSES && !migration_claims(model, walk->to, walk->slot))
         text = &target_cancels;

@@ -232,7 +232,8 @@ void run_caption_follow_step(RunScreen *screen)
 
     Caption next = {.has_picture = true};
     const RequestPath *path = screen->request.is_open ? NULL : screen->request.path;
-    if (slot) slot_walk_caption(slot, model, path, &next.event, &next.effect);
+    if (slot)
+        slot_walk_caption(slot, model, screen->source->index, path, &next.event, &next.effect);
     else if (is_live) episodes_caption_around(screen->episodes, now, &model->state, &next);
     else if (step->is_result)
         episodes_caption_at(screen->episodes, &model->state, model->time, &next);

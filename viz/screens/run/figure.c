@@ -45,6 +45,9 @@ static void choose_slot(FigureInput *input, const SlotWalk *slot, Rect room)
     input->rows = trace_text(slot->rows);
     input->messages = first > COMMAND_RECORDS ? first - COMMAND_RECORDS : 0;
     input->begin = slot->steps[slot->shown - (slot->shown > 0)].at;
+    /* The commands before a crash are long past when its outcome is shown. */
+    if (slot->steps[slot->shown].kind == SLOT_STEP_OUTCOME)
+        input->messages = slot->steps[slot->shown].at.seq;
     if (input->request) input->begin = input->end; /* only the requested key stands out */
 }
 
