@@ -162,7 +162,8 @@ static void the_captions_say_what_became_of_the_keys(void)
         CU_ASSERT(bench_says(&bench, cases[i].crash));
         CU_ASSERT(draws(":")); /* the keys keep their names */
         next();
-        CU_ASSERT(bench_says(&bench, cases[i].outcome));
+        run_work(app, nullptr);
+        CU_ASSERT(bench_says(&bench, cases[i].outcome) && screen->event.size == 0);
         bench_close(&bench);
     }
 }
@@ -302,12 +303,14 @@ static void a_check_that_the_user_has_broken_is_not_reported(void)
     for (size_t i = 0; i < ARRAY_LENGTH(others); i++) {
         char actions[200];
         snprintf(actions, sizeof(actions),
-                 "wait '1s' expect(c.n4:status() ~= 'dead', 'alive')%s wait '1s'", others[i]);
+                 "wait '1s'\nexpect(#c:running() == 6, 'alive')\n%s wait '1s'", others[i]);
         open_run("redis-7.0", actions);
         run_seek(app, 1500 * SIM_MS);
         bench_command(&bench, RUN_CRASH, 3);
         work();
         run_seek(app, 2100 * SIM_MS);
+        run_work(app, nullptr);
+        CU_ASSERT_EQUAL(screen->event.size, 0);
         CU_ASSERT(!bench_says(&bench, "\"alive\"") && bench_says(&bench, "\"never\"") == (i == 1));
         press(&bench, KEY_END);
         work();

@@ -274,8 +274,12 @@ void run_work(App *app, const Wall *wall)
            wall->milliseconds(wall->state) < wall->last + work_ms(app, wall))
         continue;
     if (app->source.script && has_unread(app)) read_slice(app);
-    if (app->run.pending.action) follow_replay(app);
-    else if (app->source.by_hand.count > 0) run_report_warnings(app);
+    if (app->run.pending.action) {
+        follow_replay(app);
+    } else if (app->source.by_hand.count > 0) {
+        script_errors_skip_told(app);
+        run_report_warnings(app);
+    }
     /* A lazily read trace may turn out to be a lesson only now, when its first beat is read. */
     if (app->run.may_be_lesson && lesson_is_available(app)) lesson_show(app, 0);
 }

@@ -49,14 +49,19 @@ static bool shows_warnings(const App *app)
            (app->file.is_edited || !lesson_is_available(app));
 }
 
+static Records records_at(const App *app, TraceType type, SimTime time)
+{
+    const Trace *trace = app->source.trace;
+    return records_between(&app->index.records, (int)type,
+                           time > 0 ? trace_last_at(trace, time - 1) : 0,
+                           trace_last_at(trace, time));
+}
+
 /* Returns whether a fault has stopped an operation at `time`. The story describes such a failure, which is what the
  * scenario is about. */
 static bool has_stopped_operation(const App *app, SimTime time)
 {
-    const Trace *trace = app->source.trace;
-    Records ends =
-        records_between(&app->index.records, TRACE_OPERATION_ENDED,
-                        time > 0 ? trace_last_at(trace, time - 1) : 0, trace_last_at(trace, time));
+    Records ends = records_at(app, TRACE_OPERATION_ENDED, time);
     for (TraceRecord end; records_take_first(&ends, &end);)
         if (run_facts_is_stopped_by_fault(app->index.facts, &end)) return true;
     return false;
@@ -69,6 +74,29 @@ static bool is_for_author(const App *app, const ScriptWarning *warning)
     return !warning->is_logged ||
            (app->index.seq >= trace_last_at(app->source.trace, warning->time) &&
             !has_stopped_operation(app, warning->time));
+}
+
+static bool is_told(const App *app, const ScriptWarning *warning)
+{
+    const RunFacts *facts = app->index.facts;
+    Records records =
+        records_at(app, warning->is_logged ? TRACE_OPERATION_ENDED : TRACE_EXPECT, warning->time);
+    for (TraceRecord record; records_take_first(&records, &record);)
+        if (record.type == TRACE_EXPECT
+                ? !record.u.EXPECT.held
+                : run_facts_is_stopped_by_fault(facts, &record) &&
+                      migrations_of_operation(&facts->migrations,
+                                              record.u.OPERATION_ENDED.operation))
+            return true;
+    return false;
+}
+
+void script_errors_skip_told(App *app)
+{
+    uint32_t count, *next = &app->run.warning_count;
+    const ScriptWarning *warnings = script_warnings(app->source.script, &count);
+    while (*next < count && warnings[*next].time <= app->time && is_told(app, &warnings[*next]))
+        ++*next;
 }
 
 static void begin_row(Text *out)

@@ -24,7 +24,8 @@ static bool is_leaving(const Migration *migration)
 {
     if (migration->owner != migration->hosts[SIDE_SOURCE]) return false;
     if (!migration->atomic) return migration->is_marked[SIDE_SOURCE];
-    return migration->atomic->released == SIM_TIME_NEVER;
+    return migration->atomic->released == SIM_TIME_NEVER &&
+           migration->atomic->takes != ATOMIC_FAILED;
 }
 
 static void draw_owned_strip(const MigrationScene *scene, Side side)
