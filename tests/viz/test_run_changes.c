@@ -276,6 +276,7 @@ static void undo_takes_back_exactly_one_action(void)
             counts[i] = app->source.by_hand.count;
             hashes[i] = trace_hash(app->source.trace);
             run_command(app, commands[i]);
+            if (app->run.pending.action) finish_command(&bench); /* a restart first frees the keys */
             CU_ASSERT(app->source.by_hand.count > counts[i]);
         }
         for (size_t i = ARRAY_LENGTH(commands); i-- > 0;) {
@@ -355,7 +356,7 @@ static void the_default_setup_keeps_the_released_script(void)
     static const char released[] =
         "title 'Free play' profile 'redis-8.12'\n"
         "local c = cluster { primaries = 3, node_timeout = '5s', repl_diskless_sync_delay = 0, "
-        "formed = true }\n"
+        "formed = true, keys = 20000 }\n"
         "c:scale { replicas = 1 }\n"
         "local data = { { 'cart:mia', 'tea' }, { 'stock:mug', 500 }, { 'user:zoe', 'Zoe' }, { "
         "'cart:zoe', 'mug' }, { 'stock:tea', 80 }, { 'user:mia', 'Mia' } }\n"
@@ -691,12 +692,12 @@ static void the_plan_stays_until_the_migration_is_finished(void)
         bench_command(&bench, RUN_MOVE_SLOTS, N2);
         bench_play(&bench, 500);
         CU_ASSERT_PTR_NOT_NULL(find_hit(&bench, RUN_SELECT, N6));
-        CU_ASSERT_PTR_NOT_NULL(diagram_find(app_still(app), OBJECT_LABEL, HOST_NONE, "plan"));
+        CU_ASSERT_PTR_NOT_NULL(diagram_find(app_still(app), OBJECT_SHAPE, HOST_NONE, "strip"));
         if (is_stopped) bench_command(&bench, RUN_CRASH, N2);
         for (int i = 0; i < 200 && !app->model.operation.ended; i++) bench_play(&bench, 100);
         CU_ASSERT_EQUAL(app->model.operation.moved < 200, is_stopped);
         go(&bench, app->model.operation.ended + 2500 * SIM_MS);
-        CU_ASSERT_EQUAL(diagram_find(app_still(app), OBJECT_LABEL, HOST_NONE, "plan") != NULL,
+        CU_ASSERT_EQUAL(diagram_find(app_still(app), OBJECT_SHAPE, HOST_NONE, "strip") != NULL,
                         is_stopped);
         bench_close(&bench);
     }

@@ -80,12 +80,15 @@ void bands_find_plan(Bands *self)
     const MigrationGroup *group = &self->migration;
     Moment now = {self->model->state.seq, self->model->time};
     if (!self->shows_migration) return;
+    const Migrations *all = &self->input->index->facts->migrations;
     for (const SlotMigration *at = group->first; at <= group->last; at++)
         for (uint32_t i = 0, end = array_until(&at->moves, now.seq); i < end; i++)
             bitset_add(self->moved, at->moves.items[i].slot);
     for (const SlotMigration *at = group->first; at <= group->last; at++) {
         bool is_complete = migration_status(at, now) == MIGRATION_FINISHED ||
                            array_until(&at->moves, now.seq) >= at->planned;
+        const SlotMigration *last = migrations_last_part(all, at, now.seq);
+        if (last != at && migration_plans_rest(last)) continue;
         for (uint32_t i = 0; i < at->plan.count && !is_complete; i++)
             add_planned(self, at->plan.items[i]);
     }

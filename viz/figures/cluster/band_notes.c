@@ -15,11 +15,20 @@ static bool is_empty(const Remark *remark)
     return remark->forms[0].chars[0] == '\0';
 }
 
+/* Once slots move, an old loss gives way to the migration. */
+static bool is_outdated(const Bands *self, const EmptyRestart *restart)
+{
+    TraceRecord record;
+    trace_get(self->model->trace, restart->seq, &record);
+    return self->has_order && self->model->time > record.time + 20 * SIM_SEC &&
+           (restart->replica == HOST_NONE || restart->end_seq <= self->model->state.seq);
+}
+
 /* Returns a text such as "still has 6,667 keys" after a restart without data, else "". */
 static FigureText keys_text(const Bands *self, const Member *member)
 {
     const EmptyRestart *restart = member->emptied;
-    if (!restart) return (FigureText){""};
+    if (!restart || is_outdated(self, restart)) return (FigureText){""};
     uint64_t count = self->model->state.hosts.items[member->look.host].observed.keys_at_risk;
     const char *label = "still has";
     if (restart->host == member->look.host) {
