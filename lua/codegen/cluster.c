@@ -1,6 +1,7 @@
 /* cluster.c -- nodes that come into a run: cluster { ... } for many alike, node { ... } for one. */
 #include "lua/codegen/like.h"
 
+#include "sim/base/text/scan.h"
 #include "sim/config/conffile.h"
 #include "sim/config/ports.h"
 #include "sim/world/form_plan.h"
@@ -44,8 +45,7 @@ static void read_name(Group *group, const char *name)
         digits++;
     group->is_numbered = digits > 0 && digits < size && name[size - digits] != '0';
     memcpy(group->base, name, size - digits);
-    for (size_t i = size - digits; i < size; i++)
-        group->number = group->number * 10 + (uint32_t)(name[i] - '0');
+    group->number = (uint32_t)scan_number_at(slice_of(name + size - digits), 0, UINT32_MAX);
 }
 
 /* Can cluster { } give this name to the next node? */

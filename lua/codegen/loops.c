@@ -17,8 +17,9 @@ void loops_add(Loops *loops, Slice statement, uint32_t slot_at)
 {
     LoopLine line = {.at = loops->text.size, .slot_at = slot_at};
     uint32_t end = slot_at;
-    while (slot_at > 0 && scan_at(statement, end, SCAN_DIGITS))
-        line.slot = line.slot * 10 + (statement.chars[end++] - '0');
+    uint64_t slot = 0;
+    if (slot_at > 0) scan_number(statement, &end, INT32_MAX, &slot);
+    line.slot = (int32_t)slot;
     text_append_bytes(&loops->text, statement.chars, slot_at);
     text_append_bytes(&loops->text, statement.chars + end, statement.size - end);
     line.size = loops->text.size - line.at;

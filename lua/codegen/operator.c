@@ -5,6 +5,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/text/quote.h"
 #include "sim/base/resp/resp.h"
+#include "sim/base/text/scan.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -50,12 +51,6 @@ static bool is_of(const Operator *work, uint32_t conn)
     for (uint32_t i = 0; i < work->conns.count; i++)
         if (work->conns.items[i] == conn) return true;
     return false;
-}
-
-static bool begins_with(Slice line, const char *words)
-{
-    size_t size = strlen(words);
-    return line.size >= size && memcmp(line.chars, words, size) == 0;
 }
 
 /* The last word of a line. */
@@ -107,19 +102,19 @@ static void read_call(const ScriptWriter *writer, Operator *work, const Command 
                       SimTime before)
 {
     int64_t keys;
-    if (begins_with(call->text, "AUTH ")) {
+    if (scan_starts(call->text, "AUTH ")) {
         read_login(work, call->text);
         return;
     }
     work->sent++;
-    if (begins_with(call->text, "CLUSTER SETSLOT ") && work->pace == 0)
+    if (scan_starts(call->text, "CLUSTER SETSLOT ") && work->pace == 0)
         work->pace = call->time - before;
-    if (begins_with(call->text, "CLUSTER GETKEYSINSLOT ") &&
+    if (scan_starts(call->text, "CLUSTER GETKEYSINSLOT ") &&
         slice_integer(last_word(call->text), &keys))
         work->pipeline = (uint32_t)keys;
-    if (begins_with(call->text, "CLUSTER MEET "))
+    if (scan_starts(call->text, "CLUSTER MEET "))
         work->meets = host_of_conn(writer, call->u.number);
-    if (begins_with(call->text, "CLUSTER REPLICATE ") || begins_with(call->text, "CLUSTER FORGET "))
+    if (scan_starts(call->text, "CLUSTER REPLICATE ") || scan_starts(call->text, "CLUSTER FORGET "))
         work->about = writer_host_with_id(writer, last_word(call->text));
 }
 

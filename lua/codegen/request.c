@@ -1,6 +1,8 @@
 /* request.c -- see request.h. */
 #include "lua/codegen/request.h"
 
+#include "sim/base/text/scan.h"
+
 #include <string.h>
 
 /* Commands without keys that leave everything as it is. */
@@ -123,8 +125,9 @@ Slice request_take_word(const Text *words, uint32_t *at, uint32_t *whole)
 {
     uint32_t sizes[2];
     for (int i = 0; i < 2; i++) {
-        for (sizes[i] = 0; words->chars[*at] != ' '; ++*at)
-            sizes[i] = sizes[i] * 10 + (uint32_t)(words->chars[*at] - '0');
+        uint64_t size;
+        scan_number((Slice){words->chars, words->size}, at, UINT32_MAX, &size);
+        sizes[i] = (uint32_t)size;
         ++*at;
     }
     Slice word = {words->chars + *at, sizes[1]};

@@ -2,6 +2,7 @@
 #include "lua/codegen/writer.h"
 
 #include "sim/base/bitset.h"
+#include "sim/base/text/scan.h"
 
 #include <string.h>
 
@@ -32,13 +33,10 @@ typedef struct Traffic {
 static Shape shape_of(Slice key)
 {
     uint32_t end = key.size;
-    while (end > 0 && (key.chars[end - 1] < '0' || key.chars[end - 1] > '9')) end--;
+    while (end > 0 && !scan_is_digit(key.chars[end - 1])) end--;
     uint32_t start = end;
-    uint64_t number = 0;
-    while (start > 0 && end - start < 9 && key.chars[start - 1] >= '0' &&
-           key.chars[start - 1] <= '9')
-        start--;
-    for (uint32_t i = start; i < end; i++) number = number * 10 + (uint64_t)(key.chars[i] - '0');
+    while (start > 0 && end - start < 9 && scan_is_digit(key.chars[start - 1])) start--;
+    uint64_t number = scan_number_at(key, start, UINT64_MAX);
     if (end == 0) start = end = key.size;
     return (Shape){{key.chars, start}, {key.chars + end, key.size - end}, number, number, 1};
 }

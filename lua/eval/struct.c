@@ -2,6 +2,8 @@
  * scripts, with the results and messages of Lua struct and BitOp (redis-server 7.0: deps/lua/src). */
 #include "lua/eval/interpreter.h"
 
+#include "sim/base/text/scan.h"
+
 #include <string.h>
 
 #define INTEGER_BYTES_MAX 32
@@ -26,20 +28,16 @@ static Layout check_layout(lua_State *L)
     return (Layout){.L = L, .format = format, .align = 1};
 }
 
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
 static size_t take_count(Layout *layout, size_t otherwise)
 {
-    if (!is_digit(*layout->format)) return otherwise;
-    size_t count = 0;
-    for (; is_digit(*layout->format); layout->format++) {
-        if (count > (2147483647 - 9) / 10) luaL_error(layout->L, "integral size overflow");
-        count = count * 10 + (size_t)(*layout->format - '0');
-    }
-    return count;
+    uint32_t size = 0;
+    uint64_t count;
+    Slice digits = {layout->format, (uint32_t)strspn(layout->format, SCAN_DIGITS)};
+    if (digits.size == 0) return otherwise;
+    if (!scan_number(digits, &size, 2147483639, &count))
+        luaL_error(layout->L, "integral size overflow");
+    layout->format += size;
+    return (size_t)count;
 }
 
 static size_t size_of(Layout *layout, char option)
@@ -256,7 +254,7 @@ static int l_size(lua_State *L)
         at += padding(&layout, at, option, size);
         if (option == 's') luaL_argerror(L, 1, "option 's' has no fixed size");
         if (option == 'c' && size == 0) luaL_argerror(L, 1, "option 'c0' has no fixed size");
-        bool letter = ((option | 32) >= 'a' && (option | 32) <= 'z') || is_digit(option);
+        bool letter = ((option | 32) >= 'a' && (option | 32) <= 'z') || scan_is_digit(option);
         if (!letter) take_control(&layout, option);
         at += size;
     }
@@ -264,7 +262,7 @@ static int l_size(lua_State *L)
     return 1;
 }
 
-/* --- bit --- */
+/* --- bit. Debian's lua-bitop is not used, because its tohex(1, -2147483648) crashes the process. --- */
 
 /* Returns the argument rounded to the nearest integer, modulo 2^32. As in BitOp, that holds only up to 2^51. */
 static uint32_t check_bits(lua_State *L, int arg)

@@ -2,6 +2,7 @@
 #include "lua/host/host.h"
 
 #include "lua/host/script_slice.h"
+#include "sim/base/text/scan.h"
 #include "sim/cluster/effect.h"
 #include "sim/trace/record.h"
 #include "sim/world/slices.h"
@@ -168,13 +169,13 @@ static void end_task(Script *script, uint32_t index)
 /* Its length and line; 0 when it is not there. */
 static size_t place_of(const Script *script, const char *text, int *line)
 {
-    size_t size = strlen(script->chunk), at = size + 1;
+    uint32_t size = (uint32_t)strlen(script->chunk), at = size + 1;
+    uint64_t number;
     if (strncmp(text, script->chunk, size) != 0 || text[size] != ':') return 0;
-    int number = 0;
-    for (; text[at] >= '0' && text[at] <= '9' && at < size + 9; at++)
-        number = number * 10 + (text[at] - '0');
-    if (at == size + 1 || text[at] != ':' || text[at + 1] != ' ') return 0;
-    *line = number;
+    if (!scan_number(slice_of(text), &at, INT32_MAX, &number) || text[at] != ':' ||
+        text[at + 1] != ' ')
+        return 0;
+    *line = (int)number;
     return at + 2;
 }
 

@@ -3,6 +3,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/bitset.h"
+#include "sim/base/text/scan.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -183,11 +184,12 @@ static void parse_atom(Parser *parser, int depth)
 
 static int take_number(Parser *parser, int absent)
 {
-    const char *first = parser->at;
-    int number = 0;
-    for (; parser->at < parser->end && *parser->at >= '0' && *parser->at <= '9'; parser->at++)
-        if (number <= REGEX_PROGRAM_MAX) number = number * 10 + (*parser->at - '0');
-    return parser->at > first ? number : absent;
+    uint32_t size = 0;
+    uint64_t number;
+    scan_number((Slice){parser->at, (uint32_t)(parser->end - parser->at)}, &size,
+                REGEX_PROGRAM_MAX + 1, &number);
+    parser->at += size;
+    return size > 0 ? (int)number : absent;
 }
 
 /* Consumes a repetition such as {2,5}. Braces without a count, as in a hash tag, are ordinary characters. */

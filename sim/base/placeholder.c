@@ -1,6 +1,8 @@
 /* placeholder.c -- see placeholder.h. */
 #include "sim/base/placeholder.h"
 
+#include "sim/base/text/scan.h"
+
 #include <inttypes.h>
 #include <string.h>
 
@@ -20,13 +22,11 @@ void placeholder_append(uint64_t keys, uint64_t memory, Text *out)
 /* Removes a label and a number from the start of *text. Returns 0 unless the number is between 1 and `most`. */
 static uint64_t take_labeled(Slice *text, Slice label, uint64_t most)
 {
-    uint64_t number = 0;
+    uint64_t number;
     uint32_t at = label.size;
-    if (text->size < at || memcmp(text->chars, label.chars, at) != 0) return 0;
-    for (; at < text->size && text->chars[at] >= '0' && text->chars[at] <= '9'; at++) {
-        number = number * 10 + (uint64_t)(text->chars[at] - '0');
-        if (number > most) return 0;
-    }
+    if (text->size < at || memcmp(text->chars, label.chars, at) != 0 ||
+        !scan_number(*text, &at, most, &number))
+        return 0;
     *text = (Slice){text->chars + at, text->size - at};
     return number;
 }

@@ -1,6 +1,8 @@
 /* slice.c -- borrowed bytes. */
 #include "sim/base/slice.h"
 
+#include "sim/base/text/scan.h"
+
 #include <string.h>
 
 bool slice_equal(Slice a, Slice b)
@@ -30,17 +32,10 @@ bool slice_integer(Slice slice, int64_t *value)
 {
     bool negative = slice.size > 0 && slice.chars[0] == '-';
     uint32_t at = negative ? 1 : 0;
-    uint64_t limit = negative ? (uint64_t)INT64_MAX + 1 : (uint64_t)INT64_MAX;
-    uint64_t sum = 0;
-    if (at == slice.size || slice.size > 20) return false;
-    if (slice.chars[at] == '0' && slice.size > 1) return false; /* -0, 007 */
-    for (; at < slice.size; at++) {
-        char c = slice.chars[at];
-        if (c < '0' || c > '9') return false;
-        uint64_t digit = (uint64_t)(c - '0');
-        if (slice.size > 18 && sum > (limit - digit) / 10) return false; /* 18 digits always fit */
-        sum = sum * 10 + digit;
-    }
+    uint64_t sum;
+    if (at == slice.size || (slice.chars[at] == '0' && slice.size > 1)) return false; /* -0, 007 */
+    if (!scan_number(slice, &at, (uint64_t)INT64_MAX + negative, &sum) || at < slice.size)
+        return false;
     *value = negative ? (int64_t)(0 - sum) : (int64_t)sum;
     return true;
 }
@@ -50,15 +45,12 @@ bool slice_ip(Slice slice, uint32_t *ip)
     uint32_t at = 0;
     *ip = 0;
     for (uint32_t part = 0; part < 4; part++) {
-        uint32_t value = 0, digits = 0;
         if (part > 0 && (at == slice.size || slice.chars[at++] != '.')) return false;
-        for (; at < slice.size && slice.chars[at] >= '0' && slice.chars[at] <= '9'; at++) {
-            if (digits > 0 && value == 0) return false;
-            value = value * 10 + (uint32_t)(slice.chars[at] - '0');
-            if (++digits > 3 || value > 255) return false;
-        }
-        if (digits == 0) return false;
-        *ip = *ip << 8 | value;
+        uint32_t first = at;
+        uint64_t value;
+        if (!scan_number(slice, &at, 255, &value) || (slice.chars[first] == '0' && at > first + 1))
+            return false;
+        *ip = *ip << 8 | (uint32_t)value;
     }
     return at == slice.size;
 }

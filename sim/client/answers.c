@@ -1,5 +1,6 @@
 /* answers.c -- a workload's connections: requests on them, the answers, and their end. */
 #include "sim/base/assert.h"
+#include "sim/base/text/scan.h"
 #include "sim/client/workload_internal.h"
 
 #include <string.h>
@@ -137,12 +138,6 @@ const LastError *workload_last_error(const Workload *workload, LastErrorKind kin
     return &workload->last_errors[kind];
 }
 
-static bool starts(Slice text, const char *word)
-{
-    size_t size = strlen(word);
-    return text.size >= size && memcmp(text.chars, word, size) == 0;
-}
-
 /* MOVED and ASK: to another node at once. */
 static void follow(Workload *workload, uint32_t place, Slice text, uint16_t from)
 {
@@ -150,7 +145,7 @@ static void follow(Workload *workload, uint32_t place, Slice text, uint16_t from
     uint32_t most = workload->policy->redirects;
     Request *request = &workload->requests.items[place];
     uint16_t to = workload_redirection(workload, text, from, &slot);
-    bool moved = starts(text, "MOVED");
+    bool moved = scan_starts(text, "MOVED");
     Met *met = &workload->ops.items[request->op].met;
     workload->counts.moved += moved;
     workload->counts.asked += !moved;
@@ -177,11 +172,11 @@ static void on_error(Workload *workload, uint32_t place, Slice text)
     WorkloadCounts *counts = &workload->counts;
     Met *met = &workload->ops.items[workload->requests.items[place].op].met;
     workload_count_error(workload, LAST_ERROR_REPLY, text);
-    if (starts(text, "CLUSTERDOWN")) {
+    if (scan_starts(text, "CLUSTERDOWN")) {
         counts->clusterdown++;
         met->clusterdown++;
         workload_in_trouble(workload, place, TROUBLE_DOWN, NODE_UNKNOWN);
-    } else if (starts(text, "TRYAGAIN")) {
+    } else if (scan_starts(text, "TRYAGAIN")) {
         counts->tryagain++;
         met->tryagain++;
         workload_in_trouble(workload, place, TROUBLE_TRYAGAIN, NODE_UNKNOWN);
@@ -190,9 +185,9 @@ static void on_error(Workload *workload, uint32_t place, Slice text)
         counts->other_errors++;
         met->other_errors++;
         for (uint32_t i = 0; i < ARRAY_LENGTH(passing); i++)
-            passes = passes || starts(text, passing[i]);
+            passes = passes || scan_starts(text, passing[i]);
         if (passes) workload_in_trouble(workload, place, TROUBLE_BUSY, NODE_UNKNOWN);
-        else if (starts(text, "READONLY"))
+        else if (scan_starts(text, "READONLY"))
             workload_in_trouble(workload, place, TROUBLE_READONLY, NODE_UNKNOWN);
         else workload_fail(workload, place);
     }
@@ -213,7 +208,7 @@ static void on_reply(Workload *workload, uint32_t place, const RespValues *value
         text_clear(&request->error);
         text_append_bytes(&request->error, bytes.chars, bytes.size);
     }
-    if (starts(root->text, "MOVED") || starts(root->text, "ASK "))
+    if (scan_starts(root->text, "MOVED") || scan_starts(root->text, "ASK "))
         follow(workload, place, root->text, from);
     else on_error(workload, place, root->text);
 }

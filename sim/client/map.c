@@ -2,6 +2,7 @@
  * §12.1). */
 #include "sim/base/assert.h"
 #include "sim/base/runs.h"
+#include "sim/base/text/scan.h"
 #include "sim/client/workload_internal.h"
 
 #include <string.h>
@@ -99,13 +100,10 @@ uint16_t workload_refresher_of(Workload *workload, uint16_t node)
 
 static bool read_number(Slice text, uint32_t *at, uint32_t most, uint32_t *value)
 {
-    uint32_t first = *at;
-    *value = 0;
-    for (; *at < text.size && text.chars[*at] >= '0' && text.chars[*at] <= '9'; ++*at) {
-        *value = *value * 10 + (uint32_t)(text.chars[*at] - '0');
-        if (*value > most) return false;
-    }
-    return *at > first;
+    uint64_t number;
+    bool ok = scan_number(text, at, most, &number);
+    *value = (uint32_t)number;
+    return ok;
 }
 
 static bool read_ip(Slice text, uint32_t *at, uint32_t *ip)

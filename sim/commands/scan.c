@@ -2,6 +2,7 @@
 #include "sim/commands/scan.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/text/scan.h"
 #include "sim/config/rule.h"
 #include "sim/store/glob.h"
 #include "sim/store/number.h"
@@ -31,12 +32,8 @@ bool scan_read_cursor(Cmd *cmd, uint32_t at, ScanOptions *options)
     uint64_t cursor = 0;
     bool negative = text.size > 0 && text.chars[0] == '-';
     uint32_t start = text.size > 0 && (negative || text.chars[0] == '+') ? 1 : 0;
-    bool valid = start < text.size || text.size == 0; /* nothing at all is 0 */
-    for (uint32_t i = start; i < text.size && valid; i++) {
-        uint64_t digit = (uint64_t)(text.chars[i] - '0');
-        valid = digit <= 9 && cursor <= (UINT64_MAX - digit) / 10;
-        cursor = cursor * 10 + digit;
-    }
+    /* An empty cursor is 0. */
+    bool valid = text.size == 0 || scan_whole_number(scan_from(text, start), UINT64_MAX, &cursor);
     if (rule_on(cmd->rules, RULE_ARGUMENTS_FIRST) && (negative || text.size == 0)) valid = false;
     *options = (ScanOptions){.count = 10, .cursor = negative ? 0 - cursor : cursor};
     if (!valid) reply_error(cmd->reply, "ERR invalid cursor");

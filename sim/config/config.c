@@ -3,6 +3,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
+#include "sim/base/text/scan.h"
 #include "sim/base/text/text.h"
 #include "sim/config/rule.h"
 #include "sim/config/settings.h"
@@ -50,16 +51,11 @@ static const char *const POLICY_WORDS[] = {
 static const char *const OUTPUT_WORDS[] = {"normal", "slave", "pubsub"};
 static const SavePoints SAVE_DEFAULT = {{{3600, 1}, {300, 100}, {60, 10000}}, 3};
 
-static char lower(char c)
-{
-    return c >= 'A' && c <= 'Z' ? (char)(c + ('a' - 'A')) : c;
-}
-
 /* Names and words of redis.conf are compared without regard to case. */
 static bool is_name(const char *word, const char *name)
 {
     for (; *word && *name; word++, name++) {
-        if (lower(*word) != *name) return false;
+        if (scan_lower(*word) != *name) return false;
     }
     return *word == '\0' && *name == '\0';
 }
@@ -216,15 +212,10 @@ void config_file_text(const NodeConfig *config, uint32_t index, char *out, uint3
 /* Digits; false on anything else or beyond 64 bits. *end is what follows. */
 static bool read_digits(const char *text, uint64_t *value, const char **end)
 {
-    *value = 0;
-    if (*text < '0' || *text > '9') return false;
-    for (; *text >= '0' && *text <= '9'; text++) {
-        uint64_t digit = (uint64_t)(*text - '0');
-        if (*value > (UINT64_MAX - digit) / 10) return false;
-        *value = *value * 10 + digit;
-    }
-    *end = text;
-    return true;
+    uint32_t size = 0;
+    bool ok = scan_number(slice_of(text), &size, UINT64_MAX, value);
+    *end = text + size;
+    return ok;
 }
 
 /* Sizes as redis.conf has them: k, m, g are powers of 1000, kb, mb, gb of 1024. */

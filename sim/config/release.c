@@ -2,6 +2,7 @@
 #include "sim/config/release.h"
 
 #include "sim/base/array.h"
+#include "sim/base/text/scan.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -11,10 +12,12 @@ static const char *const product_names[PRODUCT_COUNT] = {"redis-", "valkey-"};
 
 static bool take_number(const char **at, uint32_t *number)
 {
-    const char *start = *at;
-    for (*number = 0; **at >= '0' && **at <= '9' && *at - start < DIGITS_MAX; ++*at)
-        *number = *number * 10 + (uint32_t)(**at - '0');
-    return *at > start;
+    uint32_t size = 0;
+    uint64_t value;
+    bool ok = scan_number(slice_of(*at), &size, UINT32_MAX, &value) && size <= DIGITS_MAX;
+    *at += size;
+    *number = (uint32_t)value;
+    return ok;
 }
 
 /* Reads "8.0" or "8.0.14", and moves *at behind it. */

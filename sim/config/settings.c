@@ -5,6 +5,7 @@
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
 #include "sim/base/text/ip.h"
+#include "sim/base/text/scan.h"
 #include "sim/config/config.h"
 #include "sim/config/release_ranges.h"
 #include "sim/config/rule.h"
@@ -194,17 +195,13 @@ static bool in_limits(const Setting *setting, bool negative, uint64_t size, Erro
                      setting->min, setting->max);
 }
 
-static char lower(char c)
-{
-    return c >= 'A' && c <= 'Z' ? (char)(c + ('a' - 'A')) : c;
-}
-
 static bool is_one_of(const char *words, Slice word)
 {
     for (const char *at = words; *at; at += strspn(at, ", ")) {
         uint32_t size = (uint32_t)strcspn(at, ",");
         bool same = size == word.size;
-        for (uint32_t i = 0; same && i < size; i++) same = lower(at[i]) == lower(word.chars[i]);
+        for (uint32_t i = 0; same && i < size; i++)
+            same = scan_lower(at[i]) == scan_lower(word.chars[i]);
         if (same) return true;
         at += size;
     }
@@ -228,11 +225,9 @@ static bool are_known(const Setting *setting, const char *text)
 /* "5%" of maxmemory, where that is possible: a limit of -100 says so. */
 static bool is_share(const Setting *setting, const char *text, uint64_t *percent)
 {
-    size_t digits = strspn(text, "0123456789");
-    *percent = 0;
-    for (size_t i = 0; i < digits && *percent <= 100; i++)
-        *percent = *percent * 10 + (uint64_t)(text[i] - '0');
-    return setting->min == -100 && digits > 0 && strcmp(text + digits, "%") == 0;
+    uint32_t end = 0;
+    scan_number(slice_of(text), &end, UINT32_MAX, percent);
+    return setting->min == -100 && end > 0 && strcmp(text + end, "%") == 0;
 }
 
 /* "50 99 99.9", each from 0 to 100. Simplified: no exponents. */

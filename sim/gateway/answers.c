@@ -1,6 +1,8 @@
 /* answers.c -- see answers.h. */
 #include "sim/gateway/answers.h"
 
+#include "sim/base/text/scan.h"
+
 #include <string.h>
 
 static Slice take(Slice *bytes, uint32_t size)
@@ -20,13 +22,9 @@ static void keep(char kept[ANSWER_FIRST], uint8_t *size, Slice bytes)
 /* The number behind the kind of a line; -1: there is none, as in "$-1". */
 static int64_t number_of(const Answers *answers)
 {
-    int64_t number = 0;
-    for (uint32_t i = 1; i < answers->line_size; i++) {
-        char digit = answers->line[i];
-        if (digit < '0' || digit > '9' || number > INT64_MAX / 100) return -1;
-        number = number * 10 + (digit - '0');
-    }
-    return answers->line_size > 1 ? number : -1;
+    uint64_t number;
+    Slice digits = scan_from((Slice){answers->line, answers->line_size}, 1);
+    return scan_whole_number(digits, INT64_MAX / 10, &number) ? (int64_t)number : -1;
 }
 
 /* The first line of a reply. */

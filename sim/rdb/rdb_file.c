@@ -3,6 +3,7 @@
 
 #include "sim/base/bitset.h"
 #include "sim/base/hash/crc64.h"
+#include "sim/base/text/scan.h"
 #include "sim/rdb/rdb_skip.h"
 #include "sim/rdb/rdb_template.h"
 
@@ -114,18 +115,15 @@ static bool refuse_cut(Reading *reading, const char *what)
 
 static bool read_start(Reading *reading, Slice file)
 {
-    int64_t version = 0;
+    uint64_t version;
     bool is_whole = file.size >= MAGIC_BYTES;
     bool is_valkey = is_whole && memcmp(file.chars, "VALKEY", 6) == 0;
     const char *word = is_valkey ? "VALKEY" : "REDIS";
     if (!is_valkey && (!is_whole || memcmp(file.chars, word, 5) != 0))
         return error_set(reading->err,
                          "this is not an RDB file: it does not begin with REDIS or VALKEY");
-    for (size_t i = strlen(word); i < MAGIC_BYTES; i++) {
-        bool is_digit = file.chars[i] >= '0' && file.chars[i] <= '9';
-        version = is_digit && version >= 0 ? version * 10 + (file.chars[i] - '0') : -1;
-    }
-    if (version < 1)
+    Slice digits = scan_from((Slice){file.chars, MAGIC_BYTES}, (uint32_t)strlen(word));
+    if (!scan_whole_number(digits, UINT32_MAX, &version) || version == 0)
         return error_set(reading->err, "this is not an RDB file: no version follows the word %s",
                          word);
     reading->version = (uint32_t)version;

@@ -5,6 +5,7 @@
  * belongs: another process scans the slot from its beginning. The number is a cursor of sim/store/keyscan.h. */
 #include "sim/base/hash/hash.h"
 #include "sim/base/keyslot.h"
+#include "sim/base/text/scan.h"
 #include "sim/server/server_internal.h"
 #include "sim/store/glob.h"
 #include "sim/store/keyscan.h"
@@ -100,22 +101,12 @@ static bool take_part(Slice *rest, Slice *part)
     return true;
 }
 
-static bool read_unsigned(Slice text, uint64_t *number)
-{
-    *number = 0;
-    for (uint32_t i = 0; i < text.size; i++) {
-        uint64_t digit = (uint64_t)(text.chars[i] - '0');
-        if (digit > 9 || *number > (UINT64_MAX - digit) / 10) return false;
-        *number = *number * 10 + digit;
-    }
-    return text.size > 0;
-}
-
 static bool read_cursor(Request *request, Scan *scan)
 {
     Slice rest = request->argv[1], fingerprint, tag;
     uint64_t number;
-    if (!take_part(&rest, &fingerprint) || !take_part(&rest, &tag) || !read_unsigned(rest, &number))
+    if (!take_part(&rest, &fingerprint) || !take_part(&rest, &tag) ||
+        !scan_whole_number(rest, UINT64_MAX, &number))
         return refuse(request, "Invalid cursor");
     scan->slot = keyslot_of(tag.chars, tag.size);
     if (scan->wanted_slot != NO_SLOT && scan->wanted_slot != (int32_t)scan->slot)

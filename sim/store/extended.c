@@ -3,6 +3,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/assert.h"
+#include "sim/base/text/scan.h"
 
 #include <string.h>
 
@@ -171,11 +172,6 @@ typedef struct Digits {
     int32_t power;
 } Digits;
 
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
 /* "e-12" from `at` to the end. */
 static bool read_power(Slice text, uint32_t at, int32_t *power)
 {
@@ -185,7 +181,7 @@ static bool read_power(Slice text, uint32_t at, int32_t *power)
         negative = text.chars[at++] == '-';
     if (at == text.size) return false;
     for (; at < text.size; at++) {
-        if (!is_digit(text.chars[at])) return false;
+        if (!scan_is_digit(text.chars[at])) return false;
         if (read < 10000) read = read * 10 + (text.chars[at] - '0');
     }
     *power += negative ? -read : read;
@@ -205,7 +201,7 @@ static bool read_digits(Slice text, Digits *digits)
             point = true;
             continue;
         }
-        if (!is_digit(c)) break;
+        if (!scan_is_digit(c)) break;
         any = true;
         if (digits->value.count > 0 || c != '0') count++;
         if (count > EXTENDED_DIGITS) return false;

@@ -1,20 +1,15 @@
 /* client_end.c -- see client_end.h. */
 #include "sim/trace/client_end.h"
 
+#include "sim/base/text/scan.h"
 #include "sim/trace/record.h"
 
 #include <string.h>
 
-static bool begins(TraceText text, const char *with)
-{
-    size_t size = strlen(with);
-    return text.size >= size && memcmp(text.chars, with, size) == 0;
-}
-
 ClientEnd client_end_of_reply(TraceText reply)
 {
-    if (begins(reply, "-MOVED ") || begins(reply, "-ASK ")) return CLIENT_REDIRECT;
-    if (begins(reply, "-")) return CLIENT_ERROR;
+    if (scan_starts(reply, "-MOVED ") || scan_starts(reply, "-ASK ")) return CLIENT_REDIRECT;
+    if (scan_starts(reply, "-")) return CLIENT_ERROR;
     return reply.size > 0 && strchr("+:$_*", reply.chars[0]) ? CLIENT_OK : CLIENT_LOST;
 }
 
@@ -36,7 +31,7 @@ bool client_operation_ended(ClientParts *parts, const TraceRecord *record, Clien
     if (record->type == TRACE_REQUEST_ENDED) {
         out->to = record->u.REQUEST_ENDED.to;
         out->end = client_end_of_reply(record->u.REQUEST_ENDED.reply);
-        out->is_ask = begins(record->u.REQUEST_ENDED.reply, "-ASK ");
+        out->is_ask = scan_starts(record->u.REQUEST_ENDED.reply, "-ASK ");
         return true;
     }
     if (record->type == TRACE_READ_ENDED) {

@@ -1,6 +1,7 @@
 /* options.c -- see options.h. */
 #include "viz/os/options.h"
 
+#include "sim/base/text/scan.h"
 #include "sim/config/rules.h"
 
 #include <inttypes.h>
@@ -8,16 +9,7 @@
 
 bool options_number(const char *chars, uint64_t high, uint64_t *number)
 {
-    uint64_t value = 0;
-    if (*chars == '\0') return false;
-    for (; *chars != '\0'; chars++) {
-        if (*chars < '0' || *chars > '9') return false;
-        uint64_t digit = (uint64_t)(*chars - '0');
-        if (value > (UINT64_MAX - digit) / 10) return false;
-        value = value * 10 + digit;
-    }
-    *number = value;
-    return value <= high;
+    return scan_whole_number(slice_of(chars), high, number);
 }
 
 int options_name_size(const char *word)
@@ -39,8 +31,7 @@ const char *command_line_copy(CommandLine *line, const char *text, size_t size)
 static const Option *find_option(const CliCommand *command, const char *name)
 {
     for (const Option *option = command->options; option->name; option++)
-        if (strcmp(option->name, name) == 0)
-            return option;
+        if (strcmp(option->name, name) == 0) return option;
     return NULL;
 }
 

@@ -1,6 +1,7 @@
 /* narrate_cluster.c -- what nodes believe and decide, as lines: failures, elections, roles, slots, copies. */
 #include "viz/text/narrate_internal.h"
 
+#include "sim/base/text/scan.h"
 #include "sim/config/rule.h"
 #include "sim/trace/record.h"
 
@@ -210,16 +211,10 @@ static void tell_update(Narrator *narrator, const TraceRecord *record)
     narrator_add(narrator, record, line);
 }
 
-static bool begins_with(TraceText text, const char *words)
-{
-    size_t size = strlen(words);
-    return text.size >= size && memcmp(text.chars, words, size) == 0;
-}
-
 bool narrator_refuses_conf(const TraceRecord *record)
 {
-    return record->type == TRACE_LOGGED && (begins_with(record->u.LOGGED.text, "*** FATAL") ||
-                                            begins_with(record->u.LOGGED.text, "Fatal error"));
+    return record->type == TRACE_LOGGED && (scan_starts(record->u.LOGGED.text, "*** FATAL") ||
+                                            scan_starts(record->u.LOGGED.text, "Fatal error"));
 }
 
 /* Appends the text with names for letters that nobody sees: one of them may be the mistake. */
@@ -255,7 +250,7 @@ static void tell_atomic(Narrator *narrator, const TraceRecord *record)
 static bool has_words(TraceText text, const char *words)
 {
     for (; text.size > 0; text.chars++, text.size--) {
-        if (begins_with(text, words)) return true;
+        if (scan_starts(text, words)) return true;
     }
     return false;
 }
@@ -263,7 +258,7 @@ static bool has_words(TraceText text, const char *words)
 /* Each step of an atomic slot migration has a line in the log; its reason to end is news (tell_atomic). */
 static bool is_step_log(TraceText text)
 {
-    return begins_with(text, "Slot migration ") && !has_words(text, ": failed") &&
+    return scan_starts(text, "Slot migration ") && !has_words(text, ": failed") &&
            !has_words(text, ": cancelled");
 }
 

@@ -2,6 +2,7 @@
 #include "lua/classroom/exam/record.h"
 
 #include "lua/classroom/exam/causes.h"
+#include "sim/base/text/scan.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -24,13 +25,8 @@ static const char *skip_spaces(const char *at)
 /* Parses an unsigned integer. Returns false if it overflows or if anything but spaces follows it. */
 static bool read_number(const char *at, uint64_t *number)
 {
-    const char *start = at;
-    for (*number = 0; *at >= '0' && *at <= '9'; at++) {
-        uint64_t digit = (uint64_t)(*at - '0');
-        if (*number > (UINT64_MAX - digit) / 10) return false;
-        *number = *number * 10 + digit;
-    }
-    return at > start && *skip_spaces(at) == '\0';
+    uint32_t size = 0;
+    return scan_number(slice_of(at), &size, UINT64_MAX, number) && *skip_spaces(at + size) == '\0';
 }
 
 /* Appends the first word in lower case, and returns what follows it. */

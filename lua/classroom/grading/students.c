@@ -4,6 +4,7 @@
 #include "lua/classroom/grading/words.h"
 #include "sim/base/mem.h"
 #include "sim/base/slice.h"
+#include "sim/base/text/scan.h"
 
 #include <string.h>
 #include <utf8proc.h>
@@ -39,11 +40,6 @@ void student_key(const char *name, Text *key)
 
 /* --- paths --- */
 
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
 /* Recognises names that cannot be a student's, such as "exam", "my exam (2)", "Submission attachment(s)" and ".". */
 static bool is_generic(Slice name)
 {
@@ -52,7 +48,7 @@ static bool is_generic(Slice name)
                                 "slotscope|seed|copy|txt|s|klausur|prüfung|abgabe|abgaben|examen";
     Text raw = {0}, folded = {0};
     for (uint32_t i = 0; i < name.size; i++)
-        text_append(&raw, "%c", is_digit(name.chars[i]) ? ' ' : name.chars[i]);
+        text_append(&raw, "%c", scan_is_digit(name.chars[i]) ? ' ' : name.chars[i]);
     words_fold(text_chars(&raw), &folded);
     bool has_word = words_contain_any(text_chars(&folded), words), is_all = true;
     for (const char *at = text_chars(&folded); *at; at += *at == ' ') {
@@ -117,7 +113,7 @@ static bool append_moodle_name(const char *path, Text *out)
 {
     const char *end = strstr(path, "_assignsubmission_"), *start;
     if (!end) return false;
-    while (end > path && is_digit(end[-1])) end--;
+    while (end > path && scan_is_digit(end[-1])) end--;
     if (end > path && end[-1] == '_') end--;
     for (start = end; start > path && start[-1] != '/';) start--;
     text_append_bytes(out, start, (uint32_t)(end - start));

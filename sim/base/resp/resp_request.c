@@ -3,6 +3,7 @@
 #include "sim/base/resp/resp.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/text/scan.h"
 
 #include <string.h>
 
@@ -24,20 +25,15 @@ static RespStatus bad(Error *err, const char *chars)
     return RESP_BAD;
 }
 
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
 /* The usual line with a number: after its first byte, 1 to 9 digits without a leading zero, and CR LF. Returns where
  * the next line starts; 0 for any other line. */
 static inline uint32_t take_usual_number(Slice bytes, uint32_t at, int64_t *number)
 {
     const char *digits = bytes.chars + at + 1;
     uint32_t left = bytes.size - at - 1;
-    if (left < 3 || !is_digit(digits[0])) return 0;
+    if (left < 3 || !scan_is_digit(digits[0])) return 0;
     uint32_t count = 1, value = (uint32_t)(digits[0] - '0');
-    for (; is_digit(digits[count]); count++) {
+    for (; scan_is_digit(digits[count]); count++) {
         if (value == 0 || count == 9 || count + 3 > left) return 0;
         value = value * 10 + (uint32_t)(digits[count] - '0');
     }

@@ -2,6 +2,7 @@
 #include "sim/base/text/format.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/text/scan.h"
 
 #include <stdint.h>
 #include <stdio.h>
@@ -53,11 +54,6 @@ static bool put_string(Formatter *out)
     return chars && put_bytes(out, chars, strlen(chars));
 }
 
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
 static bool skip(const char **format, char c)
 {
     if (**format != c) return false;
@@ -72,7 +68,7 @@ static bool put_limited_string(Formatter *out, const char **format)
     int limit = -1;
     if (skip(format, '*')) {
         limit = va_arg(out->args, int);
-    } else if (is_digit(digits[0]) && is_digit(digits[1])) {
+    } else if (scan_is_digit(digits[0]) && scan_is_digit(digits[1])) {
         limit = (digits[0] - '0') * 10 + (digits[1] - '0');
         *format += 2;
     }

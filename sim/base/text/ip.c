@@ -1,6 +1,7 @@
-/* ip.c -- This file parses and formats IP addresses without inet_pton and inet_ntop, which belong to the socket API. */
+/* ip.c -- see ip.h. It does not call inet_ntop, because C libraries print an embedded IPv4 address differently. */
 #include "sim/base/text/ip.h"
 
+#include <arpa/inet.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -22,53 +23,16 @@ IpText ip_v4_text(uint32_t ip)
 
 /* --- IPv6 --- */
 
-typedef struct Groups {
-    uint16_t items[V6_GROUPS];
-    uint32_t count;
-} Groups;
-
-static bool read_group(Slice word, Groups *groups)
+/* The text is shorter than an IpText. */
+static bool read_v6(Slice text, uint16_t *groups)
 {
-    uint32_t value = 0;
-    if (word.size == 0 || word.size > 4 || groups->count == V6_GROUPS) return false;
-    for (uint32_t i = 0; i < word.size; i++) {
-        int c = (unsigned char)word.chars[i], lower = c | 0x20;
-        if (c >= '0' && c <= '9') value = value << 4 | (uint32_t)(c - '0');
-        else if (lower >= 'a' && lower <= 'f') value = value << 4 | (uint32_t)(lower - 'a' + 10);
-        else return false;
-    }
-    groups->items[groups->count++] = (uint16_t)value;
-    return true;
-}
-
-/* Parses zero or more colon-separated IPv6 groups. If is_end, the last two may be written as an IPv4 address. */
-static bool read_groups(Slice text, bool is_end, Groups *groups)
-{
-    uint32_t ip;
-    if (text.size == 0) return true;
-    for (const char *colon = memchr(text.chars, ':', text.size); colon;
-         colon = memchr(text.chars, ':', text.size)) {
-        uint32_t size = (uint32_t)(colon - text.chars);
-        if (!read_group((Slice){text.chars, size}, groups)) return false;
-        text = (Slice){colon + 1, text.size - size - 1};
-    }
-    if (!is_end || !slice_ip(text, &ip)) return read_group(text, groups);
-    if (groups->count + 2 > V6_GROUPS) return false;
-    groups->items[groups->count++] = (uint16_t)(ip >> 16);
-    groups->items[groups->count++] = (uint16_t)ip;
-    return true;
-}
-
-static bool read_v6(Slice text, Groups *groups)
-{
-    Groups tail = {.count = 0};
-    uint32_t gap = 0;
-    while (gap + 1 < text.size && memcmp(text.chars + gap, "::", 2) != 0) gap++;
-    if (gap + 1 >= text.size) return read_groups(text, true, groups) && groups->count == V6_GROUPS;
-    if (!read_groups((Slice){text.chars, gap}, false, groups)) return false;
-    if (!read_groups((Slice){text.chars + gap + 2, text.size - gap - 2}, true, &tail)) return false;
-    if (groups->count + tail.count >= V6_GROUPS) return false;
-    memcpy(groups->items + V6_GROUPS - tail.count, tail.items, tail.count * sizeof(tail.items[0]));
+    IpText copy = {};
+    uint8_t bytes[2 * V6_GROUPS];
+    if (!memchr(text.chars, ':', text.size) || memchr(text.chars, '\0', text.size)) return false;
+    memcpy(copy.chars, text.chars, text.size);
+    if (inet_pton(AF_INET6, copy.chars, bytes) != 1) return false;
+    for (uint32_t i = 0; i < V6_GROUPS; i++)
+        groups[i] = (uint16_t)(bytes[2 * i] << 8 | bytes[2 * i + 1]);
     return true;
 }
 
@@ -119,11 +83,11 @@ static bool is_name(Slice text)
 IpKind ip_parse(Slice text, IpText *out)
 {
     uint32_t ip;
-    Groups groups = {.count = 0};
+    uint16_t groups[V6_GROUPS];
     *out = (IpText){{0}};
     if (text.size == 0 || text.size >= sizeof(out->chars)) return IP_INVALID;
-    if (read_v6(text, &groups)) {
-        write_v6(groups.items, out);
+    if (read_v6(text, groups)) {
+        write_v6(groups, out);
         return IP_V6;
     }
     bool is_v4 = slice_ip(text, &ip);

@@ -1,5 +1,4 @@
-/* ip.h -- These functions parse and format the host part of an address: an IPv4 address, an IPv6 address or a DNS name.
- * They replace inet_pton and inet_ntop, because the libraries do not use the socket interface. */
+/* ip.h -- These functions parse and format the host part of an address: an IPv4 address, an IPv6 address or a DNS name. */
 #ifndef BASE_IP_H
 #define BASE_IP_H
 

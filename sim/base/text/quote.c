@@ -2,6 +2,7 @@
 #include "sim/base/text/quote.h"
 
 #include "sim/base/array.h"
+#include "sim/base/text/scan.h"
 #include "sim/base/text/utf8.h"
 
 #include <string.h>
@@ -11,14 +12,9 @@ static bool is_one_of(char c, const char *set)
     return c != '\0' && strchr(set, c) != NULL;
 }
 
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
 static bool is_word_character(char c)
 {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || is_digit(c) || c == '_';
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || scan_is_digit(c) || c == '_';
 }
 
 /* Returns the size of the character at `at` if a terminal or an editor displays it unchanged, otherwise 0. */
@@ -65,7 +61,7 @@ static bool is_lua_identifier(Slice text)
                                            "false", "for",   "function", "goto", "if",     "in",
                                            "local", "nil",   "not",      "or",   "repeat", "return",
                                            "then",  "true",  "until",    "while"};
-    if (text.size == 0 || is_digit(text.chars[0])) return false;
+    if (text.size == 0 || scan_is_digit(text.chars[0])) return false;
     for (uint32_t at = 0; at < text.size; at++)
         if (!is_word_character(text.chars[at])) return false;
     for (size_t i = 0; i < ARRAY_LENGTH(keywords); i++)
@@ -139,14 +135,15 @@ void quote_shell_setting(Text *out, const char *name, const char *value)
 /* Returns the position after the digits at `at`. */
 static uint32_t skip_digits(Slice text, uint32_t at)
 {
-    while (at < text.size && is_digit(text.chars[at])) at++;
+    while (at < text.size && scan_is_digit(text.chars[at])) at++;
     return at;
 }
 
 /* Returns whether the text is a signed number such as -1, +2.5 or -3e-05, which CSV must not escape as a formula. */
 static bool is_signed_number(Slice text)
 {
-    if (text.size < 2 || !is_one_of(text.chars[0], "+-") || !is_digit(text.chars[1])) return false;
+    if (text.size < 2 || !is_one_of(text.chars[0], "+-") || !scan_is_digit(text.chars[1]))
+        return false;
     uint32_t at = skip_digits(text, 1);
     if (at < text.size && text.chars[at] == '.') at = skip_digits(text, at + 1);
     if (at + 2 < text.size && text.chars[at] == 'e' && is_one_of(text.chars[at + 1], "+-"))

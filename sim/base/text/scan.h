@@ -5,12 +5,54 @@
 
 #include "sim/base/slice.h"
 
+#include <stdckdint.h>
+
 #define SCAN_DIGITS "0123456789"
 #define SCAN_HEX    SCAN_DIGITS "abcdef"
 #define SCAN_LOWER  "abcdefghijklmnopqrstuvwxyz"
 #define SCAN_UPPER  "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define SCAN_ALNUM  SCAN_LOWER SCAN_UPPER SCAN_DIGITS
 #define SCAN_SPACES " \t\r\n"
+
+static inline bool scan_is_digit(char c)
+{
+    return c >= '0' && c <= '9';
+}
+
+static inline char scan_lower(char c)
+{
+    return c >= 'A' && c <= 'Z' ? (char)(c - 'A' + 'a') : c;
+}
+
+/* Advances *at over the digits there, and stores their value. Returns false if there are none, or if the value exceeds
+ * `most`; *number then is 0 or `most`. */
+static inline bool scan_number(Slice text, uint32_t *at, uint64_t most, uint64_t *number)
+{
+    uint32_t first = *at, end = first;
+    uint64_t value = 0;
+    bool overflows = false;
+    for (; end < text.size && scan_is_digit(text.chars[end]); end++)
+        overflows |= ckd_mul(&value, value, 10U) || ckd_add(&value, value, text.chars[end] - '0');
+    overflows |= value > most;
+    *at = end;
+    *number = overflows ? most : value;
+    return end > first && !overflows;
+}
+
+/* The same for a text that has only digits. */
+static inline bool scan_whole_number(Slice text, uint64_t most, uint64_t *number)
+{
+    uint32_t at = 0;
+    return scan_number(text, &at, most, number) && at == text.size;
+}
+
+/* Returns the value of the digits at `at`, but at most `most`. Returns 0 if there are none. */
+static inline uint64_t scan_number_at(Slice text, uint32_t at, uint64_t most)
+{
+    uint64_t number;
+    scan_number(text, &at, most, &number);
+    return number;
+}
 
 static inline bool scan_is_in(char c, const char *set)
 {
@@ -87,8 +129,7 @@ static inline bool scan_is_one_of(Slice word, const char *list)
     for (size_t size = 0; *list != '\0'; list += size + (list[size] == ' ')) {
         size = strcspn(list, " ");
         uint32_t same = 0;
-        while (size == word.size && same < size &&
-               list[same] == word.chars[same] + (scan_at(word, same, SCAN_UPPER) ? 'a' - 'A' : 0))
+        while (size == word.size && same < size && list[same] == scan_lower(word.chars[same]))
             same++;
         if (same == size) return true;
     }

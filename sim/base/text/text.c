@@ -5,6 +5,7 @@
 #include "sim/base/bitset.h"
 #include "sim/base/text/duration.h"
 #include "sim/base/text/format.h"
+#include "sim/base/text/scan.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -114,32 +115,21 @@ static bool find_unit(const char *name, uint64_t *ns)
     return false;
 }
 
-static bool is_digit(char c)
-{
-    return c >= '0' && c <= '9';
-}
-
 /* A number with up to nine decimals, as whole + fraction / scale. Returns what follows it, NULL when
  * there is none. */
 static const char *read_decimal(const char *at, uint64_t *whole, uint64_t *fraction,
                                 uint64_t *scale)
 {
-    *whole = *fraction = 0;
+    Slice text = slice_of(at);
+    uint32_t end = 0;
+    *fraction = 0;
     *scale = 1;
-    if (!is_digit(*at)) return NULL;
-    for (; is_digit(*at); at++) {
-        if (*whole >= UINT64_C(100000000000000000)) return NULL;
-        *whole = *whole * 10 + (uint64_t)(*at - '0');
-    }
-    if (*at != '.') return at;
-    at++;
-    if (!is_digit(*at)) return NULL;
-    for (; is_digit(*at); at++) {
-        if (*scale >= UINT64_C(1000000000)) continue;
-        *fraction = *fraction * 10 + (uint64_t)(*at - '0');
-        *scale *= 10;
-    }
-    return at;
+    if (!scan_number(text, &end, UINT64_C(999999999999999999), whole)) return NULL;
+    if (at[end] != '.') return at + end;
+    uint32_t point = end;
+    for (; scan_is_digit(at[end + 1]) && end - point < 9; end++) *scale *= 10;
+    *fraction = scan_number_at((Slice){at, end + 1}, point + 1, UINT64_MAX);
+    return end > point ? at + scan_over(text, point + 1, SCAN_DIGITS) : NULL;
 }
 
 bool text_parse_span(const char *chars, SimSpan *span, Error *err)
@@ -267,13 +257,13 @@ void text_append_ranges(Text *text, const uint64_t *words, uint32_t bit_count, c
 /* One number below `limit`; false when there is none. */
 static bool take_number(const char **at, uint32_t limit, uint32_t *number)
 {
-    if (!is_digit(**at)) return false;
-    *number = 0;
-    for (; is_digit(**at); (*at)++) {
-        *number = *number * 10 + (uint32_t)(**at - '0');
-        if (*number >= limit) return false;
-    }
-    return true;
+    uint32_t size = 0;
+    uint64_t value;
+    if (!scan_number((Slice){*at, (uint32_t)strspn(*at, SCAN_DIGITS)}, &size, UINT32_MAX, &value))
+        return false;
+    *at += size;
+    *number = (uint32_t)value;
+    return value < limit;
 }
 
 bool text_parse_ranges(const char *chars, uint64_t *words, uint32_t bit_count, Error *err)

@@ -41,9 +41,9 @@ static inline void text_clear(Text *text)
 }
 
 /* Parses a duration: "5s", "500ms", "1.5s", "250us", "10ns", "2min" or "1h". Else returns false and sets *err. */
-bool text_parse_span(const char *chars, SimSpan *span, Error *err);
+[[nodiscard]] bool text_parse_span(const char *chars, SimSpan *span, Error *err);
 /* Parses an option's moment of a run: seconds ("12.5"), a duration ("500ms"), or "end" (SIM_TIME_MAX). */
-bool text_parse_time(const char *chars, SimTime *time, Error *err);
+[[nodiscard]] bool text_parse_time(const char *chars, SimTime *time, Error *err);
 /* Appends a duration for users: "5 s", "612 ms", "1.234 s", "250 us". */
 void text_append_span(Text *text, SimSpan span);
 /* Writes a point of time as seconds with three decimals: "19.460". */
@@ -60,6 +60,7 @@ const char *text_nearest(const char *word, const char *const *names, uint32_t co
 void text_append_ranges(Text *text, const uint64_t *words, uint32_t bit_count, char separator);
 /* Clears `words` and parses ranges such as "0-5460 5462" (separated by ' ' or ',') into it. Returns false and sets *err
  * for any other text. */
-bool text_parse_ranges(const char *chars, uint64_t *words, uint32_t bit_count, Error *err);
+[[nodiscard]] bool text_parse_ranges(const char *chars, uint64_t *words, uint32_t bit_count,
+                                     Error *err);
 
 #endif

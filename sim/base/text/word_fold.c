@@ -1,12 +1,8 @@
 /* word_fold.c -- This file reduces a text to its lower-case words, so that answers can be compared (word_fold.h). */
 #include "sim/base/text/word_fold.h"
 
+#include "sim/base/text/scan.h"
 #include "sim/base/text/utf8.h"
-
-static char lower(char c)
-{
-    return (char)(c >= 'A' && c <= 'Z' ? c + 32 : c);
-}
 
 /* Converts the capital letters of Latin-1, Greek and Cyrillic to lower case. All of them have two bytes in UTF-8. */
 static uint32_t lower_wide(uint32_t code)
@@ -20,7 +16,7 @@ static uint32_t lower_wide(uint32_t code)
 /* The size of the space or punctuation mark at `at`; 0 for a letter or digit. */
 static uint32_t gap_size(const unsigned char *at)
 {
-    char c = lower((char)at[0]);
+    char c = scan_lower((char)at[0]);
     if (at[0] < 0x80) return (c < 'a' || c > 'z') && (c < '0' || c > '9');
     if (at[0] == 0xC2 && at[1]) return 2;
     return (at[0] == 0xE2 || at[0] == 0xE3) && at[1] == 0x80 && at[2] ? 3 : 0;
@@ -45,7 +41,7 @@ void words_fold(const char *text, Text *out)
             text_append_bytes(out, bytes, 2);
             at += 2;
         } else {
-            char c = lower((char)*at++);
+            char c = scan_lower((char)*at++);
             text_append_bytes(out, &c, 1);
         }
     }

@@ -2,6 +2,7 @@
 #include "sim/cluster/nodesconf/nodesfile.h"
 
 #include "sim/base/resp/resp.h"
+#include "sim/base/text/scan.h"
 #include "sim/cluster/labels.h"
 
 #include <inttypes.h>
@@ -63,14 +64,7 @@ static bool has(Slice word, char mark)
 /* atoi and strtoull: leading digits, 0 without any; a sign makes no slot or epoch. */
 static uint64_t leading_digits(Slice word)
 {
-    uint64_t value = 0;
-    for (uint32_t i = 0; i < word.size; i++) {
-        if (word.chars[i] < '0' || word.chars[i] > '9') break;
-        uint64_t digit = (uint64_t)(word.chars[i] - '0');
-        if (value > (UINT64_MAX - digit) / 10) return UINT64_MAX;
-        value = value * 10 + digit;
-    }
-    return value;
+    return scan_number_at(word, 0, UINT64_MAX);
 }
 
 /* verifyClusterNodeId */

@@ -2,6 +2,7 @@
 #include "sim/commands/types/cmd_stream.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/text/scan.h"
 #include "sim/config/rule.h"
 
 #include <inttypes.h>
@@ -23,12 +24,7 @@ static bool read_number(Slice text, uint64_t *value)
         at++;
     bool negative = at < text.size && text.chars[at] == '-';
     if (at < text.size && (negative || text.chars[at] == '+')) at++;
-    if (at == text.size) return false;
-    for (*value = 0; at < text.size; at++) {
-        uint64_t digit = (uint64_t)(text.chars[at] - '0');
-        if (digit > 9 || *value > (UINT64_MAX - digit) / 10) return false;
-        *value = *value * 10 + digit;
-    }
+    if (!scan_whole_number(scan_from(text, at), UINT64_MAX, value)) return false;
     if (negative) *value = 0 - *value;
     return true;
 }

@@ -3,6 +3,7 @@
 
 #include "sim/base/assert.h"
 #include "sim/base/keyslot.h"
+#include "sim/base/text/scan.h"
 #include "sim/cluster/slots.h"
 #include "sim/server/migration/keycommands.h"
 #include "sim/server/server_internal.h"
@@ -232,16 +233,11 @@ void slotkeys_hide(Server *server)
 
 void slotkeys_add_ranges(Slice ranges, uint64_t *slots)
 {
-    uint32_t number = 0, low = 0;
-    for (uint32_t i = 0; i <= ranges.size; i++) {
-        char c = i < ranges.size ? ranges.chars[i] : ' ';
-        if (c >= '0' && c <= '9') {
-            number = number * 10 + (uint32_t)(c - '0');
-            continue;
-        }
-        if (c == '-') low = number;
-        else bitset_add_range(slots, low, number + 1);
-        number = 0;
+    uint64_t number, low = 0;
+    for (uint32_t at = 0; at <= ranges.size; at++) {
+        scan_number(ranges, &at, SLOT_COUNT - 1, &number);
+        if (scan_at(ranges, at, "-")) low = number;
+        else bitset_add_range(slots, (uint32_t)low, (uint32_t)number + 1);
     }
 }
 

@@ -4,18 +4,13 @@
  * The cache belongs to the process and is neither replicated nor kept: after a restart EVALSHA
  * answers NOSCRIPT. */
 #include "sim/base/assert.h"
+#include "sim/base/text/scan.h"
 #include "sim/config/rule.h"
 #include "sim/server/scripting/scripting_internal.h"
 
 #include <string.h>
 
 /* --- "#!lua flags=no-writes,allow-stale" in the first line --- */
-
-static bool starts_with(Slice text, const char *start)
-{
-    uint32_t size = (uint32_t)strlen(start);
-    return text.size >= size && memcmp(text.chars, start, size) == 0;
-}
 
 static Slice without(Slice text, uint32_t count)
 {
@@ -43,7 +38,7 @@ static bool read_options(const Slices *parts, uint32_t *flags, Text *error)
 {
     for (uint32_t i = 1; i < parts->count; i++) {
         Slice part = parts->items[i], unknown;
-        if (!starts_with(part, "flags=")) {
+        if (!scan_starts(part, "flags=")) {
             text_append(error, "Unknown lua shebang option: %.*s", (int)part.size, part.chars);
             return false;
         }
@@ -78,7 +73,7 @@ static bool read_shebang(const Server *server, Slice source, uint32_t *flags, ui
     Text scratch = {.mem = mem};
     *flags = SCRIPT_COMPAT;
     *skip = 0;
-    if (!starts_with(source, "#!")) return true;
+    if (!scan_starts(source, "#!")) return true;
     const char *end = memchr(source.chars, '\n', source.size);
     if (!end) {
         text_append(error, "Invalid script shebang");

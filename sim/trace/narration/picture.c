@@ -1,6 +1,8 @@
 /* picture.c -- see picture.h. */
 #include "sim/trace/narration/picture.h"
 
+#include "sim/base/text/scan.h"
+
 #include <string.h>
 
 /* What stands before the next `end`, which is taken off, too. */
@@ -32,13 +34,8 @@ bool picture_row(TraceText rows, uint32_t index, PictureRow *row)
 
 static uint64_t number_of(TraceText text, uint64_t most)
 {
-    uint64_t number = 0;
-    for (uint32_t i = 0; i < text.size; i++) {
-        if (text.chars[i] < '0' || text.chars[i] > '9') return 0;
-        number = number * 10 + (uint64_t)(text.chars[i] - '0');
-        if (number > most) return 0;
-    }
-    return number;
+    uint64_t number;
+    return scan_whole_number(text, most, &number) ? number : 0;
 }
 
 uint64_t picture_number(const PictureRow *row, uint32_t cell, uint64_t most)

@@ -32,10 +32,8 @@ static Slice after(Slice text, const char *separator)
 
 static uint32_t leading_slot(Slice text)
 {
-    uint32_t digits = scan_over(text, 0, SCAN_DIGITS), slot = 0;
-    for (uint32_t i = 0; i < digits && slot < SLOT_COUNT; i++)
-        slot = slot * 10 + (uint32_t)(text.chars[i] - '0');
-    return digits > 0 && slot < SLOT_COUNT ? slot : SLOT_COUNT;
+    return scan_at(text, 0, SCAN_DIGITS) ? (uint32_t)scan_number_at(text, 0, SLOT_COUNT)
+                                         : SLOT_COUNT;
 }
 
 StepFailure steps_read_failure(TraceText why)

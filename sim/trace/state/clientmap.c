@@ -2,6 +2,7 @@
 #include "sim/trace/state/clientmap.h"
 
 #include "sim/base/assert.h"
+#include "sim/base/text/scan.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -40,13 +41,10 @@ void clientmap_append_change(Text *text, uint16_t first, uint16_t last, HostId h
 
 static bool take_number(TraceText text, uint32_t *at, uint32_t limit, uint32_t *number)
 {
-    uint32_t begin = *at;
-    *number = 0;
-    for (; *at < text.size && text.chars[*at] >= '0' && text.chars[*at] <= '9'; ++*at) {
-        *number = *number * 10 + (uint32_t)(text.chars[*at] - '0');
-        if (*number >= limit) return false;
-    }
-    return *at > begin;
+    uint64_t value;
+    bool ok = scan_number(text, at, UINT32_MAX, &value) && value < limit;
+    *number = (uint32_t)value;
+    return ok;
 }
 
 static bool take(TraceText text, uint32_t *at, char wanted)

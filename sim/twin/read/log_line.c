@@ -24,9 +24,8 @@ static int64_t find_month(Slice text)
 static int64_t take_number(Slice *text, uint32_t digits)
 {
     uint32_t start = scan_until(*text, 0, SCAN_DIGITS), end = scan_over(*text, start, SCAN_DIGITS);
-    int64_t number = start < end ? 0 : -1;
-    for (uint32_t i = start; i < end && i < start + digits; i++)
-        number = 10 * number + (text->chars[i] - '0');
+    Slice kept = {text->chars, end < start + digits ? end : start + digits};
+    int64_t number = start < end ? (int64_t)scan_number_at(kept, start, INT64_MAX) : -1;
     *text = scan_from(*text, end);
     return number;
 }

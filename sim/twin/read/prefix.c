@@ -108,8 +108,7 @@ uint32_t prefix_number(Slice line, uint32_t *number)
 {
     uint32_t end = scan_over(line, 0, SCAN_DIGITS);
     if (end == 0 || end > 7) return 0;
-    *number = 0;
-    for (uint32_t i = 0; i < end; i++) *number = *number * 10 + (uint32_t)(line.chars[i] - '0');
+    *number = (uint32_t)scan_number_at(line, 0, UINT32_MAX);
     if (scan_at(line, end, ".") && !is_word_end(line, end + 1)) return 0;
     if (scan_at(line, end, ":.")) return end + 1;
     uint32_t bar = scan_over(line, end, " \t");

@@ -5,6 +5,7 @@
  * one reaches its server whatever is cut between the machines, and outlives its death. */
 #include "sim/world/workload/calls.h"
 
+#include "sim/base/text/scan.h"
 #include "sim/server/idempotence.h"
 #include "sim/server/server.h"
 #include "sim/trace/record.h"
@@ -241,11 +242,10 @@ static uint32_t last_of_row(Slice line, uint32_t at, uint32_t *count)
     uint64_t before = 0;
     uint32_t last = at;
     for (*count = 0; at < line.size; ++*count) {
-        uint64_t number = 0;
+        uint64_t number;
         uint32_t end = at;
-        while (end < line.size && end - at < 9 && line.chars[end] >= '0' && line.chars[end] <= '9')
-            number = number * 10 + (uint64_t)(line.chars[end++] - '0');
-        bool is_number = end > at && (end == line.size || line.chars[end] == ' ');
+        bool is_number = scan_number(line, &end, UINT64_MAX, &number) && end - at <= 9 &&
+                         (end == line.size || line.chars[end] == ' ');
         if (!is_number || (*count > 0 && number != before + 1)) break;
         before = number;
         last = at;

@@ -9,6 +9,7 @@
 
 #include "lua/host/lab.h"
 #include "lua/syntax/source_text.h"
+#include "sim/base/text/scan.h"
 #include "viz/os/unused_options.h"
 
 #include <string.h>
@@ -19,7 +20,7 @@
 
 static bool begins_with(const ByteWriter *bytes, const char *magic)
 {
-    return bytes->size >= strlen(magic) && memcmp(bytes->bytes, magic, strlen(magic)) == 0;
+    return scan_starts((Slice){(const char *)bytes->bytes, (uint32_t)bytes->size}, magic);
 }
 
 /* .xlsx, .ods, .docx and .zip; .xls and .doc; .pdf; .rtf */

@@ -68,10 +68,7 @@ static HostId host_in(const TraceState *state, Slice line)
 
 static uint16_t slot_after(Slice line, const char *mark)
 {
-    uint32_t slot = 0;
-    for (uint32_t at = scan_until(line, 0, mark) + 1; scan_at(line, at, SCAN_DIGITS); at++)
-        slot = slot * 10 + (uint32_t)(line.chars[at] - '0');
-    return (uint16_t)(slot % SLOT_COUNT);
+    return (uint16_t)scan_number_at(line, scan_until(line, 0, mark) + 1, SLOT_COUNT - 1);
 }
 
 static void read_line(CreationPlan *plan, const Cluster *cluster, Slice line)

@@ -3,6 +3,7 @@
 
 #include "sim/base/keyslot.h"
 #include "sim/base/mem.h"
+#include "sim/base/text/scan.h"
 
 #include <string.h>
 
@@ -11,14 +12,11 @@
 /* Reads a number and the text that must follow it. */
 static bool take_number(TraceText text, uint32_t *at, const char *suffix, uint64_t *number)
 {
-    uint32_t first = *at, size = (uint32_t)strlen(suffix);
-    for (*number = 0; *at < text.size && *at - first < DIGITS_MAX; (*at)++) {
-        if (text.chars[*at] < '0' || text.chars[*at] > '9') break;
-        *number = *number * 10 + (uint64_t)(text.chars[*at] - '0');
-    }
-    if (*at == first || text.size - *at < size || memcmp(text.chars + *at, suffix, size) != 0)
+    uint32_t first = *at;
+    if (!scan_number(text, at, UINT64_MAX, number) || *at - first > DIGITS_MAX ||
+        !scan_starts(scan_from(text, *at), suffix))
         return false;
-    *at += size;
+    *at += (uint32_t)strlen(suffix);
     return true;
 }
 
