@@ -10,7 +10,7 @@
 static const struct {
     const char *name;       /* as passed to require, such as "admin.cli" */
     const char *chunk_name; /* for Lua's error messages, such as "@lua/api/admin/cli.lua" */
-    const char *code;
+    const unsigned char *code;
     size_t size;
 } modules[] = {
 #include "api.inc"
@@ -26,7 +26,8 @@ static int l_require(lua_State *L)
     size_t i = 0;
     while (i < ARRAY_LENGTH(modules) && strcmp(modules[i].name, name) != 0) i++;
     if (i == ARRAY_LENGTH(modules)) return luaL_error(L, "module %s does not exist", name);
-    if (luaL_loadbuffer(L, modules[i].code, modules[i].size, modules[i].chunk_name) != LUA_OK)
+    if (luaL_loadbuffer(L, (const char *)modules[i].code, modules[i].size, modules[i].chunk_name) !=
+        LUA_OK)
         return lua_error(L);
     lua_pushvalue(L, lua_upvalueindex(1));
     lua_setupvalue(L, -2, 1); /* sets the module's globals (_ENV) */

@@ -90,6 +90,7 @@ $(WEB)/fonts.css: viz/web/fonts.sh
 test-player: site
 	@$(MAKE) $(SUB) programs
 	@cd $(WEB)/player && npx tsc && npx biome ci --colors=off --max-diagnostics=10
+	@$(WEB)/player/node_modules/.bin/tsc --noEmit --allowJs --checkJs --strict --target esnext $(sort $(shell find tests -name '*.d.ts' -o -name '*.js'))
 	@node $(WEB)/player/same_traces.mjs $(OUT) $(or $(N),3)
 
 # Also pages in Chromium. One test limits the size of a first visit, so the player is that of a release.
