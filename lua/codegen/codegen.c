@@ -3,6 +3,7 @@
 
 #include "lua/codegen/loops.h"
 #include "lua/codegen/writer.h"
+#include "sim/base/assert.h"
 #include "sim/cluster/fast/large.h"
 #include "sim/world/form_plan.h"
 
@@ -202,7 +203,7 @@ static void tell_first_rules(ScriptWriter *writer)
         text_append(&writer->text, "replay { edition = %d }", edition);
         writer_end(writer);
     }
-    rules_of_name(PROFILE_DEFAULT, edition, &standard, NULL);
+    SIM_ASSERT(rules_of_name(PROFILE_DEFAULT, edition, &standard, NULL));
     if (rules_equal(&rules, &standard)) return;
     writer_begin(writer, 0, 0);
     line_rules(&writer->names, HOST_NONE, slice_of(profile), &writer->text);

@@ -14,8 +14,8 @@
 
 /* Appends the scenario to *out; its first line names the trace as `name`. Returns false and sets *err if the trace has
  * no commands. */
-bool codegen_scenario(const Trace *recorded, const char *name, const ScriptEngine *scripts,
-                      Text *out, Error *err);
+[[nodiscard]] bool codegen_scenario(const Trace *recorded, const char *name,
+                                    const ScriptEngine *scripts, Text *out, Error *err);
 /* Returns true for a large cluster that release 1.0 recorded. The generated scenario will run differently, because
  * large clusters now batch their packets (sim/world/fast/batch.h). */
 bool codegen_changes_batching(const Trace *recorded);

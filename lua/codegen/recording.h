@@ -65,8 +65,8 @@ typedef struct Recording {
 } Recording;
 
 /* Reads a trace. Returns false and sets *err if one of its commands cannot be decoded. */
-bool recording_read(Recording *recording, const Trace *recorded, const ScriptEngine *scripts,
-                    Error *err);
+[[nodiscard]] bool recording_read(Recording *recording, const Trace *recorded,
+                                  const ScriptEngine *scripts, Error *err);
 void recording_deinit(Recording *recording);
 /* Decodes command `index`. Its strings are valid until the next call with the same `texts`. */
 void recording_command(const Recording *recording, uint32_t index, Command *command, Text *texts);
@@ -85,6 +85,7 @@ void recording_number_connections(Recording *recording);
 void recording_read_calls(Recording *recording, const Trace *trace, const uint32_t *commands,
                           uint32_t count);
 void recording_read_replicas(Recording *recording, const Trace *trace);
-bool recording_resimulate(Recording *recording, const ScriptEngine *scripts, Error *err);
+[[nodiscard]] bool recording_resimulate(Recording *recording, const ScriptEngine *scripts,
+                                        Error *err);
 
 #endif

@@ -59,7 +59,8 @@ static void end_narration(Script *script, const char *sentence)
 {
     Command command = {.kind = CMD_NOTE, .host = HOST_NONE, .text = slice_of(sentence)};
     command.u.note.type = TRACE_SAY;
-    if (!script->change.is_silent) sim_submit(script->sim, &command, NULL, NULL);
+    if (!script->change.is_silent)
+        (void)sim_submit(script->sim, &command, NULL, NULL); /* a note is never refused */
     script->change.is_silent = true;
 }
 

@@ -59,5 +59,4 @@ static int l_file_name(lua_State *L)
     return 1;
 }
 
-const luaL_Reg core_grade_functions[] = {
-    {"file_name", l_file_name}, {NULL, NULL}};
+const luaL_Reg core_grade_functions[] = {{"file_name", l_file_name}, {NULL, NULL}};

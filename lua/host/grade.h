@@ -23,7 +23,7 @@ typedef struct AnswerKey {
     bool is_guessed; /* it is unclear whether the correct answer is a word or a series of choices */
 } AnswerKey;
 /* Fills *key with the correct answer to a prediction or exercise. `number` counts the run's questions from 0. */
-bool script_answer_key(Script *script, uint32_t number, AnswerKey *key, Error *err);
+[[nodiscard]] bool script_answer_key(Script *script, uint32_t number, AnswerKey *key, Error *err);
 void answer_key_deinit(AnswerKey *key);
 
 #endif

@@ -8,7 +8,8 @@
 /* Compiles `text` and passes it, as a function, to the script's global function `taker`, at the present moment. The
  * globals of the text are the fields of the script's global table `words`. Returns false and sets *err ("line 3: ...")
  * if the text does not compile; the script continues. */
-bool script_give(Script *script, const char *taker, const char *words, Slice text, Error *err);
+[[nodiscard]] bool script_give(Script *script, const char *taker, const char *words, Slice text,
+                               Error *err);
 /* Appends the value of a global string or number of the script, or nothing if there is none. */
 void script_read_global(Script *script, const char *name, Text *out);
 

@@ -279,7 +279,7 @@ Text *host_scratch(lua_State *L);
 /* Returns a Lua string argument, which may contain NULs, or an empty slice for nil. It points into the argument. */
 Slice host_text(lua_State *L, int arg);
 /* Submits a command to the simulator, and counts it as Lua instructions. Returns false and sets *err if refused. */
-bool host_try(lua_State *L, const Command *command, uint32_t *number, Error *err);
+[[nodiscard]] bool host_try(lua_State *L, const Command *command, uint32_t *number, Error *err);
 /* Submits a command, and returns the number that sim_submit assigns. A refusal becomes a Lua error. */
 uint32_t host_submit(lua_State *L, const Command *command);
 
@@ -287,7 +287,8 @@ uint32_t host_submit(lua_State *L, const Command *command);
 bool host_skips_fault(Script *script, const Command *command);
 bool host_skips_restart(Script *script, HostId host); /* the same for all of node:restart() */
 /* Call this for an omitted command. The caller of SHUTDOWN awaits a reply, so that request is replaced by PING. */
-bool host_submit_instead(Script *script, const Command *skipped, uint32_t *number, Error *err);
+[[nodiscard]] bool host_submit_instead(Script *script, const Command *skipped, uint32_t *number,
+                                       Error *err);
 /* Appends the directives of this branch to the redis.conf in Lua argument `arg`, and returns that argument. */
 Slice host_varied_conf(lua_State *L, int arg);
 /* Returns a workload's `refresh_every` as the variation changes it. */
@@ -295,7 +296,8 @@ SimSpan host_varied_refresh(Script *script, SimSpan every);
 
 /* Calls `function` on behalf of the user rather than the scenario, with `argument` as a light userdata. Returns false
  * and sets *err if it raises an error. */
-bool host_call_by_hand(Script *script, lua_CFunction function, void *argument, Error *err);
+[[nodiscard]] bool host_call_by_hand(Script *script, lua_CFunction function, void *argument,
+                                     Error *err);
 
 /* Call this once no later block can set the seed. If the script runs only to find its seed, this raises an error. */
 void host_close_seed(lua_State *L);
@@ -328,7 +330,7 @@ void host_record_settings(lua_State *L);
 
 void host_forget_questions(Script *script);
 /* Calls a function of lua/api/questions/grader.lua. Its result, or its error, replaces the `arguments` on the stack. */
-bool host_call_grader(Script *script, const char *name, int arguments, Error *err);
+[[nodiscard]] bool host_call_grader(Script *script, const char *name, int arguments, Error *err);
 /* These read a field of the table on top of the stack. */
 void host_result_text(lua_State *L, const char *field, Text *out);
 bool host_result_flag(lua_State *L, const char *field);
@@ -364,7 +366,7 @@ extern const luaL_Reg core_scalar_functions[], core_state_functions[];
 extern const luaL_Reg core_lab_functions[], core_replay_functions[], core_ask_functions[],
     core_operation_functions[];
 /* Loads the scenario language (lua/api/init.lua). Pops the table that its modules use as their globals. */
-bool api_open(lua_State *L, Error *err);
+[[nodiscard]] bool api_open(lua_State *L, Error *err);
 void api_push_require(lua_State *L); /* pushes the private require() of the lua/api modules */
 /* Pushes a module of lua/api, and then one of its functions. */
 void api_push_function(lua_State *L, const char *module, const char *name);

@@ -57,17 +57,17 @@ typedef struct AnswerGrade {
  * *err to "NAME=ANSWER: expected ...". */
 
 /* Judges an answer as a student writes it. The try of a knob or a challenge ("5s", "acd@b") is played on a branch. */
-bool script_judge(Script *script, uint32_t number, const char *answer, AnswerGrade *grade,
-                  Error *err);
+[[nodiscard]] bool script_judge(Script *script, uint32_t number, const char *answer,
+                                AnswerGrade *grade, Error *err);
 /* Judges `choice` (from 1) for item `card` (from 0) of an exercise, for 0 or 1 point. For a prediction, `card` is 0. */
-bool script_judge_choice(Script *script, uint32_t number, uint32_t card, uint32_t choice,
-                         AnswerGrade *grade, Error *err);
+[[nodiscard]] bool script_judge_choice(Script *script, uint32_t number, uint32_t card,
+                                       uint32_t choice, AnswerGrade *grade, Error *err);
 /* Parses an answer without judging it: fills only grade->plainest and grade->readable, and simulates nothing. */
-bool script_read_answer(Script *script, uint32_t number, const char *answer, AnswerGrade *grade,
-                        Error *err);
+[[nodiscard]] bool script_read_answer(Script *script, uint32_t number, const char *answer,
+                                      AnswerGrade *grade, Error *err);
 void answer_grade_deinit(AnswerGrade *grade);
 
 /* Returns false and sets *err if some exercise has no answer that earns all its points. */
-bool script_check_solvable(Script *script, Error *err);
+[[nodiscard]] bool script_check_solvable(Script *script, Error *err);
 
 #endif

@@ -176,7 +176,7 @@ void host_replay_action(Script *script)
     if (script->failed && !replay->error.text[0]) replay->error = script->error;
     replay->is_pending = false; /* until the module names the next time */
     replay->is_acting = replay->is_used = true;
-    host_call_by_hand(script, call_next, NULL, NULL);
+    (void)host_call_by_hand(script, call_next, NULL, NULL); /* the module records its own error */
     script->round.follows_notice = false;
     if (replay->is_pending || !replay->error.text[0]) return;
     script->failed = true;

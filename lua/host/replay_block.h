@@ -12,7 +12,7 @@
 bool replay_block_seed(Slice source, const ScriptSetting *settings, uint32_t setting_count,
                        uint64_t *seed);
 /* Runs a line of the window as script_do does, but as an action of the block would run. */
-bool replay_block_act(Script *script, const char *line, Error *err);
+[[nodiscard]] bool replay_block_act(Script *script, const char *line, Error *err);
 /* Returns the ID for the user's next network fault. */
 uint32_t replay_block_next_fault(const Script *script);
 /* Returns the name by which the window's lines refer to the first cluster, or "". */

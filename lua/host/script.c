@@ -6,6 +6,7 @@
 #include "lua/syntax/runtime_errors.h"
 #include "lua/syntax/tokens.h"
 #include "sim/analysis/drill/drill_run.h"
+#include "sim/base/assert.h"
 #include "sim/base/text/scan.h"
 #include "sim/twin/settings.h"
 #include "sim/world/query/terminal.h"
@@ -321,7 +322,7 @@ static bool choose_profile(Script *script, SimConfig *config, Error *err)
     const ScriptOptions *options = &script->options;
     snprintf(script->profile, sizeof(script->profile), "%s", PROFILE_DEFAULT);
     script->edition = options->edition ? options->edition : RULES_EDITION;
-    rules_of_name(PROFILE_DEFAULT, script->edition, &config->rules, NULL);
+    SIM_ASSERT(rules_of_name(PROFILE_DEFAULT, script->edition, &config->rules, NULL));
     for (uint32_t i = 0; i < options->setting_count && i < 64; i++) {
         const ScriptSetting *setting = &options->settings[i];
         if (strcmp(setting->name, "profile") != 0 || !setting->value) continue;
@@ -362,7 +363,7 @@ const char *script_overridden_profile(const Script *script)
 static void use_harmless_pids(Sim *sim)
 {
     Command command = {.kind = CMD_FIRST_PID, .host = HOST_NONE, .u.number = 5000001};
-    sim_submit(sim, &command, NULL, NULL);
+    SIM_ASSERT(sim_submit(sim, &command, NULL, NULL));
 }
 
 /* A script with lua/api and nothing else. Loading it must not depend on the seed, or allocate outside Lua. */

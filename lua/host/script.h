@@ -148,11 +148,12 @@ bool script_has_real_machine(const Script *script);
 /* Runs a line of Lua that the user has entered, at the present moment. It sees a script's globals, and the first
  * cluster under the script's name for it. Coroutines that it spawns continue with script_run, even after the script has
  * ended or failed. Returns false and sets *err if the line fails. */
-bool script_do(Script *script, const char *line, Error *err);
+[[nodiscard]] bool script_do(Script *script, const char *line, Error *err);
 /* Submits a command to the simulator on behalf of the user. *number gets the number that sim_submit assigns. */
-bool script_submit(Script *script, const Command *command, uint32_t *number, Error *err);
+[[nodiscard]] bool script_submit(Script *script, const Command *command, uint32_t *number,
+                                 Error *err);
 /* Starts a coroutine that runs the user's Lua `lines`, which make this branch differ from the original run. */
-bool script_diverge(Script *script, const char *lines, Error *err);
+[[nodiscard]] bool script_diverge(Script *script, const char *lines, Error *err);
 /* Makes a lesson pause at the given moment, which the run must not have reached yet. */
 void script_pause_at(Script *script, ScriptPause pause);
 /* Returns true if a command changes the cluster, so that what a script says may become false. After the user submits

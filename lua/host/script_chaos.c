@@ -87,7 +87,7 @@ static int do_nothing(lua_State *L)
 
 void script_chaos_continue(Script *script)
 {
-    if (script->failed) host_call_by_hand(script, do_nothing, NULL, NULL);
+    if (script->failed) (void)host_call_by_hand(script, do_nothing, NULL, NULL);
 }
 
 static int call_stop(lua_State *L)
@@ -102,7 +102,8 @@ static int call_stop(lua_State *L)
 bool script_chaos_stop(Script *script)
 {
     bool is_repairing = false;
-    host_call_by_hand(script, call_stop, &is_repairing, NULL);
+    (void)host_call_by_hand(script, call_stop, &is_repairing,
+                            NULL); /* after an error, nothing repairs */
     return is_repairing;
 }
 
@@ -162,7 +163,8 @@ static void describe_deleted_keys(const Sim *sim, Text *failure)
 
 void script_chaos_outcome(Script *script, ChaosOutcome *outcome)
 {
-    host_call_by_hand(script, call_outcome, outcome, NULL);
+    (void)host_call_by_hand(script, call_outcome, outcome,
+                            NULL); /* after an error, the outcome stays empty */
     describe_deleted_keys(script->sim, &outcome->failure);
 }
 

@@ -11,9 +11,9 @@
 
 /* Parses the value of --faults into a bit for each kind; NULL gives CHAOS_DEFAULT_KINDS. Returns false and sets *err
  * for an unknown kind. */
-bool script_chaos_read_kinds(const char *list, uint32_t *kinds, Error *err);
+[[nodiscard]] bool script_chaos_read_kinds(const char *list, uint32_t *kinds, Error *err);
 /* Starts to inject random faults of the kinds in the bit set `kinds`. The seed of the run determines the faults. */
-bool script_chaos_begin(Script *script, uint32_t kinds, Error *err);
+[[nodiscard]] bool script_chaos_begin(Script *script, uint32_t kinds, Error *err);
 /* Clears an error of the scenario, which would otherwise hold up the repair of the present fault. Call it regularly. */
 void script_chaos_continue(Script *script);
 /* Prevents further faults. Returns true while the last one is being repaired; keep the script running until then. */

@@ -28,7 +28,7 @@ static int l_next_pid(lua_State *L)
 {
     Command command = {.kind = CMD_NEXT_PID, .host = HOST_NONE};
     command.u.number = (uint32_t)luaL_checkinteger(L, 1);
-    sim_submit(host_of(L)->sim, &command, NULL, NULL);
+    (void)sim_submit(host_of(L)->sim, &command, NULL, NULL); /* the ID is only a preference */
     return 0;
 }
 

@@ -21,6 +21,7 @@ void script_set_try(Script *branch, ScriptTry attempt);
 /* Returns the number of the record that says whether the branch's try has won or lost; 0 if there is none so far. */
 uint64_t script_verdict(const Script *branch);
 /* Plays a try on a branch, and gives whether it has won and why. Returns false and sets *err if there is no verdict. */
-bool script_try(const Script *script, ScriptTry attempt, bool *has_won, Text *sentence, Error *err);
+[[nodiscard]] bool script_try(const Script *script, ScriptTry attempt, bool *has_won,
+                              Text *sentence, Error *err);
 
 #endif

@@ -40,6 +40,7 @@ Sim *replay_with_decisions(const Trace *recorded, SimTime until, Error *err);
  * level up to `level`. Returns SIM_TIME_NEVER if the traces agree for as long as both last. */
 SimTime replay_divergence(const Trace *recorded, const Sim *sim, int level);
 /* Appends a Lua scenario that repeats the trace's commands, to be run with its seed. `path` is the trace's file. */
-bool replay_write_scenario(const Trace *recorded, const char *path, Text *out, Error *err);
+[[nodiscard]] bool replay_write_scenario(const Trace *recorded, const char *path, Text *out,
+                                         Error *err);
 
 #endif

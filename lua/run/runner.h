@@ -56,6 +56,6 @@ SimTime runner_limit_time(RunLimit limit);
 bool runner_is_at_limit(const Sim *sim, RunLimit limit); /* of virtual time or of events */
 void runner_describe_limit(SimTime reached, const char *remedy, Error *err);
 /* Returns false and sets *err if `time`, the value of the command-line option `option`, is after the run's `end`. */
-bool runner_check_time(const char *option, SimTime time, SimTime end, Error *err);
+[[nodiscard]] bool runner_check_time(const char *option, SimTime time, SimTime end, Error *err);
 
 #endif

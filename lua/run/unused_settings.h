@@ -7,7 +7,8 @@
 
 /* Returns true and sets *warning if the script's setting number `index` has had no effect so far.
  * Returns false if the run has failed, since it may have failed before it could read the setting. */
-bool unused_settings_has(Script *script, RunStatus status, uint32_t index, Error *warning);
+[[nodiscard]] bool unused_settings_has(Script *script, RunStatus status, uint32_t index,
+                                       Error *warning);
 /* Returns true if the run was stopped early, and the rest of its scenario may still use that setting. */
 bool unused_settings_is_pending(const Script *script, RunStatus status, uint32_t index);
 /* Returns true if the scenario `source` may read the setting `name`, as far as that can be seen without running it. */

@@ -38,4 +38,10 @@ typedef enum ServerPort {
     PORT_COUNT
 } ServerPort;
 
+typedef enum NodeOrigin : uint8_t {
+    NODE_STARTED_HERE, /* the node's host generated the ID, or loaded it as the ID of `myself` */
+    NODE_ABSENT,       /* a nodes.conf lists the node, but no process has had its ID */
+    NODE_ADOPTED /* the node was only listed in a nodes.conf, until a host started with its ID */
+} NodeOrigin;
+
 #endif

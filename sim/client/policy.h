@@ -105,7 +105,7 @@ typedef struct Policy {
     PolicyApart several, dels; /* how MGET/MSET, and DEL, treat keys of different slots */
 } Policy;
 
-typedef enum HabitMap {
+typedef enum HabitMap : uint8_t {
     HABIT_KEPT,
     HABIT_ASKED,   /* a refresh of the slot map starts, and the retry does not wait for it */
     HABIT_AWAITED, /* the retry waits for a refresh of the slot map */

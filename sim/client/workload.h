@@ -120,7 +120,7 @@ typedef enum WorkloadEffectKind {
     WORKLOAD_ARRIVED
 } WorkloadEffectKind;
 
-typedef enum LightEnd { LIGHT_WELL, LIGHT_FAILED, LIGHT_UNKNOWN } LightEnd;
+typedef enum LightEnd : uint8_t { LIGHT_WELL, LIGHT_FAILED, LIGHT_UNKNOWN } LightEnd;
 
 /* The redirections and errors of one operation, to be counted also for similar ones that are not simulated in full. */
 typedef struct Met {
@@ -162,7 +162,7 @@ typedef struct WorkloadEffects {
 typedef struct Workload Workload;
 
 /* Validates a configuration and a key pattern such as "order:{1..500}". Returns false and sets *err if invalid. */
-bool workload_check(const WorkloadConfig *config, Slice keys, Error *err);
+[[nodiscard]] bool workload_check(const WorkloadConfig *config, Slice keys, Error *err);
 /* Creates a workload, which starts at once. `keys` is a pattern such as "order:{1..500}". `number` becomes part of
  * every value that it writes. `known` lists the seed nodes, at least one. */
 Workload *workload_create(const WorkloadConfig *config, Slice keys, uint32_t number, Rng rng,

@@ -51,7 +51,7 @@ typedef struct Request { /* one command, sent until it has a result or fails */
     bool is_detached;   /* the request's pooled connection has stalled, so it can only time out */
     bool is_dialing;    /* if is_detached: the request's stalled connection was never established */
     uint8_t dials;      /* failed connects in this attempt */
-    uint8_t map;        /* whether to refresh the slot map after the wait for a retry (HabitMap) */
+    HabitMap map;       /* whether to refresh the slot map after the wait for a retry */
     bool answered;      /* the last attempt got an error or a redirection as its reply */
     uint16_t to;        /* the node for the next attempt; NODE_UNKNOWN to use the slot map */
     uint16_t sent_to;
@@ -282,7 +282,7 @@ uint16_t workload_reader(Workload *workload, uint16_t slot); /* the node that a 
 uint16_t workload_redirection(Workload *workload, Slice text, uint16_t from, uint16_t *slot);
 
 /* --- keys.c: key patterns such as "order:{1..500}" --- */
-bool keys_read(Slice text, KeyPattern *keys, Error *err);
+[[nodiscard]] bool keys_read(Slice text, KeyPattern *keys, Error *err);
 #define KEY_TEXT_SIZE (2 * WORKLOAD_KEY_SIZE + 24)
 uint32_t keys_text(const KeyPattern *keys, uint64_t number, char text[KEY_TEXT_SIZE]);
 uint64_t keys_draw(Workload *workload);

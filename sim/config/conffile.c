@@ -270,7 +270,7 @@ static bool apply(Reading *reading, const char *name, const Slices *words)
                       "rename-command takes a command and its new name, or \"\" for none");
     if (!setting_is_named(setting, first)) {
         bool sentinel = slice_is(first, "sentinel");
-        config_check(release, name, "", &err); /* for the nearest name */
+        (void)config_check(release, name, "", &err); /* for the nearest name */
         advise(words, value, &err);
         return refuse(reading->problem,
                       sentinel ? "sentinel directive while not in sentinel mode"
@@ -443,7 +443,8 @@ void conf_change_version(NodeConfig *config, Release release, Slice text)
         char value[CONFIG_VALUE_SIZE];
         if (is_same(&before, &after, i) || !is_same(config, &before, i)) continue;
         config_value_text(&after, i, value, sizeof(value));
-        if (!sets_directive(text, i)) config_set(config, config_name(i), value, NULL);
+        if (!sets_directive(text, i))
+            (void)config_set(config, config_name(i), value, NULL); /* the value is a default */
     }
 }
 

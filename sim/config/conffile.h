@@ -39,7 +39,7 @@ void conf_fatal_text(const ConfProblem *problem, Text *out);
 /* Returns the title line that this version prints before a fatal error in its configuration. */
 void conf_fatal_title(Release release, Text *out);
 /* Reads a redis.conf for a scenario. If it is invalid, returns false and sets *err to one sentence, "line 3: ...". */
-bool config_read(NodeConfig *config, const char *text, Error *err);
+[[nodiscard]] bool config_read(NodeConfig *config, const char *text, Error *err);
 
 /* Switches *config to the defaults of another version. A directive keeps its value if the redis.conf `text` sets it, or
  * if the value differs from the old version's default. */

@@ -102,9 +102,9 @@ NodeConfig config_default_of(Release release);
 /* Sets a directive from its name in redis.conf, current or old, and its text ("yes"/"no", a number, "1mb" for a size).
  * Directives that NodeConfig lacks (port, logfile, ...; see config.c) are only validated. Returns false and sets *err
  * if the value is invalid or the name unknown; the error then suggests the nearest name. */
-bool config_set(NodeConfig *config, const char *name, const char *value, Error *err);
+[[nodiscard]] bool config_set(NodeConfig *config, const char *name, const char *value, Error *err);
 /* Validates a directive as config_set does, and also requires that the release has it. */
-bool config_check(Release release, const char *name, const char *value, Error *err);
+[[nodiscard]] bool config_check(Release release, const char *name, const char *value, Error *err);
 /* Finds a directive of NodeConfig by its current or old name. */
 bool config_find(const char *name, uint32_t *index);
 /* Parses a memory size such as "1048576", "1mb" or "64kb". Returns false if the text is not one. */

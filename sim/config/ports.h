@@ -17,6 +17,6 @@ typedef struct ConfPorts {
 
 ConfPorts ports_read(Slice conf);
 /* Returns false and sets *err if a server with these ports could not be reached. */
-bool ports_check(const ConfPorts *ports, bool is_cluster, Error *err);
+[[nodiscard]] bool ports_check(const ConfPorts *ports, bool is_cluster, Error *err);
 
 #endif

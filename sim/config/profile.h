@@ -35,13 +35,13 @@ Profile profile_nearest(Release release);
 
 /* Finds the release for a name such as "redis-7.2" or "redis-7.2.4". Returns false and sets *err if its line has no
  * profile. */
-bool release_find(const char *name, Release *release, Error *err);
+[[nodiscard]] bool release_find(const char *name, Release *release, Error *err);
 /* Returns the release itself if its line has a profile, and otherwise that of the nearest profile. */
 Release release_nearest(Release release);
 /* Returns the shortest name of a release, which is that of its profile if it is the latest patch. */
 ReleaseText release_label(Release release);
 /* Returns whether `name` is of a patch release that is later than any known, and if so says that in *note. */
-bool release_is_unknown_patch(const char *name, Error *note);
+[[nodiscard]] bool release_is_unknown_patch(const char *name, Error *note);
 /* Returns the release on whose real server the family was measured. */
 Release release_of_family(Family family);
 /* Returns the latest release of the family. */

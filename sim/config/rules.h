@@ -26,8 +26,8 @@ typedef enum RulesEdition {
 } RulesEdition;
 
 /* Gets the rules of a name such as "redis-7.0". Returns false and sets *err as release_find does. */
-bool rules_profile(const char *name, Rules *rules, Error *err);
-bool rules_of_name(const char *name, RulesEdition edition, Rules *rules, Error *err);
+[[nodiscard]] bool rules_profile(const char *name, Rules *rules, Error *err);
+[[nodiscard]] bool rules_of_name(const char *name, RulesEdition edition, Rules *rules, Error *err);
 Rules rules_of_release(Release release);
 Family rules_family(const Rules *rules);
 Family release_family(Release release);
@@ -46,9 +46,9 @@ bool rules_equal(const Rules *a, const Rules *b);
 void rules_text(Release release, const Rules *rules, char text[RULES_TEXT_SIZE]);
 /* Parses what rules_text writes. Older traces have a name of the first edition, and perhaps the rules that differ as
  * hexadecimal bits: "redis-7.0 ~80". Returns false and sets *err (which may be NULL) if a name is unknown. */
-bool rules_of_text(const char *text, Rules *rules, Error *err);
+[[nodiscard]] bool rules_of_text(const char *text, Rules *rules, Error *err);
 RulesEdition rules_text_edition(const char *text);
 /* Switches one rule on or off. For an unknown name, returns false and suggests the most similar name in *err. */
-bool rules_set(Rules *rules, const char *name, bool on, Error *err);
+[[nodiscard]] bool rules_set(Rules *rules, const char *name, bool on, Error *err);
 
 #endif

@@ -69,7 +69,7 @@ bool setting_is_named(const Setting *setting, Slice name); /* `setting` may be N
 
 /* Checks the form and the limits of a value. If it is invalid, returns false and sets *err to redis-server's
  * message. */
-bool setting_check(const Setting *setting, const char *text, Error *err);
+[[nodiscard]] bool setting_check(const Setting *setting, const char *text, Error *err);
 /* Returns false if the value asks for a feature that is not simulated, such as RDMA. */
 bool setting_is_possible(uint32_t index, const char *text);
 

@@ -2,6 +2,7 @@
 #include "sim/gateway/account.h"
 
 #include "sim/base/array.h"
+#include "sim/base/text/scan.h"
 #include "sim/gateway/excerpt.h"
 
 #include <string.h>
@@ -106,8 +107,7 @@ void account_ask(Account *account, Caller *caller, Slice bytes, uint64_t request
 
 static bool begins(const Answers *answers, const char *with)
 {
-    size_t size = strlen(with);
-    return answers->size >= size && memcmp(answers->first, with, size) == 0;
+    return scan_starts((Slice){answers->first, answers->size}, with);
 }
 
 /* The first of the heaviest. */
@@ -196,7 +196,7 @@ static void tell(Account *account, Talk *talk)
                        .u.real = talk->now,
                        .text = slice_of(account->programs[talk->program]),
                        .text2 = {text_chars(&sample), sample.size}};
-    sim_submit(account->sim, &command, NULL, &ignored); /* the host exists, so it is taken */
+    (void)sim_submit(account->sim, &command, NULL, &ignored); /* the host exists, so it is taken */
     talk->told = talk->now;
     talk->told_at = sim_now(account->sim);
     text_deinit(&sample);

@@ -13,7 +13,7 @@ uint32_t gateway_submit(Gateway *gateway, CommandKind kind, HostId host, uint32_
     Error err;
     uint32_t given = 0;
     Command command = {.kind = kind, .host = host, .u.number = number, .text = text};
-    sim_submit(gateway->sim, &command, &given, &err);
+    (void)sim_submit(gateway->sim, &command, &given, &err); /* a refusal leaves 0 */
     return given;
 }
 
@@ -22,7 +22,7 @@ void gateway_say(Gateway *gateway, const char *text)
     Error err;
     Command note = {.kind = CMD_NOTE, .host = HOST_NONE, .text = slice_of(text)};
     note.u.note.type = TRACE_SAY;
-    sim_submit(gateway->sim, &note, NULL, &err);
+    (void)sim_submit(gateway->sim, &note, NULL, &err); /* a note is never refused */
 }
 
 /* --- turns --- */

@@ -41,7 +41,7 @@ Gateway *gateway_create(Sim *sim, const GatewayConfig *config, Error *err);
 void gateway_destroy(Gateway *gateway);
 /* Runs one pass of the gateway's loop, waiting for input at most `wait_ms`, and not beyond the next simulated event.
  * Returns false and sets *err if a node's port cannot be opened in the first pass; later, the node is killed. */
-bool gateway_turn(Gateway *gateway, uint32_t wait_ms, Error *err);
+[[nodiscard]] bool gateway_turn(Gateway *gateway, uint32_t wait_ms, Error *err);
 /* Stops or resumes virtual time for all nodes. Clients wait during the pause. */
 void gateway_pause(Gateway *gateway, bool paused);
 uint16_t gateway_control_port(const Gateway *gateway); /* 0 if there is no control port */

@@ -105,7 +105,7 @@ bool clock_holds_replies(const Gateway *gateway);
 uint32_t clock_wait_ms(const Gateway *gateway, uint32_t most);
 
 /* Opens and closes the nodes' ports as processes start and end. Returns false and sets *err if one cannot be opened. */
-bool ports_follow(Gateway *gateway, Error *err);
+[[nodiscard]] bool ports_follow(Gateway *gateway, Error *err);
 void ports_close(Gateway *gateway);
 
 /* Accepts a client's connection to a node's port; called by libuv. */
@@ -126,7 +126,7 @@ void requests_stop(Client *client);
 void requests_feed(Gateway *gateway);
 
 /* Sets up the execution of SLOTSCOPE, and opens the control port, if any. Returns false and sets *err on failure. */
-bool controls_open(Gateway *gateway, Error *err);
+[[nodiscard]] bool controls_open(Gateway *gateway, Error *err);
 void controls_close(Gateway *gateway);
 /* Lists or unlists the client as one with requests queued because of SLOTSCOPE. Call it whenever that can change. */
 void controls_watch(Client *client);

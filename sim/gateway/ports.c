@@ -81,7 +81,8 @@ static void end_process(Gateway *gateway, HostId host, const Error *why)
 {
     Error err;
     gateway_say(gateway, why->text);
-    sim_submit(gateway->sim, &(Command){.kind = CMD_KILL, .host = host}, NULL, &err);
+    (void)sim_submit(gateway->sim, &(Command){.kind = CMD_KILL, .host = host}, NULL,
+                     &err); /* it may be down already */
 }
 
 bool ports_follow(Gateway *gateway, Error *err)

@@ -119,7 +119,8 @@ static void report_backlog(Client *client)
     Command command = {.kind = CMD_GATE_BACKLOG, .host = HOST_NONE};
     command.u.backlog.conn = client->conn;
     command.u.backlog.bytes = backlog->reported = backlog->size;
-    sim_submit(client->gateway->sim, &command, NULL, &err);
+    (void)sim_submit(client->gateway->sim, &command, NULL,
+                     &err); /* the connection may have ended */
 }
 
 static void serve_slow_client(Client *client)

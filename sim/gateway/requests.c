@@ -30,7 +30,8 @@ static void submit_bytes(Client *client, Slice bytes)
         memcpy(client->program, program, sizeof(client->program));
         command.text2 = slice_of(program);
     }
-    sim_submit(client->gateway->sim, &command, NULL, &err);
+    (void)sim_submit(client->gateway->sim, &command, NULL,
+                     &err); /* the connection may have ended */
 }
 
 static void pass(void *state, Slice bytes, uint64_t requests)

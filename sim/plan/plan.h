@@ -23,7 +23,8 @@ typedef struct CreateNode {
 
 /* Plans `redis-cli --cluster create`: gives each node a role, and slots or a primary. `rng` drives the search that
  * spreads shards over hosts. Returns false and sets *err, as redis-cli does, if there are fewer than 3 primaries. */
-bool plan_create(CreateNode *nodes, uint32_t count, uint32_t replicas, Rng *rng, Error *err);
+[[nodiscard]] bool plan_create(CreateNode *nodes, uint32_t count, uint32_t replicas, Rng *rng,
+                               Error *err);
 
 /* The move of one slot from one node to another. The caller chooses how nodes are numbered. */
 typedef struct SlotMove {

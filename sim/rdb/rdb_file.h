@@ -46,6 +46,7 @@ typedef struct RdbReader {
 
 /* Reads a file, and passes its contents to `reader`. The metadata before the first key is in *about when that key is
  * passed. On failure, returns false and sets *err to a message that says where it failed and what the user can do. */
-bool rdb_file_read(Slice file, const RdbReader *reader, RdbAbout *about, Mem *mem, Error *err);
+[[nodiscard]] bool rdb_file_read(Slice file, const RdbReader *reader, RdbAbout *about, Mem *mem,
+                                 Error *err);
 
 #endif

@@ -34,7 +34,7 @@ typedef struct AllowList {
  * command with subcommands allows all of them. */
 void allow_list_set(AllowList *list, Slice names, Mem *mem);
 /* Returns false and sets *err if `names` has an unknown command. */
-bool allow_list_check(Slice names, Error *err);
+[[nodiscard]] bool allow_list_check(Slice names, Error *err);
 /* Subjects a client to `list` whenever that is on. `host` is the host of the server. */
 void server_use_allow_list(Server *server, ClientId id, AllowList *list, HostId host);
 

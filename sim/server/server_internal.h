@@ -241,7 +241,7 @@ bool client_set_name(Client *client, Slice name);
 /* Applies the rename-command lines of a redis.conf. */
 void rename_read(Server *server, Slice conf);
 void rename_deinit(Server *server);
-bool server_check_renames(Slice conf, Family version, Error *err);
+[[nodiscard]] bool server_check_renames(Slice conf, Family version, Error *err);
 typedef enum RenamedAs {
     RENAMED_NOT,
     RENAMED_OLD, /* the original name of a command that was renamed or disabled */
@@ -297,7 +297,7 @@ void auth_create(Server *server, Slice conf); /* creates the users that redis.co
 /* Applies a CONFIG SET to the users. `has_password` says that it has set requirepass. */
 void auth_on_config(Server *server, bool has_password);
 void auth_on_users(Server *server); /* call after ACL edits; updates replication's passwords */
-bool auth_check_users(Slice conf, Family version, Error *err);
+[[nodiscard]] bool auth_check_users(Slice conf, Family version, Error *err);
 void auth_new_client(const Server *server, Client *client);
 bool auth_refuses(const Request *request); /* must the request be refused with NOAUTH? */
 /* Returns a protocol error if the request is too large for an unauthenticated client; otherwise NULL. */

@@ -20,7 +20,7 @@
 #include "sim/trace/enums.h"
 
 /* Whether the count of lost keys follows this copy of a key (provenance/key_tracker.h), and where the key came from. */
-typedef enum KeyTracking {
+typedef enum KeyTracking : uint8_t {
     TRACKING_NONE,
     TRACKING_WRITTEN,  /* a client has written the key */
     TRACKING_PRELOADED /* it is an initial or imported key, or one of DEBUG POPULATE */
@@ -41,8 +41,8 @@ typedef struct Key {
     uint32_t size;                     /* the length of `name` */
     uint16_t slot;
     uint8_t frequency;
-    uint8_t tracking; /* a KeyTracking */
-    uint8_t risk;     /* how the key is counted in its host's totals (provenance/key_review.h) */
+    KeyTracking tracking;
+    uint8_t risk; /* how the key is counted in its host's totals (provenance/key_review.h) */
     char name[];
 } Key;
 

@@ -28,14 +28,14 @@
     V(MSG_CALL, "CALL") \
     V(MSG_REPLY, "REPLY") \
     V(MSG_AUTH_NACK, "AUTH_NACK")
-typedef enum MsgKind { MSG_VALUES(ENUM_NAME) MSG_COUNT } MsgKind;
+typedef enum MsgKind : uint8_t { MSG_VALUES(ENUM_NAME) MSG_COUNT } MsgKind;
 static inline bool msg_is_of_bus(MsgKind kind) { return kind < MSG_REPL || kind == MSG_AUTH_NACK; }
 
 /* The values of cluster_state on one node (§5.6). */
 #define STATE_VALUES(V) \
     V(STATE_FAIL, "fail") \
     V(STATE_OK, "ok")
-typedef enum ClusterState { STATE_VALUES(ENUM_NAME) STATE_COUNT } ClusterState;
+typedef enum ClusterState : uint8_t { STATE_VALUES(ENUM_NAME) STATE_COUNT } ClusterState;
 
 /* why a process ended */
 #define EXIT_VALUES(V) \
@@ -67,7 +67,7 @@ typedef enum ReplState { REPL_VALUES(ENUM_NAME) REPL_COUNT } ReplState;
     V(PLINK_NONE, "none") \
     V(PLINK_CONNECTING, "connecting") \
     V(PLINK_CONNECTED, "connected")
-typedef enum PeerLink { PLINK_VALUES(ENUM_NAME) PLINK_COUNT } PeerLink;
+typedef enum PeerLink : uint8_t { PLINK_VALUES(ENUM_NAME) PLINK_COUNT } PeerLink;
 
 /* the phase of one side of an atomic slot migration, §13.4 and §13.6 */
 #define ATOMIC_VALUES(V) \
@@ -111,7 +111,7 @@ typedef enum VoteVerdict { VOTE_VALUES(ENUM_NAME) VOTE_COUNT } VoteVerdict;
     V(ELECT_EXPIRED, "the attempt expired", "election-expired") \
     V(ELECT_WAITING_VOTES, "waiting for votes", "awaiting-votes") \
     V(ELECT_NO_FAILOVER, "failover is switched off", "no-failover")
-typedef enum ElectRefusal { ELECT_VALUES(ENUM_NAME) ELECT_COUNT } ElectRefusal;
+typedef enum ElectRefusal : uint8_t { ELECT_VALUES(ENUM_NAME) ELECT_COUNT } ElectRefusal;
 
 /* why a node changed its own role or primary */
 #define ROLE_VALUES(V) \
@@ -257,7 +257,7 @@ typedef enum Decision { DECISION_VALUES(ENUM_NAME) DECISION_COUNT } Decision;
     V(REASON_FILE_LOST, "file-lost") \
     /* The server has deleted the keys of slots that it lost, or was reset. */ \
     V(REASON_KEYS_DROPPED, "keys-dropped")
-typedef enum ReasonId { REASON_VALUES(ENUM_NAME) REASON_COUNT } ReasonId;
+typedef enum ReasonId : uint8_t { REASON_VALUES(ENUM_NAME) REASON_COUNT } ReasonId;
 
 /* clang-format on */
 

@@ -153,7 +153,8 @@ void faults_read(FaultList *faults, const TraceRecord *record)
     if (fault.kind == FAULT_NETWORK) {
         fault.host = HOST_NONE;
         fault.rule = mem_alloc(NULL, sizeof(*fault.rule));
-        rule_read(record, fault.rule, NULL); /* cannot fail: loading has validated the record */
+        (void)rule_read(record, fault.rule,
+                        NULL); /* cannot fail: loading has validated the record */
     }
     if (fault.kind == FAULT_MESSAGE) {
         fault.end_seq = record->seq;

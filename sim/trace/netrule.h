@@ -27,7 +27,7 @@ bool rule_begins(const TraceRecord *record);
 
 /* Reads the rule that a record adds, or the link of a ZONE_LINK_SET. Returns false and sets *err if its sets of hosts
  * are not valid ranges. */
-bool rule_read(const TraceRecord *record, NetRuleState *rule, Error *err);
+[[nodiscard]] bool rule_read(const TraceRecord *record, NetRuleState *rule, Error *err);
 
 #define RULE_LOSS_OF_ALL_PPM 1000000
 

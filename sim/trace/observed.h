@@ -41,7 +41,7 @@ typedef struct Reason {
     SimTime at; /* when the wait ends; for a refused vote, when it was refused; else 0 */
     uint32_t number;
     NodeId peer;
-    uint8_t id; /* a ReasonId */
+    ReasonId id;
 } Reason;
 
 static inline bool reason_equal(Reason a, Reason b)

@@ -7,6 +7,6 @@
 
 /* Returns false and sets *err if lines of CLUSTER NODES are missing, which would look like a fault of the cluster.
  * Other formats can omit nodes, so there the difference is only reported. Call it after twin_views_resolve. */
-bool missing_check(Twin *twin, Error *err);
+[[nodiscard]] bool missing_check(Twin *twin, Error *err);
 
 #endif

@@ -339,7 +339,8 @@ NodeConfig twin_node_config(const Twin *twin, uint32_t node)
     for (uint32_t i = 0; i < twin->settings.count; i++) {
         const TwinSetting *setting = &twin->settings.items[i];
         if (setting->node == node || setting->node == TWIN_NO_NODE)
-            config_set(&config, setting->name, setting->value, NULL);
+            (void)config_set(&config, setting->name, setting->value,
+                             NULL); /* it may have no effect on a node */
     }
     return config;
 }

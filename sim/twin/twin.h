@@ -133,10 +133,10 @@ typedef struct Twin {
 
 /* Parses a text and adds its contents to the twin. `file` is the name of the text in messages. Returns false and sets
  * *err, with file and line, if the text is damaged or does not describe a cluster. */
-bool twin_read(Twin *twin, const char *file, Slice text, Error *err);
+[[nodiscard]] bool twin_read(Twin *twin, const char *file, Slice text, Error *err);
 /* Sorts the nodes and resolves their primaries and zones, after all texts are read. Returns false and sets *err if the
  * texts do not make up a cluster. */
-bool twin_finish(Twin *twin, Error *err);
+[[nodiscard]] bool twin_finish(Twin *twin, Error *err);
 /* Anonymizes the twin, after twin_finish. It replaces IDs, addresses, host names and zones; equal values stay equal. */
 void twin_hide(Twin *twin);
 /* Whether twin_hide gives this ID, of NODE_ID_SIZE digits, to a node. */

@@ -149,8 +149,10 @@ typedef struct Command {
 
 void command_encode(const Command *command, ByteWriter *out);
 /* Decodes a command, reading at most `size` bytes. Its strings point into `texts`, which must outlive it. */
-bool command_decode(const uint8_t *bytes, size_t size, Command *command, Text *texts, Error *err);
+[[nodiscard]] bool command_decode(const uint8_t *bytes, size_t size, Command *command, Text *texts,
+                                  Error *err);
 /* Decodes command `index` of a trace. It clears `texts` first, which invalidates the strings of an earlier command. */
-bool command_read(const Trace *trace, uint32_t index, Command *command, Text *texts, Error *err);
+[[nodiscard]] bool command_read(const Trace *trace, uint32_t index, Command *command, Text *texts,
+                                Error *err);
 
 #endif

@@ -65,7 +65,7 @@ typedef struct FormPlan {
 } FormPlan;
 
 /* Parses a plan. Returns false and sets *err if the text is malformed. Call formplan_deinit in either case. */
-bool formplan_read(Slice text, FormPlan *plan, Error *err);
+[[nodiscard]] bool formplan_read(Slice text, FormPlan *plan, Error *err);
 bool formplan_has_keys(Slice text);
 bool formplan_is_twin(Slice text); /* whether it is a copy of a real cluster */
 void formplan_deinit(FormPlan *plan);

@@ -23,6 +23,7 @@ LiveReplay live_replay_begin(const Sim *run, uint8_t level);
 /* Returns true if the replay is already beyond this position. It cannot go back. */
 bool live_replay_has_passed(const LiveReplay *replay, RunPosition position);
 /* Advances the replay to a position that `run` has had. Returns false if the replay diverges. */
-bool live_replay_advance(LiveReplay *replay, const Sim *run, RunPosition position, Error *err);
+[[nodiscard]] bool live_replay_advance(LiveReplay *replay, const Sim *run, RunPosition position,
+                                       Error *err);
 
 #endif

@@ -183,8 +183,10 @@ static void repair(Play *play)
     if (play->cut > 0) fixture_heal(&play->fixture, play->cut);
     play->cut = 0;
     for (HostId host = 0; host < HOSTS; host++) {
-        sim_submit(play->fixture.sim, &(Command){.kind = CMD_THAW, .host = host}, NULL, &ignored);
-        sim_submit(play->fixture.sim, &(Command){.kind = CMD_START, .host = host}, NULL, &ignored);
+        (void)sim_submit(play->fixture.sim, &(Command){.kind = CMD_THAW, .host = host}, NULL,
+                         &ignored);
+        (void)sim_submit(play->fixture.sim, &(Command){.kind = CMD_START, .host = host}, NULL,
+                         &ignored);
     }
 }
 

@@ -2,6 +2,7 @@
  * another life (rules.def, protocol.md as cited there). What exactly changes is tested where the
  * rule is. */
 #include "sim/base/hash/hash.h"
+#include "sim/base/assert.h"
 #include "sim/config/rule.h"
 #include "tests/support/fixture.h"
 
@@ -310,8 +311,8 @@ static Rules rules_around(Rule rule)
         rules = rules_of_release(profile_row(profile)->release);
         if (rule_on(&rules, rule)) return rules;
     }
-    rules_profile("valkey-8.0.1", &rules, NULL);
-    if (!rule_on(&rules, rule)) rules_profile(PROFILE_DEFAULT, &rules, NULL);
+    SIM_ASSERT(rules_profile("valkey-8.0.1", &rules, NULL));
+    if (!rule_on(&rules, rule)) SIM_ASSERT(rules_profile(PROFILE_DEFAULT, &rules, NULL));
     return rules;
 }
 

@@ -177,7 +177,7 @@ static void append_feedback(const char *key, const char *given, Text *out)
     Error err = {{0}};
     snprintf(source, sizeof(source), EXERCISE("answer = %s"), key);
     ScriptRun run = script_run_whole(source, 1);
-    script_judge(run.script, 0, given, &grade, &err);
+    (void)script_judge(run.script, 0, given, &grade, &err);
     text_append(out, "%s%s%s%s", err.text, text_chars(&grade.sentence), text_chars(&grade.why),
                 text_chars(&grade.note));
     answer_grade_deinit(&grade);

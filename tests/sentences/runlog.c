@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/analysis/episodes/episodes.h"
+#include "sim/base/assert.h"
 #include "sim/base/text/scan.h"
 #include "sim/client/workload_internal.h"
 #include "sim/world/fast/refusals.h"
@@ -412,7 +413,7 @@ RunLog *runlog_create(const Sim *original, const Moments *moments)
     config.skips_keyframes = true;
     log->sim = sim_create(&config, NULL);
     if (sim_tells_lag(original)) sim_tell_lag(log->sim);
-    sim_keep_logs(log->sim, NULL);
+    SIM_ASSERT(sim_keep_logs(log->sim, NULL));
     Replay replay = {.log = log, .sim = log->sim, .cluster = {.log = log}, .moments = moments};
     for (uint32_t i = 0; i < trace_command_count(trace); i++) {
         Command command;

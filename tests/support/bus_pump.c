@@ -1,6 +1,7 @@
 /* bus_pump.c -- see bus_pump.h. */
 #include "tests/support/bus_pump.h"
 
+#include "sim/base/assert.h"
 #include "sim/base/hash/hash.h"
 #include "sim/cluster/election.h"
 #include "sim/cluster/failure.h"
@@ -387,7 +388,7 @@ Pump *pump_create(uint64_t seed, uint32_t count, uint32_t node_timeout_ms)
     pump->rng = rng_derive(seed, "pump", 0);
     pump->msgs = msgpool_create(NULL);
     pump->slots = bitpool_create(NULL, SLOT_COUNT);
-    rules_profile("redis-7.0", &pump->rules, NULL);
+    SIM_ASSERT(rules_profile("redis-7.0", &pump->rules, NULL));
     state_init(&pump->state, NULL);
     pump->host_count = count;
     for (uint32_t i = 0; i < count; i++) {

@@ -1,6 +1,7 @@
 /* lone_node.c -- see lone_node.h. */
 #include "tests/support/lone_node.h"
 
+#include "sim/base/assert.h"
 #include "sim/cluster/table/peers.h"
 #include "sim/cluster/slots.h"
 #include "sim/trace/record.h"
@@ -31,7 +32,7 @@ LoneNode *lone_create(void)
     lone->msgs = msgpool_create(NULL);
     lone->slots = bitpool_create(NULL, SLOT_COUNT);
     lone->rng = rng_derive(1, "lone", 0);
-    rules_profile("redis-7.0", &lone->rules, &err);
+    SIM_ASSERT(rules_profile("redis-7.0", &lone->rules, &err));
     lone->config = config_default();
     lone->config.node_timeout_ms = 2000;
     lone->facts = (NodeFacts){.repl_offset = 100, .repl_link_up = true, .repl_target_set = true};

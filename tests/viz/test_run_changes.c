@@ -276,7 +276,8 @@ static void undo_takes_back_exactly_one_action(void)
             counts[i] = app->source.by_hand.count;
             hashes[i] = trace_hash(app->source.trace);
             run_command(app, commands[i]);
-            if (app->run.pending.action) finish_command(&bench); /* a restart first frees the keys */
+            if (app->run.pending.action)
+                finish_command(&bench); /* a restart first frees the keys */
             CU_ASSERT(app->source.by_hand.count > counts[i]);
         }
         for (size_t i = ARRAY_LENGTH(commands); i-- > 0;) {

@@ -81,7 +81,7 @@ typedef struct AppOptions { /* the command-line options that determine the first
 
 /* app_open opens a file, or returns false and sets *err. app_start takes over an app->source that is already open.
  * Neither shows a screen: call app_present, lesson_show or run_open next. */
-bool app_open(App *app, const char *path, const AppOptions *options, Error *err);
+[[nodiscard]] bool app_open(App *app, const char *path, const AppOptions *options, Error *err);
 void app_start(App *app, const AppOptions *options);
 void app_close(App *app);
 /* app_create allocates an App and opens it, or returns NULL. app_destroy frees it, if there is one, and clears *app. */

@@ -6,6 +6,7 @@
 #include "viz/os/course_file.h"
 
 /* Call it after the entry's scenario has been opened, and before a screen is shown. `course` must outlive the App. */
-bool course_entry_select(App *app, const CourseFile *course, uint32_t index, Error *err);
+[[nodiscard]] bool course_entry_select(App *app, const CourseFile *course, uint32_t index,
+                                       Error *err);
 
 #endif

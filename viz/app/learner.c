@@ -148,7 +148,7 @@ static void keep_assigned(App *app)
     Parts *parts = &app->lesson.assigned;
     WorkQuestions removed = {0};
     for (uint32_t i = 0; i < parts->count; i++)
-        part_finish(&parts->items[i], app->source.trace, NULL);
+        (void)part_finish(&parts->items[i], app->source.trace, NULL);
     work_questions_keep(&app->learner->questions, parts_have_record, parts, &removed);
     work_questions_deinit(&removed);
 }

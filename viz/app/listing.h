@@ -10,7 +10,7 @@ typedef struct App App;
 /* Fills app->run.screen.script for the moment that is shown. */
 void listing_write(App *app);
 /* Fills it for a file, which has the seed and the settings even if it has no action. Fails if it does not compile. */
-bool listing_export(App *app, Error *err);
+[[nodiscard]] bool listing_export(App *app, Error *err);
 /* Call this before a frame. It writes the text only if the panel is open. */
 void listing_update(App *app);
 

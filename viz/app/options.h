@@ -67,7 +67,8 @@ typedef struct Options {
 } Options;
 /* Parses the arguments into *line and, unless they ask for help, fills *options, which points into *line. Call
  * command_line_deinit even after a failure. */
-bool options_parse(int argc, char *const *argv, CommandLine *line, Options *options, Error *err);
+[[nodiscard]] bool options_parse(int argc, char *const *argv, CommandLine *line, Options *options,
+                                 Error *err);
 /* Returns how many comma-separated times the value of --at lists. Each gives one image. */
 uint32_t options_picture_count(const char *times);
 /* Sets *name to the file name of one image: out.png, or out-2.png for the second of several. */

@@ -22,7 +22,7 @@ typedef struct Overview {
 } Overview;
 bool overview_is_folder(const char *path);
 /* Reads the folder, and pushes its screen. */
-bool overview_open(Overview *overview, const char *folder, Shell *shell, Error *err);
+[[nodiscard]] bool overview_open(Overview *overview, const char *folder, Shell *shell, Error *err);
 void overview_close(Overview *overview);
 /* Opens the chosen run above the screen, at its most interesting moment. With `without`, an odds curve compares it
  * with a branch that lacks the chosen fault. */
@@ -35,21 +35,21 @@ void overview_resume(void *overview, Shell *shell);
 void overview_close_run(void *overview);
 extern const ScreenKind sweep_screen_kind, drill_screen_kind, odds_screen_kind;
 /* Reads the plan and the results in the folder of a sweep or drill. *size is the size of the results file. */
-bool overview_read(const char *folder, SweepPlan *plan, SweepResults *results, size_t *size,
-                   Error *err);
+[[nodiscard]] bool overview_read(const char *folder, SweepPlan *plan, SweepResults *results,
+                                 size_t *size, Error *err);
 /* Reads the file `name` in the folder. The caller frees the text. */
 char *overview_read_text(const char *folder, const char *name, Error *err);
 
 /* The screen of a sweep, in sweep.c. */
-bool sweep_open(SweepScreen *cloud, const char *folder, Error *err);
+[[nodiscard]] bool sweep_open(SweepScreen *cloud, const char *folder, Error *err);
 void sweep_reload(SweepScreen *cloud, const char *folder);
 
 /* The screen of a drill, in drill.c. */
-bool drill_open(DrillScreen *board, const char *folder, Error *err);
+[[nodiscard]] bool drill_open(DrillScreen *board, const char *folder, Error *err);
 void drill_reload(DrillScreen *board, const char *folder);
 
 /* The screen of `slotscope odds`, in curve.c. */
-bool curve_read(Curve *curve, const char *folder, Error *err);
+[[nodiscard]] bool curve_read(Curve *curve, const char *folder, Error *err);
 /* Opens the run just before the selected jump (a sudden change of probability) in the curve of `slotscope odds`. With
  * `without`, also shows a branch that omits the fault that caused the jump. */
 App *curve_open_run(const Overview *overview, bool without, Error *err);

@@ -135,8 +135,8 @@ int render_exam(const Options *options)
         TextMetrics metrics = painter_metrics(painter);
         exam_screen_resize(&desk, (float)options->width / scale, (float)options->height / scale);
         exam_screen_frame(&desk, &metrics);
-        render_save(painter, &desk.list, theme_get(desk.theme)->stage, "", options,
-                    options->pictures.output, &err);
+        (void)render_save(painter, &desk.list, theme_get(desk.theme)->stage, "", options,
+                          options->pictures.output, &err); /* err is reported below */
         painter_destroy(painter);
     }
     exam_screen_close(&desk);

@@ -16,12 +16,13 @@ void render_attach(App *app, const Options *options, Painter *painter);
 void render_frame(App *app, Painter *painter);
 /* Writes one frame to the file `name` in the format of -o, which must not be a film format. `description` is the text
  * alternative of its figure, or "". */
-bool render_save(Painter *painter, const DrawList *list, Color background, const char *description,
-                 const Options *options, const char *name, Error *err);
+[[nodiscard]] bool render_save(Painter *painter, const DrawList *list, Color background,
+                               const char *description, const Options *options, const char *name,
+                               Error *err);
 /* Returns false and sets *err if --select or --as names a node that has not existed in any frame. */
-bool render_check_names(const App *app, Error *err);
+[[nodiscard]] bool render_check_names(const App *app, Error *err);
 /* Returns false and sets *err if the script has failed at or before this time. */
-bool render_check_script(const App *app, SimTime time, Error *err);
+[[nodiscard]] bool render_check_script(const App *app, SimTime time, Error *err);
 int render_overview(const Options *options);
 int render_exam(const Options *options);
 int render_futures(App *app, const Options *options);

@@ -18,15 +18,16 @@ typedef struct BeatRange {
  * its end. */
 BeatRange shots_range(App *app, const Options *options);
 /* Returns false and sets *err if the script has failed. */
-bool shots_check_script(const App *app, Error *err);
+[[nodiscard]] bool shots_check_script(const App *app, Error *err);
 
 /* Called when the lesson screen shows the start of a shot (one slide or scene of an export). Returns false to stop. */
 typedef bool ShotVisitor(void *state);
 /* Calls `visit` for each shot (slide or scene) of these beats. With `warns`, prints a warning for each try in which an
  * expectation fails, or in which the solution does not win. */
-bool shots_walk(App *app, BeatRange range, bool warns, ShotVisitor *visit, void *state, Error *err);
+[[nodiscard]] bool shots_walk(App *app, BeatRange range, bool warns, ShotVisitor *visit,
+                              void *state, Error *err);
 /* Returns false and sets *err if the script has failed in a try, or in a goal of a lab. */
-bool shots_check_try(const App *app, Error *err);
+[[nodiscard]] bool shots_check_try(const App *app, Error *err);
 
 /* --- moments of a run --- */
 
@@ -39,7 +40,8 @@ typedef struct Moments {
 
 /* Runs the script from --from to --until, and lists the moments that an export shows. Fails if the two times are more
  * than `span_max` apart. Call moments_deinit even after a failure. */
-bool moments_find(Moments *moments, App *app, const Options *options, SimSpan span_max, Error *err);
+[[nodiscard]] bool moments_find(Moments *moments, App *app, const Options *options,
+                                SimSpan span_max, Error *err);
 void moments_deinit(Moments *moments);
 void moments_show(const Moments *moments, App *app, uint32_t index);
 /* Appends the latest sentence, question or episode caption at the shown time, without markup, for a subtitle. */

@@ -23,8 +23,8 @@ extern const ScreenKind serve_screen_kind;
 
 /* Completes the options of the run, and forks the program that is to be graded, if any. Call it before the run
  * opens. */
-bool serve_prepare(Serving *serving, Options *options, Error *err);
-bool serve_open(Serving *serving, App *app, const Options *options, Error *err);
+[[nodiscard]] bool serve_prepare(Serving *serving, Options *options, Error *err);
+[[nodiscard]] bool serve_open(Serving *serving, App *app, const Options *options, Error *err);
 /* Ends the program and the gateway, and returns the exit status. */
 int serve_close(Serving *serving);
 

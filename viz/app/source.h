@@ -68,13 +68,14 @@ typedef struct Source {
 
 /* Reads a whole file into a NUL-terminated block on the C heap. Returns NULL and sets *err on failure. */
 char *source_read_file(const char *path, size_t *size, Error *err);
-bool source_open(Source *source, const char *path, const SourceOptions *options, Error *err);
+[[nodiscard]] bool source_open(Source *source, const char *path, const SourceOptions *options,
+                               Error *err);
 /* Opens a scenario from its Lua source in memory, which is copied. `name` takes the place of a file name. */
-bool source_open_script(Source *source, const char *name, const char *text, size_t size,
-                        const SourceOptions *options, Error *err);
+[[nodiscard]] bool source_open_script(Source *source, const char *name, const char *text,
+                                      size_t size, const SourceOptions *options, Error *err);
 /* Opens a trace in memory. The bytes are not needed after the call. */
-bool source_open_trace(Source *source, const char *name, const char *bytes, size_t size,
-                       Error *err);
+[[nodiscard]] bool source_open_trace(Source *source, const char *name, const char *bytes,
+                                     size_t size, Error *err);
 /* Returns the release that the run has as a setting, although its options name none; or NULL. */
 const char *source_implied_profile(const SourceOptions *options);
 void source_close(Source *source);
@@ -96,24 +97,24 @@ SimTime source_end(const Source *source); /* the latest time that can be shown n
 /* Returns a label for exports, such as "Incomplete: stopped at the limit of 24 h", or "" if no limit was hit. */
 Error source_limit_label(const Source *source);
 /* Returns true and sets *warning if the script has not used options.settings[index], such as a value of --set. */
-bool source_ignores_setting(const Source *source, uint32_t index, Error *warning);
+[[nodiscard]] bool source_ignores_setting(const Source *source, uint32_t index, Error *warning);
 /* Submits a command to the simulator now, and records it as a user action for replays. The kill of a node with many
  * keys leaves the source suspended. */
-bool source_submit(Source *source, const Command *command, Error *err);
+[[nodiscard]] bool source_submit(Source *source, const Command *command, Error *err);
 /* Runs a line of Lua as a new task of the script (lua/host/user_action.c), and records it as a user action. */
-bool source_do(Source *source, const char *line, Error *err);
+[[nodiscard]] bool source_do(Source *source, const char *line, Error *err);
 /* Runs and records the Lua code that makes a branch differ from its original. The code may wait for virtual time. */
-bool source_diverge(Source *source, const char *lines, Error *err);
+[[nodiscard]] bool source_diverge(Source *source, const char *lines, Error *err);
 /* Runs a lesson up to the given moment, and pauses its script there. */
 void source_pause(Source *source, ScriptPause pause);
 /* Replaces the run by one that has not begun, and keeps the first `kept` user actions. */
-bool source_reset(Source *source, uint32_t kept, Error *err);
+[[nodiscard]] bool source_reset(Source *source, uint32_t kept, Error *err);
 /* Runs the script again from the start up to `time`, with the first `kept` user actions. */
-bool source_again(Source *source, SimTime time, uint32_t kept, Error *err);
+[[nodiscard]] bool source_again(Source *source, SimTime time, uint32_t kept, Error *err);
 
 /* Makes a copy that has not been run yet, with the user actions up to `time`. The copy of a trace is a scenario that is
  * generated from the trace's inputs (lua/codegen). */
-bool source_copy(Source *copy, const Source *source, SimTime time, Error *err);
+[[nodiscard]] bool source_copy(Source *copy, const Source *source, SimTime time, Error *err);
 /* Runs a copy of a run up to `time`, and replays each user action at its time; *done counts those replayed. It returns
  * early if the script ends before `time`; the next call continues from there. */
 void source_follow(Source *source, SimTime time, uint32_t *done);

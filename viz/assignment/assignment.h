@@ -29,7 +29,7 @@ void assignment_destroy(Assignment *self); /* NULL is allowed */
 
 /* Moves a request or an answer, and prints new verdicts. Call it after each turn of the gateway. Returns false
  * and sets *problem if the program cannot be started, so that there is nothing to grade. */
-bool assignment_turn(Assignment *self, Script *script, Error *problem);
+[[nodiscard]] bool assignment_turn(Assignment *self, Script *script, Error *problem);
 /* Ends the program's processes, prints the last verdict, and returns the exit status. `problem` says why the scenario
  * did not reach its end; it is "" if it did. */
 int assignment_finish(Assignment *self, Script *script, const char *problem);

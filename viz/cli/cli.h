@@ -47,9 +47,9 @@ void cli_warn_of_settings(Script *script, RunStatus status);
 void cli_warn_of_stop(const Script *script);
 /* Fails with *err if a setting has had no effect. If the run was stopped before its scenario could read the setting,
  * that is only a warning. */
-bool cli_check_settings(Script *script, RunStatus status, Error *err);
+[[nodiscard]] bool cli_check_settings(Script *script, RunStatus status, Error *err);
 /* Loads the files of --rdb into the nodes when the script first waits. Returns false and sets *err on failure. */
-bool cli_import(RdbFiles *files, Script *script, Error *err);
+[[nodiscard]] bool cli_import(RdbFiles *files, Script *script, Error *err);
 /* Sets `path` to the file or shipped scenario that the only operand names. On failure, prints an error in which `what`
  * describes the expected file. */
 bool cli_find_file(const CommandLine *line, const char *what, Text *path);

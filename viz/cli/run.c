@@ -259,7 +259,7 @@ static void record_interruption(Run *run)
 {
     Command note = {.kind = CMD_NOTE, .host = HOST_NONE, .text = slice_of(INTERRUPTION_TEXT)};
     note.u.note.type = TRACE_SAY;
-    sim_submit(script_sim(run->script), &note, NULL, NULL);
+    (void)sim_submit(script_sim(run->script), &note, NULL, NULL); /* a note is never refused */
 }
 
 static int finish(Run *run, RunStatus end, Error *err)

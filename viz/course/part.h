@@ -23,7 +23,7 @@ bool part_is_whole(const Part *part); /* it names no beat, and so is the whole l
 /* Reads the new records of the lesson's trace, and returns true once the part is known to have ended. */
 bool part_read(Part *part, const Trace *trace);
 /* Reads the trace of a lesson that has ended. Returns false and sets *err if a beat that the part names is missing. */
-bool part_finish(Part *part, const Trace *trace, Error *err);
+[[nodiscard]] bool part_finish(Part *part, const Trace *trace, Error *err);
 bool part_has_record(const Part *part, uint64_t seq);
 
 typedef ARRAY_OF(Part) Parts;

@@ -35,10 +35,11 @@ typedef struct Syllabus {
 } Syllabus;
 
 /* Parses UTF-8 text; `path` appears only in error messages. Call syllabus_deinit even after a failure. */
-bool syllabus_read(Syllabus *syllabus, const char *path, const char *text, Error *err);
+[[nodiscard]] bool syllabus_read(Syllabus *syllabus, const char *path, const char *text,
+                                 Error *err);
 void syllabus_deinit(Syllabus *syllabus);
 
 /* Returns false and sets *err unless `language` has the form of a language tag, such as de or pt-BR. */
-bool syllabus_check_language(const char *language, Error *err);
+[[nodiscard]] bool syllabus_check_language(const char *language, Error *err);
 
 #endif

@@ -26,18 +26,18 @@ typedef struct CourseFile {
 /* If the user's `name` is a course file, or one that comes with the program (tour, lecture), appends its path. */
 bool course_file_find(const char *name, Text *path);
 /* Sets the empty `path` to that of a course file that comes with the program. */
-bool course_file_find_shipped(const char *name, Text *path, Error *err);
+[[nodiscard]] bool course_file_find_shipped(const char *name, Text *path, Error *err);
 /* Returns false and sets *err, with the file and line, if the course is invalid. Call course_file_deinit even then. */
-bool course_file_read(CourseFile *course, const char *path, Error *err);
+[[nodiscard]] bool course_file_read(CourseFile *course, const char *path, Error *err);
 Part course_file_part(const CourseFile *course, uint32_t index); /* not yet found in its lesson */
 /* A course that has parts of lessons plays as one sequence: each entry shows its heading and step, not its title. */
 bool course_file_has_parts(const CourseFile *course);
 /* Finds the part of an entry in the trace of its whole lesson. An error names the course file and the line. */
-bool course_file_find_part(const CourseFile *course, uint32_t index, const Trace *trace, Part *part,
-                           Error *err);
+[[nodiscard]] bool course_file_find_part(const CourseFile *course, uint32_t index,
+                                         const Trace *trace, Part *part, Error *err);
 /* Finds all parts that the course has of an entry's lesson. */
-bool course_file_find_parts(const CourseFile *course, uint32_t index, const Trace *trace,
-                            Parts *parts, Error *err);
+[[nodiscard]] bool course_file_find_parts(const CourseFile *course, uint32_t index,
+                                          const Trace *trace, Parts *parts, Error *err);
 /* Writes which chapter the entry is in, as in "2 of 5"; "" if there is only one. */
 void course_file_step(const CourseFile *course, uint32_t index, char *out, size_t size);
 /* Returns the heading of the entry's chapter, or else the title of the course, which may be "". */

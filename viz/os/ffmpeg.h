@@ -25,15 +25,16 @@ typedef struct Ffmpeg {
 
 /* Starts a film. H.264 and VP9 need an even width and height, so an odd last row or column is dropped. Call
  * ffmpeg_close even after a failure. */
-bool ffmpeg_open(Ffmpeg *ffmpeg, const char *name, FilmFormat format, int width, int height,
-                 Error *err);
+[[nodiscard]] bool ffmpeg_open(Ffmpeg *ffmpeg, const char *name, FilmFormat format, int width,
+                               int height, Error *err);
 /* Supplies a frame that is not shown, from which a GIF takes its 256 colours. Add at least one before the first real
  * frame; ffmpeg then need not keep the whole film in memory. */
-bool ffmpeg_add_sample(Ffmpeg *ffmpeg, const uint32_t *pixels, Error *err);
+[[nodiscard]] bool ffmpeg_add_sample(Ffmpeg *ffmpeg, const uint32_t *pixels, Error *err);
 /* Shows these XRGB8888 pixels from a time on. The film ends FFMPEG_FRAME_MS after its last frame. */
-bool ffmpeg_add_frame(Ffmpeg *ffmpeg, const uint32_t *pixels, uint32_t ms, Error *err);
+[[nodiscard]] bool ffmpeg_add_frame(Ffmpeg *ffmpeg, const uint32_t *pixels, uint32_t ms,
+                                    Error *err);
 /* Waits for ffmpeg to exit, and renames the temporary file to its final name. */
-bool ffmpeg_finish(Ffmpeg *ffmpeg, Error *err);
+[[nodiscard]] bool ffmpeg_finish(Ffmpeg *ffmpeg, Error *err);
 /* Releases the Ffmpeg. If the film is not finished, this kills ffmpeg and keeps any existing file. */
 void ffmpeg_close(Ffmpeg *ffmpeg);
 

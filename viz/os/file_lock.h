@@ -13,7 +13,8 @@ typedef struct FileLock {
 
 /* Creates the file and locks it. If another process holds it, this prints `notice` to standard error and waits.
  * It also succeeds on a file system that has no locks. */
-bool file_lock_acquire(FileLock *lock, const char *path, const char *notice, Error *err);
+[[nodiscard]] bool file_lock_acquire(FileLock *lock, const char *path, const char *notice,
+                                     Error *err);
 /* Releases the lock and removes the lock file. Does nothing if the lock is not held. */
 void file_lock_release(FileLock *lock);
 

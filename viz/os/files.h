@@ -12,11 +12,11 @@
 
 /* Reads a file of at most `max` bytes into the zeroed `bytes`, which the caller releases even after a failure. A NUL
  * follows the contents, and is not counted in the size. */
-bool file_load(const char *path, size_t max, ByteWriter *bytes, Error *err);
+[[nodiscard]] bool file_load(const char *path, size_t max, ByteWriter *bytes, Error *err);
 /* Reads an input of the command into `bytes`, rejects it if it is empty, and protects it from being overwritten. */
-bool file_read(const char *path, size_t max, ByteWriter *bytes, Error *err);
+[[nodiscard]] bool file_read(const char *path, size_t max, ByteWriter *bytes, Error *err);
 /* Reads a scenario of at most SCRIPT_SIZE_MAX bytes as an input of the command. A trace file is rejected. */
-bool file_read_scenario(const char *path, ByteWriter *bytes, Error *err);
+[[nodiscard]] bool file_read_scenario(const char *path, ByteWriter *bytes, Error *err);
 /* Appends the first `max` bytes of a regular file. Returns false for other files, such as a pipe, which can be read
  * only once. */
 bool file_read_head(const char *path, uint32_t max, Text *head);
@@ -31,7 +31,7 @@ Trace *file_read_trace(const char *path, Error *err);
 OutputAccess file_access_of_trace(const Trace *trace);
 OutputAccess file_access_of_scenario(const void *bytes, size_t size);
 /* Writes a trace to an open output, and finishes it. A trace with a password is private. */
-bool outfile_write_trace(OutFile *file, const Trace *trace, Error *err);
-bool file_write_trace(const char *name, const Trace *trace, Error *err);
+[[nodiscard]] bool outfile_write_trace(OutFile *file, const Trace *trace, Error *err);
+[[nodiscard]] bool file_write_trace(const char *name, const Trace *trace, Error *err);
 
 #endif

@@ -28,7 +28,8 @@ typedef struct NewScenario {
  * `from` is the name of a template, or else anything that scenario_find accepts; the examples with a template's name
  * need their path. If it is NULL, it is the template that has the name of the file, or else the default.
  * Call new_scenario_deinit even after a failure. */
-bool new_scenario_create(NewScenario *created, const char *file, const char *from, Error *err);
+[[nodiscard]] bool new_scenario_create(NewScenario *created, const char *file, const char *from,
+                                       Error *err);
 void new_scenario_deinit(NewScenario *created);
 
 #endif

@@ -88,8 +88,8 @@ typedef struct CommandLine {
 } CommandLine;
 
 /* Parses the arguments that follow the command's name. Call command_line_deinit even after a failure. */
-bool command_line_parse(CommandLine *line, const CliCommand *command, int count,
-                        char *const *arguments, Error *err);
+[[nodiscard]] bool command_line_parse(CommandLine *line, const CliCommand *command, int count,
+                                      char *const *arguments, Error *err);
 void command_line_deinit(CommandLine *line);
 /* A copy of the text that lives as long as the command line. */
 const char *command_line_copy(CommandLine *line, const char *text, size_t size);

@@ -28,7 +28,7 @@ typedef enum OutputAccess : uint8_t { OUTPUT_DEFAULT, OUTPUT_PRIVATE } OutputAcc
  * only to have an output rejected before the input is read. */
 void output_protect(const char *input);
 /* Returns false and sets *err if standard output goes to an input, as in `slotscope run x.lua >> x.lua`. */
-bool output_check_stdout(Error *err);
+[[nodiscard]] bool output_check_stdout(Error *err);
 
 /* --- files that the user names --- */
 
@@ -43,24 +43,24 @@ typedef struct OutFile {
 } OutFile;
 
 /* Opens an output. Call it before a long run, so that an unwritable file is reported at once. */
-bool outfile_open(OutFile *file, const char *name, Error *err);
+[[nodiscard]] bool outfile_open(OutFile *file, const char *name, Error *err);
 /* Opens an output for a scenario. Unlike other outputs, it may replace an existing .lua file. */
-bool outfile_open_scenario(OutFile *file, const char *name, Error *err);
+[[nodiscard]] bool outfile_open_scenario(OutFile *file, const char *name, Error *err);
 /* Closes the output and gives it its final name. Returns false and sets *err if not every byte was written. */
-bool outfile_finish(OutFile *file, Error *err);
+[[nodiscard]] bool outfile_finish(OutFile *file, Error *err);
 /* Closes the output, discards its temporary file, and keeps any old file. Does nothing if the output is not open. */
 void outfile_abandon(OutFile *file);
 /* Call this after a failed write to file->stream. It abandons the output, sets *err from errno, and returns false. */
-bool outfile_fail(OutFile *file, Error *err);
+[[nodiscard]] bool outfile_fail(OutFile *file, Error *err);
 /* Writes these bytes to an open output; on failure it is abandoned. */
-bool outfile_append(OutFile *file, const void *bytes, size_t size, Error *err);
+[[nodiscard]] bool outfile_append(OutFile *file, const void *bytes, size_t size, Error *err);
 /* Writes these bytes to an open output, closes it, and gives it its final name. */
-bool outfile_write(OutFile *file, const void *bytes, size_t size, Error *err);
+[[nodiscard]] bool outfile_write(OutFile *file, const void *bytes, size_t size, Error *err);
 
 /* Writes a whole file: outfile_open followed by outfile_write. */
-bool file_write(const char *name, const void *bytes, size_t size, Error *err);
+[[nodiscard]] bool file_write(const char *name, const void *bytes, size_t size, Error *err);
 /* Would file_write accept this name? Changes nothing, and does not open a pipe. */
-bool output_check(const char *name, Error *err);
+[[nodiscard]] bool output_check(const char *name, Error *err);
 
 /* --- files that the program names --- */
 
@@ -74,14 +74,15 @@ typedef bool OutputRecognizer(const char *head);
 
 /* Checks that `name` may be written, and that an existing file is empty or, according to `is_own`, was written by
  * Slotscope. If `is_own` is NULL, it must be empty. Check all files of a folder before writing the first one. */
-bool output_check_own(const char *name, OutputRecognizer *is_own, Error *err);
+[[nodiscard]] bool output_check_own(const char *name, OutputRecognizer *is_own, Error *err);
 /* Checks that folder/name may be written, and is absent, empty or accepted by `is_own`. A missing folder passes. */
-bool output_check_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err);
+[[nodiscard]] bool output_check_in(const char *folder, const char *name, OutputRecognizer *is_own,
+                                   Error *err);
 /* Creates the folder unless it exists. */
-bool output_make_folder(const char *folder, Error *err);
+[[nodiscard]] bool output_make_folder(const char *folder, Error *err);
 /* Writes the whole file folder/name. An existing file is replaced only if it is empty or `is_own` accepts it. */
-bool file_write_in(const char *folder, const char *name, OutputRecognizer *is_own,
-                   OutputAccess access, const void *bytes, size_t size, Error *err);
+[[nodiscard]] bool file_write_in(const char *folder, const char *name, OutputRecognizer *is_own,
+                                 OutputAccess access, const void *bytes, size_t size, Error *err);
 /* Opens folder/name for appending, if it is absent, empty or accepted by `is_own`. Else returns NULL and sets *err. */
 FILE *output_append_in(const char *folder, const char *name, OutputRecognizer *is_own, Error *err);
 /* Lets only their owner use those of the named files that exist in the folder, and also the folder if it has no others.

@@ -12,7 +12,7 @@ typedef struct Place {
 } Place;
 
 /* Returns false and sets *err if the name cannot be resolved, as with a missing folder or a loop of links. */
-bool place_find(const char *name, Place *place, Error *err);
+[[nodiscard]] bool place_find(const char *name, Place *place, Error *err);
 void place_deinit(Place *place);
 
 #endif

@@ -26,7 +26,7 @@ typedef struct Pool {
 } Pool;
 
 /* Runs all tasks. Returns false and sets *err if no process can be started. */
-bool pool_run(const Pool *pool, Error *err);
+[[nodiscard]] bool pool_run(const Pool *pool, Error *err);
 
 /* Limits the CPU time and additional memory of the calling task, which must have its own process (Pool.is_isolated). A
  * task that exceeds them ends as POOL_CRASHED, with SIGXCPU for time or signal 0 for memory. No limit is raised. */

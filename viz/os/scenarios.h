@@ -34,10 +34,10 @@ uint32_t scenario_position(const Scenario *scenario);
  *
  * Returns false and sets *err if the name is a number that no lesson has or several have, or is a misspelled name of a
  * lesson. */
-bool scenario_find(const char *name, Text *path, Error *err);
+[[nodiscard]] bool scenario_find(const char *name, Text *path, Error *err);
 /* Resolves a scenario's number, name or title to its path, among only those that come with the program; the current
  * folder is never searched. An unknown name is an error. */
-bool scenario_find_shipped(const char *name, Text *path, Error *err);
+[[nodiscard]] bool scenario_find_shipped(const char *name, Text *path, Error *err);
 
 typedef enum ScenarioOrigin {
     SCENARIO_OWN,

@@ -15,7 +15,7 @@ typedef enum UnusedReason {
  * warning should name, or NULL. */
 void unused_options_warn(const CommandLine *line, UnusedReason reason, const char *path);
 /* Returns false and sets *err if an option on the command line has no effect in the situation `reason`. */
-bool unused_options_check(const CommandLine *line, UnusedReason reason, const char *path,
-                          Error *err);
+[[nodiscard]] bool unused_options_check(const CommandLine *line, UnusedReason reason,
+                                        const char *path, Error *err);
 
 #endif

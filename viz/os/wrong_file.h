@@ -7,7 +7,7 @@
 
 /* Returns false, and names the right command in *err, if the file describes a real cluster, or is an RDB file or the
  * record of an exam. Returns true for everything else, including a file that cannot be read. */
-bool wrong_file_check(const char *path, Error *err);
+[[nodiscard]] bool wrong_file_check(const char *path, Error *err);
 /* Returns true for a regular file, not named *.lua, with pasted text from a real cluster, such as its node list. */
 bool file_describes_cluster(const char *path);
 bool file_is_named_lua(const char *path);

@@ -13,7 +13,7 @@
 
 #define WAVE_MS 1400U /* the wall time in which a wave is played */
 
-typedef enum Purpose {
+typedef enum Purpose : uint8_t {
     PURPOSE_ROUTINE,
     PURPOSE_REPORT, /* a heartbeat brings a failure report to a primary with slots */
     PURPOSE_FAIL,
@@ -32,9 +32,9 @@ typedef struct Transit {
     SimTime sent, due; /* `due` is the time of arrival; 0 if its link is cut or not connected */
     SimTime retried;   /* when TCP has sent it again with success, after the link was cut; else 0 */
     HostId from, to;
-    NodeId subject;  /* the node that a report or a FAIL is about; otherwise NODE_NONE */
-    uint8_t kind;    /* a MsgKind */
-    uint8_t purpose; /* a Purpose */
+    NodeId subject; /* the node that a report or a FAIL is about; otherwise NODE_NONE */
+    MsgKind kind;
+    Purpose purpose;
     bool is_in_wave; /* at the time of its record; a wave can also grow over it later */
 } Transit;
 

@@ -30,8 +30,6 @@ typedef struct Heat {
     uint32_t primaries; /* number of primaries with slots, to compute their average load */
 } Heat;
 
-/* The quantity that the brightness of the slot map shows. */
-typedef enum HeatMode { HEAT_OFF, HEAT_REQUESTS, HEAT_KEYS } HeatMode;
 HeatMode heat_mode(const Model *model, const UiState *ui);
 /* Returns the request counts per slot for the last whole second, or NULL if there are no client metrics. If `before` is
  * not NULL, it gets the counts of the second before, to animate the change. */

@@ -9,6 +9,9 @@
 #include "viz/scene/run_index.h"
 #include "viz/ui/edit.h"
 
+/* The quantity that the brightness of the slot map shows. */
+typedef enum HeatMode : uint8_t { HEAT_OFF, HEAT_REQUESTS, HEAT_KEYS } HeatMode;
+
 /* What the view shows: the true state, one node's beliefs, or one client's slot map. */
 typedef enum Lens { LENS_TRUTH, LENS_NODE, LENS_CLIENT } Lens;
 /* What the side panel shows. Those up to DOCK_SLOTS are in the order of the values of --tab. */
@@ -45,7 +48,7 @@ typedef struct UiState {
     bool has_panel;          /* the side panel is open */
     DockTab dock;
     bool heat_chosen; /* the user has set `heat`; otherwise heavy load turns the heat map on */
-    uint8_t heat;     /* a HeatMode: what the brightness of the slot map shows */
+    HeatMode heat;    /* what the brightness of the slot map shows */
     bool paused;
     int64_t speed_permille; /* playback speed: 1000 is real time, 0 is Auto */
     bool is_served;     /* real clients are connected: a pause blocks them, and there is no undo */

@@ -19,6 +19,6 @@ void document_set_title(Document *pdf, const char *title);
 void document_add_page(Document *document, const DrawList *list, Color background,
                        const char *description);
 /* Ends the document, and writes it. */
-bool document_save(Document *document, const char *path, Error *err);
+[[nodiscard]] bool document_save(Document *document, const char *path, Error *err);
 
 #endif

@@ -25,6 +25,6 @@ void painter_paint(Painter *painter, const DrawList *list, Color background);
 /* The pixels last painted: XRGB8888 rows of `pitch` bytes. */
 const uint32_t *painter_pixels(const Painter *painter, int *width, int *height, int *pitch);
 /* Writes the last painted frame as a PNG file. */
-bool painter_save_png(const Painter *painter, const char *path, Error *err);
+[[nodiscard]] bool painter_save_png(const Painter *painter, const char *path, Error *err);
 
 #endif

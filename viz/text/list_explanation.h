@@ -9,7 +9,8 @@
 
 /* Diagnoses one pasted UTF-8 text, which need not contain a node list; messages call it `name`. Returns false and sets
  * *err if it is damaged or not about a cluster. Otherwise the caller must call list_diagnosis_deinit(). */
-bool list_explanation_read(ListDiagnosis *out, const char *name, Slice text, Error *err);
+[[nodiscard]] bool list_explanation_read(ListDiagnosis *out, const char *name, Slice text,
+                                         Error *err);
 /* LIST_BRIEF leaves the disagreements, risks and assumptions out if there is a repair, except what was not read. */
 typedef enum ListDetail { LIST_BRIEF, LIST_DETAILED } ListDetail;
 /* Appends the explanation, without scripts. Its first line is the verdict, as prose without markup. */

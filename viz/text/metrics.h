@@ -13,7 +13,7 @@ void metrics_print(const Metrics *measure, Printer *printer);
 /* Prints the verdict as one line. Prints nothing and returns false if it has nothing to report. */
 bool metrics_print_verdict(const Verdict *verdict, Printer *printer);
 /* Writes all metrics as one JSON document. Returns false and sets *err if it cannot be written. */
-bool metrics_write(const Metrics *measure, const Trace *trace, const Verdict *verdict, FILE *stream,
-                   Error *err);
+[[nodiscard]] bool metrics_write(const Metrics *measure, const Trace *trace, const Verdict *verdict,
+                                 FILE *stream, Error *err);
 
 #endif

@@ -29,10 +29,10 @@ typedef enum LineKind {
 #define KEY_PAIRS 64
 
 typedef struct PhraseRow {
-    const char *one;    /* the sentence pattern for a single line */
-    const char *many;   /* the sentence that summarizes many lines; NULL if there is none */
-    uint8_t key;        /* KEY_* flags: the fields that must be equal for lines to be merged */
-    uint8_t style;      /* a value of enum Style */
+    const char *one;  /* the sentence pattern for a single line */
+    const char *many; /* the sentence that summarizes many lines; NULL if there is none */
+    uint8_t key;      /* KEY_* flags: the fields that must be equal for lines to be merged */
+    Style style;
     uint16_t moment_ms; /* how long after its first event a line accepts further events */
 } PhraseRow;
 

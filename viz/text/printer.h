@@ -9,7 +9,7 @@
 
 #define PRINTER_WIDTH 80 /* columns, if the terminal's width is unknown */
 
-typedef enum Style {
+typedef enum Style : uint8_t {
     STYLE_PLAIN,
     STYLE_FAINT,
     STYLE_HEADING,

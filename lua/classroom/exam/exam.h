@@ -83,13 +83,14 @@ ExamRules exam_rules(const Exam *exam);
 /* --- the student's steps; an impossible step returns false, sets *err and costs nothing --- */
 
 /* Inspects a node, which costs points and 30 s, and gives its reply. `host` counts from 0. */
-bool exam_look(Exam *exam, uint32_t host, ExamLook look, Text *reply, Error *err);
-bool exam_choose_cause(Exam *exam, uint32_t choice, Error *err); /* only once, before the repair */
+[[nodiscard]] bool exam_look(Exam *exam, uint32_t host, ExamLook look, Text *reply, Error *err);
+[[nodiscard]] bool exam_choose_cause(Exam *exam, uint32_t choice,
+                                     Error *err); /* only once, before the repair */
 /* Returns false and sets *err if the student must still submit a diagnosis. Trial repairs require one, because their
  * results would reveal the fault. */
-bool exam_check_diagnosed(const Exam *exam, Error *err);
-bool exam_try(Exam *exam, const char *script, ExamOutcome *outcome, Error *err);
-bool exam_repair(Exam *exam, const char *script, ExamOutcome *outcome, Error *err);
+[[nodiscard]] bool exam_check_diagnosed(const Exam *exam, Error *err);
+[[nodiscard]] bool exam_try(Exam *exam, const char *script, ExamOutcome *outcome, Error *err);
+[[nodiscard]] bool exam_repair(Exam *exam, const char *script, ExamOutcome *outcome, Error *err);
 void exam_give_up(Exam *exam); /* ends the exam unrepaired; errors count until EXAM_MORNING */
 
 /* --- what the student may see --- */

@@ -30,7 +30,8 @@ struct Exam {
 SimSpan exam_error_time(const Exam *exam);
 /* Creates a second run of the exam's scenario, and replays it up to the end of the student's last inspection. */
 Script *exam_copy_night(const Exam *exam, Error *err);
-bool exam_run_on_copy(const Exam *exam, const char *script, ExamOutcome *outcome, Error *err);
+[[nodiscard]] bool exam_run_on_copy(const Exam *exam, const char *script, ExamOutcome *outcome,
+                                    Error *err);
 /* Appends why requests fail now. Returns whether the cluster is healthy or will recover by itself. */
 bool exam_append_causes(const Exam *exam, Text *out);
 

@@ -42,9 +42,9 @@ typedef struct ExamLine {
     Slice name;         /* the student's name; points into the line */
 } ExamLine;
 
-bool exam_line_read(const char *text, ExamLine *line, Error *err);
+[[nodiscard]] bool exam_line_read(const char *text, ExamLine *line, Error *err);
 /* Appends the line that gives the student's name in a recorded exam. */
-bool exam_name_line(const char *name, Text *line, Error *err);
+[[nodiscard]] bool exam_name_line(const char *name, Text *line, Error *err);
 bool exam_line_ends_script(const char *text);
 #define EXAM_OPEN_SCRIPT "the last script was not run; end it with a line that has only a dot"
 

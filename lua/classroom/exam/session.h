@@ -39,7 +39,7 @@ typedef struct Session {
 void session_greet(const Session *session, Text *out);
 /* Executes one line, and appends its output. Returns false and sets *err, without any effect, if the line cannot be
  * executed. */
-bool session_line(Session *session, const char *line, Text *out, Error *err);
+[[nodiscard]] bool session_line(Session *session, const char *line, Text *out, Error *err);
 /* Ends the exam, even if the cluster was not repaired. Appends the real cause and the points. */
 void session_end(Session *session, Text *out);
 /* Appends the explanation that the student gets once the exam is over (debriefing.h). */

@@ -10,9 +10,11 @@
 
 /* Appends the exam's command for a typed line, or the line if it needs no translation. *host is the node for commands
  * without -h; `redis-cli -h n2` alone changes it. Returns false and sets *err if the exam has no equivalent. */
-bool exam_translate_line(Exam *exam, const char *line, uint32_t *host, Text *out, Error *err);
+[[nodiscard]] bool exam_translate_line(Exam *exam, const char *line, uint32_t *host, Text *out,
+                                       Error *err);
 /* Translates each redis-cli line of a student's repair script into the exam's Lua. A line without an equivalent is
  * appended unchanged, so that the script does not compile. */
-bool exam_translate_script(Exam *exam, const char *script, uint32_t *host, Text *out, Error *err);
+[[nodiscard]] bool exam_translate_script(Exam *exam, const char *script, uint32_t *host, Text *out,
+                                         Error *err);
 
 #endif

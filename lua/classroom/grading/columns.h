@@ -71,7 +71,8 @@ typedef struct ColumnQuiz {
 
 /* Classifies the rows and columns. Returns false and sets *err, which begins with the line number, if the table has no
  * student or no column with answers. */
-bool columns_read(AnswerColumns *sheet, const CsvTable *cells, const ColumnQuiz *quiz, Error *err);
+[[nodiscard]] bool columns_read(AnswerColumns *sheet, const CsvTable *cells, const ColumnQuiz *quiz,
+                                Error *err);
 void columns_deinit(AnswerColumns *sheet);
 /* Returns the heading of a column, or "" if the table has no row of headings. */
 const char *columns_heading(const AnswerColumns *sheet, uint32_t column);
@@ -100,7 +101,7 @@ uint32_t columns_question_column(const AnswerColumns *sheet, uint32_t response);
 bool columns_is_canvas(const AnswerColumns *sheet, uint32_t column);
 /* For a quiz that shuffled its questions, reorders each student's row so that a column always answers one question.
  * Call it before changing any cell. Returns false and sets *err if the rows have different questions. */
-bool columns_unshuffle(AnswerColumns *sheet, const Questions *questions, Error *err);
+[[nodiscard]] bool columns_unshuffle(AnswerColumns *sheet, const Questions *questions, Error *err);
 void columns_match_grids(AnswerColumns *sheet, const Questions *questions);
 /* Google Forms exports a grid question as a column for each item. This joins their answers in the first column. */
 void columns_join_grids(AnswerColumns *sheet, const Questions *questions);
@@ -110,7 +111,7 @@ void columns_clean_cells(AnswerColumns *sheet, const ColumnQuiz *quiz);
 uint32_t columns_match_headings(AnswerColumns *sheet, const Questions *questions);
 /* Assigns the columns whose headings name no question to questions by their position. Adds a message for the teacher
  * about each column that seems to hold answers but matches no question. */
-bool columns_match_others(AnswerColumns *sheet, const ColumnQuiz *quiz, Error *err);
+[[nodiscard]] bool columns_match_others(AnswerColumns *sheet, const ColumnQuiz *quiz, Error *err);
 /* Returns the name of the exercise of which this heading may be a misspelling; NULL if there is none. */
 const char *columns_near_name(const Questions *questions, const char *heading);
 

@@ -11,7 +11,7 @@
 /* Merges a teacher's edits into the grades in `book`. `base` is the CSV table before the edits, and `edited` after.
  * Appends the merged file to *out, and a line to *conflicts for each thing that the teacher must check. Returns false,
  * sets *err and appends nothing if merging is unsafe. */
-bool gradebook_merge(const Gradebook *book, Slice base, Slice edited, Text *out, Text *conflicts,
-                     Error *err);
+[[nodiscard]] bool gradebook_merge(const Gradebook *book, Slice base, Slice edited, Text *out,
+                                   Text *conflicts, Error *err);
 
 #endif

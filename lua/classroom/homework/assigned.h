@@ -24,8 +24,8 @@ typedef struct Assigned {
 typedef ARRAY_OF(Assigned) AssignedList;
 
 /* Copies and runs a scenario to list its questions. The caller sets cpu_seconds, append_plain and blank.title. */
-bool assigned_play(Assigned *scenario, const char *path, Slice source, ScriptOptions options,
-                   RunGoal goal, Error *err);
+[[nodiscard]] bool assigned_play(Assigned *scenario, const char *path, Slice source,
+                                 ScriptOptions options, RunGoal goal, Error *err);
 /* Runs the scenario again by the first edition of the rules, as Slotscope 1.4 did. With `uses_default`, it runs on
  * Redis 7.0, like the course of that time. The script borrows the empty *settings. Returns NULL on failure. */
 Script *assigned_play_first_edition(const Assigned *scenario, bool uses_default,

@@ -59,7 +59,8 @@ void homework_find_accounts(Homework *homework);
 void homework_find_students(Homework *homework);
 /* Verifies the points that students claim by replaying their work in child processes. `shared` is zeroed shared memory
  * with a GoalSet for each student and scenario. Returns false and sets *err if no student can be graded. */
-bool homework_judge(Homework *homework, GradeJobsRunner *run_jobs, GoalSet *shared, Error *err);
+[[nodiscard]] bool homework_judge(Homework *homework, GradeJobsRunner *run_jobs, GoalSet *shared,
+                                  Error *err);
 /* Returns whether the student claims points for this question that the replay could neither confirm nor refute. If
  * `question` is NULL, any question counts. */
 bool homework_is_open(const StudentWork *work, const WorkQuestion *question);

@@ -64,10 +64,10 @@ static void append_reason(const Assigned *scenario, const WorkQuestion *question
     Error ignored;
     uint32_t card = entry->kind == WORK_CARD ? entry->part - 1 : 0;
     if (entry->kind == WORK_PREDICTION || entry->kind == WORK_CARD)
-        script_judge_choice(scenario->script, question->index, card, entry->choice, &grade,
-                            &ignored);
+        (void)script_judge_choice(scenario->script, question->index, card, entry->choice, &grade,
+                                  &ignored); /* an invalid answer has no explanation */
     else if (entry->kind == WORK_ANSWER && strlen(entry->text) <= TRY_TEXT_MAX)
-        script_judge(scenario->script, question->index, entry->text, &grade, &ignored);
+        (void)script_judge(scenario->script, question->index, entry->text, &grade, &ignored);
     if (grade.why.size > 0) {
         text_append(out, "Explanation: ");
         scenario->append_plain(out, text_chars(&grade.why));

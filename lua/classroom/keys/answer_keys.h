@@ -41,12 +41,13 @@ typedef struct AnswerKeys {
 
 /* Runs a scenario to find its correct answers. Returns false and sets *err if they depend on the student's answers, or
  * if no answer earns all points of some exercise. */
-bool answer_keys_play(AnswerKeys *keys, const KeyScenario *scenario, Error *err);
+[[nodiscard]] bool answer_keys_play(AnswerKeys *keys, const KeyScenario *scenario, Error *err);
 /* Finds the correct answers that a built-in lesson had in Slotscope 1.0. The scenario's source is not run. */
-bool answer_keys_play_retired(AnswerKeys *keys, const KeyScenario *scenario, Error *err);
+[[nodiscard]] bool answer_keys_play_retired(AnswerKeys *keys, const KeyScenario *scenario,
+                                            Error *err);
 /* Returns false and sets *err if running the scenario with a student's answers changes what is correct. answers[i] is
  * the canonical form of the answer to exercise i (AnswerGrade.plainest), or empty. */
-bool answer_keys_check(const AnswerKeys *keys, const Text *answers, Error *err);
+[[nodiscard]] bool answer_keys_check(const AnswerKeys *keys, const Text *answers, Error *err);
 void answer_keys_deinit(AnswerKeys *keys);
 
 #endif

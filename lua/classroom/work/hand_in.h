@@ -17,7 +17,7 @@
 /* Appends a learner's work record as one line of JSON, without a line feed. */
 void work_write(const WorkRecord *record, Text *out);
 /* Parses the output of work_write into *record, which is zeroed on failure. */
-bool work_parse(WorkRecord *record, const char *json, Error *err);
+[[nodiscard]] bool work_parse(WorkRecord *record, const char *json, Error *err);
 
 typedef struct HandIn {
     Text student; /* the name, on one line and without surplus spaces; may be empty */

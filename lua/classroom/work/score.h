@@ -36,7 +36,8 @@ typedef struct WorkQuestions {
  * The list is complete once a lesson has ended without user actions, or a lab has listed its goals. */
 void work_questions_read(WorkQuestions *questions, Script *script);
 /* Runs a new script until all its questions are known, and then calls work_questions_read. */
-bool work_questions_play(WorkQuestions *questions, Script *script, RunGoal goal, Error *err);
+[[nodiscard]] bool work_questions_play(WorkQuestions *questions, Script *script, RunGoal goal,
+                                       Error *err);
 /* Moves the questions whose record `keeps` does not accept to *removed. The hash stays that of the whole scenario. */
 void work_questions_keep(WorkQuestions *questions, bool (*keeps)(const void *state, uint64_t seq),
                          const void *state, WorkQuestions *removed);

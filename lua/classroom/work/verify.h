@@ -22,9 +22,9 @@ GoalSet goal_set_of(uint32_t number);
 
 /* Replays a learner's actions in a lab. Each goal is added to *confirmed as soon as it is met, so that the result
  * survives if the process is killed later. Returns false and sets *err if the lab fails. */
-bool work_replay_goals(const WorkRecord *record, const Script *lab, ReplayTiming timing,
-                       GoalSet *confirmed, Error *err);
+[[nodiscard]] bool work_replay_goals(const WorkRecord *record, const Script *lab,
+                                     ReplayTiming timing, GoalSet *confirmed, Error *err);
 /* Replays a learner's actions at their recorded times, and gives each claimed goal 1 point if it is met, else 0. */
-bool work_verify_goals(WorkRecord *record, const Script *lab, Error *err);
+[[nodiscard]] bool work_verify_goals(WorkRecord *record, const Script *lab, Error *err);
 
 #endif

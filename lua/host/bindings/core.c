@@ -288,7 +288,9 @@ static int l_has_rule(lua_State *L)
     const Script *script = host_of(L);
     Rules rules = sim_rules(script->sim);
     if (lua_isinteger(L, 1)) rules = *sim_host_rules(script->sim, host_check_host(L, 1));
-    else if (lua_isstring(L, 1)) rules_of_name(lua_tostring(L, 1), script->edition, &rules, NULL);
+    else if (lua_isstring(L, 1))
+        (void)rules_of_name(lua_tostring(L, 1), script->edition, &rules,
+                            NULL); /* whoever uses the name reports it */
     const char *name = luaL_checkstring(L, 2);
     Rule rule = 0;
     while (rule < RULE_COUNT && strcmp(rule_name(rule), name) != 0) rule++;

@@ -15,7 +15,7 @@
 
 /* Returns false and sets *err if `text` is not a valid condition, or names a result of a run that is not in `known`. If
  * `known` is NULL, any name is accepted. */
-bool condition_check(const char *text, const RunNumbers *known, Error *err);
+[[nodiscard]] bool condition_check(const char *text, const RunNumbers *known, Error *err);
 /* Evaluates a condition that condition_check has accepted. */
 bool condition_holds(const char *text, const RunNumbers *numbers);
 

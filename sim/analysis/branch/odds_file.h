@@ -16,7 +16,7 @@ typedef struct OddsFile {
 } OddsFile;
 
 /* Returns false and sets *err if `json` is not a valid odds.json, or is that of an interrupted search. */
-bool odds_file_read(OddsFile *file, const char *json, Error *err);
+[[nodiscard]] bool odds_file_read(OddsFile *file, const char *json, Error *err);
 void odds_file_deinit(OddsFile *file);
 
 #endif

@@ -48,12 +48,12 @@ const char *drill_kind_word(DrillKind kind);
 const char *drill_kind_title(DrillKind kind);
 /* Parses a list such as "zones,restart" into one bit for each DrillKind; NULL selects the default kinds. Returns false
  * and sets *err for an unknown word. */
-bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err);
+[[nodiscard]] bool drill_read_kinds(const char *words, uint32_t *kinds, Error *err);
 /* The same for the parts in an operation. The result always includes DRILL_UNDISTURBED. */
-bool drill_read_parts(const char *words, uint32_t *kinds, Error *err);
+[[nodiscard]] bool drill_read_parts(const char *words, uint32_t *kinds, Error *err);
 /* Sets a bit in *kinds for each of `names` in the comma-separated `words`. Fails and sets *err on any other word. */
-bool drill_read_names(const char *words, const char *const *names, uint32_t count, uint32_t *kinds,
-                      Error *err);
+[[nodiscard]] bool drill_read_names(const char *words, const char *const *names, uint32_t count,
+                                    uint32_t *kinds, Error *err);
 
 /* --- the cluster before any fault --- */
 
@@ -109,7 +109,7 @@ typedef struct DrillCluster {
 void cluster_write(const DrillCluster *cluster, Text *out); /* as JSON */
 /* Adds the cluster's health before any failure, its known problems, and the untried failures to the JSON object. */
 void cluster_add_scope(const DrillCluster *cluster, struct cJSON *root);
-bool cluster_read(DrillCluster *cluster, const char *text, Error *err);
+[[nodiscard]] bool cluster_read(DrillCluster *cluster, const char *text, Error *err);
 void cluster_deinit(DrillCluster *cluster);
 uint32_t cluster_find_node(const DrillCluster *cluster, const char *name, size_t size);
 bool cluster_has_same_data(const DrillCluster *a, const DrillCluster *b); /* from --rdb */

@@ -20,6 +20,6 @@ struct ExportSink {
 };
 
 /* Writes every record in order, in pieces of about 64 kB. Returns false and sets *err if the sink refuses a piece. */
-bool export_jsonl(const Trace *trace, ExportSink *sink, Error *err);
+[[nodiscard]] bool export_jsonl(const Trace *trace, ExportSink *sink, Error *err);
 
 #endif

@@ -215,7 +215,7 @@ void report_verdict_deinit(ReportVerdict *verdict);
  * NULL. */
 const ClientFinding *report_failing_finding(const ClientReport *report, uint32_t kind);
 /* Returns whether any finding fails the run. If so, sets *problem to a sentence that names their kinds. */
-bool report_fails_run(const ClientReport *report, Error *problem);
+[[nodiscard]] bool report_fails_run(const ClientReport *report, Error *problem);
 
 /* --- report_lines.c: parts of sentences --- */
 

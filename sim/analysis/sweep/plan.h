@@ -37,6 +37,6 @@ void plan_command(const SweepPlan *plan, uint32_t group, const char *verb, const
 void plan_write(const SweepPlan *plan, Text *out);
 bool plan_equals(const SweepPlan *a, const SweepPlan *b);
 /* Parses the text of sweep.json. Returns false, sets *err and leaves *plan empty if the text is not a valid plan. */
-bool plan_read(SweepPlan *plan, const char *text, Error *err);
+[[nodiscard]] bool plan_read(SweepPlan *plan, const char *text, Error *err);
 
 #endif

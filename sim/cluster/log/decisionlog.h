@@ -7,9 +7,6 @@
 #include "sim/cluster/log/logevent.h"
 #include "sim/cluster/node.h"
 
-/* Why cluster_state is fail. */
-typedef enum DownReason { DOWN_NOT, DOWN_UNCOVERED, DOWN_MINORITY } DownReason;
-
 /* Logs a change of the cluster state, or of the reason for fail. Call it before Node.state is set to `state`. */
 void decisionlog_state(const Node *self, ClusterState state, DownReason reason, const NodeEnv *env);
 /* Logs why a replica cannot fail over now. Redis: clusterLogCantFailover(). */

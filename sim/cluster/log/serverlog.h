@@ -11,6 +11,9 @@
 #include "sim/cluster/effect.h"
 #include "sim/trace/state/state.h"
 
+/* Why cluster_state is fail. */
+typedef enum DownReason : uint8_t { DOWN_NOT, DOWN_UNCOVERED, DOWN_MINORITY } DownReason;
+
 #define SERVERLOG_BYTES_MAX (512u << 10) /* a log that reaches this size loses its older half */
 #define SERVERLOG_NAME_SIZE 128
 
@@ -44,10 +47,10 @@ typedef struct ServerLog {
     bool is_child;        /* selects the role letter C, for a child process */
     char client[256];     /* the sender of the last CLUSTER command, as Valkey describes a client */
     bool is_from_primary; /* the last CLUSTER command arrived in the replication stream */
-    uint8_t refusal;      /* the last logged reason for "unable to failover" (ElectRefusal) */
+    ElectRefusal refusal; /* the last logged reason for "unable to failover" */
     uint32_t refusal_s;   /* when "Currently unable to failover" was last logged, in seconds */
-    uint8_t down_reason;  /* the last logged DownReason for "Cluster is currently down" */
-    uint64_t dropped;     /* the number of old lines that were dropped to limit the log's size */
+    DownReason down_reason; /* the last logged reason for "Cluster is currently down" */
+    uint64_t dropped;       /* the number of old lines that were dropped to limit the log's size */
     ARRAY_OF(LogEntry) entries;
     Text text;
 } ServerLog;

@@ -21,9 +21,9 @@ typedef struct RemovedKey {
     uint32_t more_keys;  /* that it represents as a placeholder */
     uint32_t database;
     uint16_t slot;
-    HostId peer;      /* for REASON_FULL_SYNC: the primary; otherwise HOST_NONE */
-    uint8_t tracking; /* a KeyTracking */
-    uint8_t reason;   /* the ReasonId to record if no copy is found */
+    HostId peer; /* for REASON_FULL_SYNC: the primary; otherwise HOST_NONE */
+    KeyTracking tracking;
+    ReasonId reason; /* the reason to record if no copy is found */
     bool was_migrated;
 } RemovedKey;
 typedef ARRAY_OF(RemovedKey) RemovedKeys;

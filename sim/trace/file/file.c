@@ -262,7 +262,7 @@ void trace_file_keyframe(const Trace *trace, uint32_t index, TraceState *state)
                                        const TraceRecord *record)
 {
     Error reason = {{0}}, err = {{0}};
-    state_apply(state, record, &reason);
+    (void)state_apply(state, record, &reason);
     if (!trace->file) refuse_file(NULL, &reason);
     error_set(&err, "trace file: %s; `slotscope check` names the damaged section", reason.text);
     refuse_file(trace->file, &err);

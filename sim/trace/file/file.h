@@ -29,8 +29,9 @@ typedef void TraceRefusal(const char *name, const Error *err);
 Trace *trace_open(ByteWriter *bytes, const char *name, TraceRefusal *refuse, Error *err);
 /* trace_reach loads the records up to `seq`, and trace_try_keyframe decodes keyframe `index`. For a damaged file they
  * return false and set *err instead of ending the program; the trace can then only be destroyed. */
-bool trace_reach(const Trace *trace, uint64_t seq, Error *err);
-bool trace_try_keyframe(const Trace *trace, uint32_t index, TraceState *state, Error *err);
+[[nodiscard]] bool trace_reach(const Trace *trace, uint64_t seq, Error *err);
+[[nodiscard]] bool trace_try_keyframe(const Trace *trace, uint32_t index, TraceState *state,
+                                      Error *err);
 
 /* Applies a record to a cluster state from the same trace. If they contradict each other, a trace that was opened from
  * a file is reported as damaged; in any other trace, that is a bug. */

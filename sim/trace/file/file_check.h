@@ -26,19 +26,20 @@ void file_check_init(FileCheck *check, Trace *trace, FileCheckDepth depth);
 void file_check_deinit(FileCheck *check);
 
 /* Decodes the next record, checks it by applying it to the state so far, and appends it to the trace. */
-bool file_check_record(FileCheck *check, CodecReader *reader, Error *err);
+[[nodiscard]] bool file_check_record(FileCheck *check, CodecReader *reader, Error *err);
 /* A shortcut of the partial check: takes some records before number `end` that continue a PeerRun, with the result of
  * file_check_record, and returns their count. It stops before any other record, and so before a damaged one. */
 uint32_t file_check_peers(FileCheck *check, CodecReader *reader, uint64_t end);
 /* Checks that a keyframe equals the state after the records so far, and appends it. Not for the partial check. */
-bool file_check_keyframe(FileCheck *check, const uint8_t *bytes, size_t size, Error *err);
+[[nodiscard]] bool file_check_keyframe(FileCheck *check, const uint8_t *bytes, size_t size,
+                                       Error *err);
 
 /* Returns a hash of the outline of a state: everything except the failure reports and the beliefs about other nodes.
  * Readers rely on this part of a keyframe to agree with the records. */
 uint64_t file_check_outline(const TraceState *state);
 /* Decodes the keyframe after record `seq`, and checks that it is a possible state. Its hash, without failure reports
  * and beliefs, must equal `outline`, the same hash of the state that the records give at that point. */
-bool file_check_lone_keyframe(const Trace *trace, uint64_t seq, uint64_t outline,
-                              const ByteWriter *bytes, TraceState *state, Error *err);
+[[nodiscard]] bool file_check_lone_keyframe(const Trace *trace, uint64_t seq, uint64_t outline,
+                                            const ByteWriter *bytes, TraceState *state, Error *err);
 
 #endif

@@ -9,6 +9,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/ids.h"
+#include "sim/trace/enums.h"
 
 /* What the process of one host believes of one node. Unless `known`, `primary` is NODE_NONE and the rest is zero. */
 typedef struct Belief {
@@ -22,8 +23,8 @@ typedef struct Belief {
     uint16_t flags;
     NodeId primary; /* the node that it replicates, or NODE_NONE */
     bool known;
-    bool up;      /* outbound link established */
-    uint8_t link; /* a PeerLink: the state of the bus connection; only at trace level 2 */
+    bool up;       /* outbound link established */
+    PeerLink link; /* the state of the bus connection; only at trace level 2 */
 } Belief;
 
 static inline Belief belief_blank(void)

@@ -18,7 +18,7 @@
 typedef struct FlightState { /* a message in flight */
     uint64_t msg, seq;       /* the message's number, and the seq of its MSG_SENT record */
     HostId from, to;
-    uint8_t kind; /* MsgKind */
+    MsgKind kind;
     bool rare;
     bool ended; /* the message was removed, and this array element is a gap that readers skip */
     uint32_t bytes;

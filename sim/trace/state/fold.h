@@ -20,19 +20,20 @@ HostState *fold_process(TraceState *state, const TraceRecord *record, Error *err
 void fold_clear_process(TraceState *state, HostId host);
 
 /* Applies a SELF_*, PEER_* or HANDSHAKE_* record, which changes what a process believes, to the state. */
-bool fold_belief(TraceState *state, const TraceRecord *record, Error *err);
+[[nodiscard]] bool fold_belief(TraceState *state, const TraceRecord *record, Error *err);
 /* Applies a record that adds or removes failure reports (REPORT_ADDED, REPORT_REMOVED, REPORTS_CHANGED). */
-bool fold_reports(TraceState *state, const TraceRecord *record, Error *err);
+[[nodiscard]] bool fold_reports(TraceState *state, const TraceRecord *record, Error *err);
 /* Applies a record about a slot under migration (SLOT_OPENED, SLOT_CLOSED, SLOT_KEYS) to the state. */
-bool fold_open_slot(TraceState *state, const TraceRecord *record, Error *err);
+[[nodiscard]] bool fold_open_slot(TraceState *state, const TraceRecord *record, Error *err);
 /* Applies a CLIENT_MAP record, which changes the slot map of a client, to the state. */
-bool fold_client_map(TraceState *state, const TraceRecord *record, Error *err);
+[[nodiscard]] bool fold_client_map(TraceState *state, const TraceRecord *record, Error *err);
 /* Applies a record that sends, delivers or loses a message (MSG_*) to the state's list of messages in flight. */
-bool fold_flight(TraceState *state, const TraceRecord *record, Error *err);
+[[nodiscard]] bool fold_flight(TraceState *state, const TraceRecord *record, Error *err);
 /* Applies a record that introduces an address, a host, a node or a set of slots to the state. */
-bool fold_definition(TraceState *state, const TraceRecord *record, Error *err);
+[[nodiscard]] bool fold_definition(TraceState *state, const TraceRecord *record, Error *err);
 
 /* Returns whether all ids in the fields of the record have been defined, and otherwise sets *err. */
-bool fold_fields_defined(const TraceState *state, const TraceRecord *record, Error *err);
+[[nodiscard]] bool fold_fields_defined(const TraceState *state, const TraceRecord *record,
+                                       Error *err);
 
 #endif

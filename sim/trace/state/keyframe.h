@@ -38,7 +38,7 @@ DefinitionCounts definitions_counts(const Definitions *definitions);
 /* Returns whether `state` has all the addresses, nodes and slot sets of `definitions`. It may have more. */
 bool definitions_match(const Definitions *definitions, const TraceState *state);
 /* Reads the section DEFS of a format 1 trace file into empty definitions. Returns false and sets *err if malformed. */
-bool definitions_read(Definitions *definitions, ByteReader *reader, Error *err);
+[[nodiscard]] bool definitions_read(Definitions *definitions, ByteReader *reader, Error *err);
 
 /* Appends the state, encoded as a keyframe. definitions_add must have been called for this state. */
 void keyframe_encode(const TraceState *state, ByteWriter *out);
@@ -55,7 +55,7 @@ bool keyframe_encode_parts(const TraceState *state, const ReportSource *source,
 void keyframe_encode_outline(const TraceState *state, ByteWriter *out);
 /* Decodes a keyframe into the initialised *state. For bytes that keyframe_encode has not written, it returns false and
  * sets *err; *state is then valid but unspecified. */
-bool keyframe_decode(const uint8_t *bytes, size_t size, const Definitions *definitions,
-                     TraceState *state, Error *err);
+[[nodiscard]] bool keyframe_decode(const uint8_t *bytes, size_t size,
+                                   const Definitions *definitions, TraceState *state, Error *err);
 
 #endif

@@ -50,16 +50,10 @@ typedef enum ProcessStatus {
     PROCESS_NEVER /* a client machine: no redis-server ever runs on it */
 } ProcessStatus;
 
-typedef enum NodeOrigin {
-    NODE_STARTED_HERE, /* the node's host generated the ID, or loaded it as the ID of `myself` */
-    NODE_ABSENT,       /* a nodes.conf lists the node, but no process has had its ID */
-    NODE_ADOPTED /* the node was only listed in a nodes.conf, until a host started with its ID */
-} NodeOrigin;
-
 typedef struct NodeState { /* a node, that is, one identity in the protocol */
     char id[NODE_ID_SIZE];
-    HostId host;    /* the host that created the node ID, or later started with it */
-    uint8_t origin; /* NodeOrigin */
+    HostId host; /* the host that created the node ID, or later started with it */
+    NodeOrigin origin;
 } NodeState;
 
 typedef struct HandshakeState {
@@ -139,7 +133,7 @@ bool state_equal(const TraceState *a, const TraceState *b, Text *why);
 /* Applies the record that follows state->seq. For an impossible record, it returns false, sets *err and leaves the
  * state unchanged. Examples are undefined ids, beliefs of a process that does not run, and changes to an unknown peer
  * (docs/reference/trace.md §4). */
-bool state_apply(TraceState *state, const TraceRecord *record, Error *err);
+[[nodiscard]] bool state_apply(TraceState *state, const TraceRecord *record, Error *err);
 
 /* The following functions build a state, for state_apply and for the simulator's keyframes. Tables grow as needed, so a
  * returned row is valid only until the next such call. To reset a belief, assign belief_blank(). */

@@ -23,11 +23,12 @@ bool line_is_part(Slice word);
 
 /* Parses a node line that starts at its ID, and adds its open slots to twin->moves. On failure it returns false and
  * sets *err, without the file and line. */
-bool line_read_node(const Slice *words, uint32_t count, TwinNode *node, Twin *twin, Error *err);
+[[nodiscard]] bool line_read_node(const Slice *words, uint32_t count, TwinNode *node, Twin *twin,
+                                  Error *err);
 /* Parses an address such as "10.0.0.1:6379@16379,host,..." into the fields of a node. */
-bool line_read_address(Slice word, TwinNode *node, Error *err);
+[[nodiscard]] bool line_read_address(Slice word, TwinNode *node, Error *err);
 /* Adds a range such as "0-5460", or a single slot, to the bit set `slots`. */
-bool line_read_slots(Slice word, uint64_t *slots, Error *err);
+[[nodiscard]] bool line_read_slots(Slice word, uint64_t *slots, Error *err);
 /* Copies the word as a NUL-terminated string, truncated to fit `capacity`. */
 void line_copy(Slice word, char *out, uint32_t capacity);
 

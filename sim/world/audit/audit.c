@@ -135,7 +135,7 @@ static void submit(Sim *sim, AuditStep step, HostId host, const char *text)
 {
     Error refusal; /* ignored: the command is refused only if it would have no effect */
     Command command = {.kind = CMD_AUDIT, .host = host, .u.number = step, .text = slice_of(text)};
-    sim_submit(sim, &command, NULL, &refusal);
+    (void)sim_submit(sim, &command, NULL, &refusal);
 }
 
 void sim_audit_begin(Sim *sim)

@@ -59,7 +59,8 @@ void logs_on_start(Sim *sim, HostId number)
     ConfLine line;
     log->pid = host->pid;
     log->is_replica = false;
-    log->refusal = log->down_reason = 0;
+    log->refusal = 0;
+    log->down_reason = DOWN_NOT;
     Slice conf = {text_chars(&host->conf), host->conf.size};
     serverlog_set_level(log, slice_of(conf_find(conf, "loglevel", &line) ? line.value : "notice"));
     NodeEnv env = process_env_with(sim, host, &host->facts);

@@ -10,7 +10,7 @@
 
 /* Makes the servers keep logs from now on. If the run has begun, it is replayed once to produce the earlier lines.
  * Returns false and sets *err if that replay fails. */
-bool sim_keep_logs(Sim *sim, Error *err);
+[[nodiscard]] bool sim_keep_logs(Sim *sim, Error *err);
 /* Returns the log of the host's server, or NULL if the run keeps no logs or no server has started there. */
 const ServerLog *sim_host_log(const Sim *sim, HostId host);
 

@@ -10,6 +10,7 @@
 #include "sim/base/array.h"
 #include "sim/base/ids.h"
 #include "sim/base/time.h"
+#include "sim/trace/enums.h"
 
 #define BUS_LOG_SIZE    32768U /* the most heartbeats that are kept */
 #define BUS_LOG_ENTRIES 6U     /* the most gossip entries of a heartbeat that are kept */
@@ -30,7 +31,7 @@ typedef struct LoggedHeartbeat {
     HostId from, to;
     NodeId replica_of; /* NODE_NONE if the sender is a primary */
     uint16_t gossip_count;
-    uint8_t kind; /* a MsgKind */
+    MsgKind kind;
     LoggedGossip
         gossip[BUS_LOG_ENTRIES]; /* the last entries, among which are the suspected nodes */
 } LoggedHeartbeat;

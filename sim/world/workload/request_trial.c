@@ -157,8 +157,9 @@ RequestTrial *request_trial_create(Sim *sim, const RequestPlan *plan)
     for (HostId host = 0; host < sim_host_count(sim); host++)
         trial->before[host] = standing_of(sim, host, path->slot);
     for (uint32_t i = 1; i <= sim_workload_count(sim); i++)
-        sim_submit(sim, &(Command){.kind = CMD_WORKLOAD_STOP, .host = HOST_NONE, .u.number = i},
-                   nullptr, nullptr);
+        (void)sim_submit(sim,
+                         &(Command){.kind = CMD_WORKLOAD_STOP, .host = HOST_NONE, .u.number = i},
+                         nullptr, nullptr); /* it may have stopped already */
     trial->workload = workload_of(sim, plan->client);
     if (trial->workload == 0) trial->workload = add_client(sim, path);
     if (trial->workload == 0) return trial;

@@ -66,7 +66,7 @@ static void read_replication(Expected *expected)
                         .host = host,
                         .text = slice_of("INFO replication"),
                         .text2 = slice_of(CALL_TRUSTED)};
-        sim_submit(broken->sim, &call, &calls[host], &err);
+        (void)sim_submit(broken->sim, &call, &calls[host], &err);
     }
     sim_run_until(broken->sim, sim_now(broken->sim) + 5 * SIM_MS);
     for (EACH_HOST(host)) {

@@ -139,8 +139,9 @@ static void isolate_and_start(Broken *broken, HostId node)
     if (broken_runs(broken, node)) return;
     bool is_frozen = sim_host_status(broken->sim, node) == PROCESS_IS_FROZEN;
     Error err; /* ignored: the node may be starting already */
-    sim_submit(broken->sim, &(Command){.kind = is_frozen ? CMD_THAW : CMD_START, .host = node},
-               NULL, &err);
+    (void)sim_submit(broken->sim,
+                     &(Command){.kind = is_frozen ? CMD_THAW : CMD_START, .host = node}, NULL,
+                     &err);
 }
 
 /* Returns the reply to the command as text; empty if none arrives in time. */

@@ -425,8 +425,8 @@ static Keyspace *find_copies(Prober *prober, const SimImage *image, Keyspace *re
     for (HostId host = 0; host < (HostId)sim_host_count(sim); host++) {
         if (sim_host_is_client(sim, host)) continue;
         /* These are refused if the disk has room, or if the process is down already. */
-        sim_submit(sim, &(Command){.kind = CMD_DISK_FULL, .host = host}, nullptr, nullptr);
-        sim_submit(sim, &(Command){.kind = CMD_KILL, .host = host}, nullptr, nullptr);
+        (void)sim_submit(sim, &(Command){.kind = CMD_DISK_FULL, .host = host}, nullptr, nullptr);
+        (void)sim_submit(sim, &(Command){.kind = CMD_KILL, .host = host}, nullptr, nullptr);
         add_cut(sim, OWN_RULES + host, UINT64_C(1) << host,
                 ~(UINT64_C(1) << host) & ((UINT64_C(1) << sim_host_count(sim)) - 1));
         submit_accepted(sim,

@@ -1,6 +1,7 @@
 /* virtual.c -- the side of the virtual nodes. */
 #include "tests/real/histories/histories.h"
 
+#include "sim/base/assert.h"
 #include "sim/base/hash/hash.h"
 #include "sim/world/external/gate.h"
 #include "sim/world/observe/logs.h"
@@ -207,7 +208,7 @@ void virtual_open(Virtual *cluster, const Story *story, uint64_t chance)
     config.sim.trace_level = 0;
     configure(story, &config.node);
     cluster->fixture = fixture_open(&config);
-    sim_keep_logs(cluster->fixture.sim, NULL);
+    SIM_ASSERT(sim_keep_logs(cluster->fixture.sim, NULL));
     sim_gate_listen(cluster->fixture.sim, false);
     for (uint32_t i = 0; i < nodes; i++) {
         Command add = {.kind = CMD_HOST_ADD, .host = HOST_NONE};

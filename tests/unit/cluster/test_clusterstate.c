@@ -1,6 +1,7 @@
 /* test_clusterstate.c -- cluster_state: the order of evaluation of protocol.md §5.6, the delays of
  * §5.7. */
 #include "sim/base/array.h"
+#include "sim/base/assert.h"
 #include "sim/cluster/clusterstate.h"
 #include "sim/cluster/table/peers.h"
 #include "sim/trace/record.h"
@@ -170,8 +171,8 @@ static void state_delays_can_be_switched_off(void)
 {
     LoneNode *lone = lone_create();
     Error err;
-    rules_set(&lone->rules, "writable-delay", false, &err);
-    rules_set(&lone->rules, "rejoin-delay", false, &err);
+    SIM_ASSERT(rules_set(&lone->rules, "writable-delay", false, &err));
+    SIM_ASSERT(rules_set(&lone->rules, "rejoin-delay", false, &err));
     clusterstate_update(lone->node, &lone->env);
     lone_command(lone, "CLUSTER ADDSLOTSRANGE 0 16383");
 

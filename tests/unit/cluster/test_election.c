@@ -1,6 +1,7 @@
 /* test_election.c -- automatic failover: protocol.md §6.1-6.7, §6.14, in the order of its tables.
  */
 #include "sim/base/array.h"
+#include "sim/base/assert.h"
 #include "sim/cluster/election.h"
 #include "sim/cluster/table/peers.h"
 #include "sim/trace/record.h"
@@ -176,7 +177,7 @@ static void failed_shards_take_turns_by_id(void)
     } rows[] = {{"a smaller ID comes before mine", 3, 1}, {"a larger one after it", 9, 0}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         LoneNode *lone = orphan();
-        rules_set(&lone->rules, "failed-shards-in-turn", true, NULL);
+        SIM_ASSERT(rules_set(&lone->rules, "failed-shards-in-turn", true, NULL));
         lone_primary(lone, rows[i].failed, 2, "16383");
         lone_replica(lone, 1, rows[i].failed, 10);
         lone_flag(lone, rows[i].failed, FLAG_FAIL, true);
@@ -345,7 +346,7 @@ static void election_variables_survive_a_win(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         LoneNode *lone = orphan();
         Error err;
-        rules_set(&lone->rules, "election-variables-kept", rows[i].rule, &err);
+        SIM_ASSERT(rules_set(&lone->rules, "election-variables-kept", rows[i].rule, &err));
         ask(lone);
         vote(lone, 7, 4);
         vote(lone, 8, 4);
@@ -505,7 +506,7 @@ static void vote_rules_have_their_exceptions(void)
         if (what == SPACING_OVER) lone->node->peers[6].voted_ms = lone->env.now_ms - 2 * T;
         if (what == SPACING_OFF) {
             lone->node->peers[6].voted_ms = lone->env.now_ms;
-            rules_set(&lone->rules, "vote-spacing", false, &err);
+            SIM_ASSERT(rules_set(&lone->rules, "vote-spacing", false, &err));
         }
         if (what == NOT_CLAIMED) bitset_add(lone->node->not_claiming, 6000);
         if (what == NOT_CLAIMED || what == EQUAL_EPOCH)

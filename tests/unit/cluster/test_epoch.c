@@ -1,5 +1,6 @@
 /* test_epoch.c -- config epochs without a vote: protocol.md §4.9, §4.10. */
 #include "sim/base/array.h"
+#include "sim/base/assert.h"
 #include "sim/cluster/epoch.h"
 #include "sim/trace/record.h"
 #include "tests/support/lone_node.h"
@@ -29,7 +30,7 @@ static void epoch_collision_moves_the_smaller_id(void)
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         LoneNode *lone = lone_create();
         Error err;
-        rules_set(&lone->rules, "epoch-collision", rows[i].rule, &err);
+        SIM_ASSERT(rules_set(&lone->rules, "epoch-collision", rows[i].rule, &err));
         lone_be_primary(lone, rows[i].my_epoch, "");
         lone_primary(lone, 7, 1, "0-10");
         lone_primary(lone, rows[i].sender, rows[i].sender_epoch, "");

@@ -1,5 +1,6 @@
 /* test_manual.c -- manual failover (protocol.md §7) and replica migration (§8). */
 #include "sim/base/array.h"
+#include "sim/base/assert.h"
 #include "sim/cluster/election.h"
 #include "sim/cluster/table/peers.h"
 #include "sim/trace/record.h"
@@ -229,7 +230,7 @@ static void migration_needs_every_condition(void)
         if (what == BARRIER_2) lone_replica(lone, 12, 6, 0);
         if (what == PFAIL_SIBLING) lone_flag(lone, 9, FLAG_PFAIL, true);
         if (what == SWITCH) lone->node->cfg.allow_replica_migration = false;
-        if (what == RULE) rules_set(&lone->rules, "replica-migration", false, &err);
+        if (what == RULE) SIM_ASSERT(rules_set(&lone->rules, "replica-migration", false, &err));
         if (what == NO_MARK) lone_flag(lone, 7, FLAG_MIGRATE_TO, false);
         if (what == NO_SLOTS) lone_primary(lone, 8, 9, "5461-10922");
         if (what == SMALLER) lone_replica(lone, 1, 6, 0);

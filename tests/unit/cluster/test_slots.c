@@ -1,6 +1,7 @@
 /* test_slots.c -- claims, the not-claiming bit, UPDATE, losing the last slot (protocol.md §6.10,
  * §6.11, §8.4). */
 #include "sim/base/array.h"
+#include "sim/base/assert.h"
 #include "sim/cluster/table/peers.h"
 #include "sim/cluster/slots.h"
 #include "sim/config/rule.h"
@@ -38,7 +39,7 @@ static void only_a_current_demotion_hands_slots_over(void)
     } rows[] = {{"an old header", 4, false}, {"the same epoch", 5, true}, {"a newer one", 6, true}};
     for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
         LoneNode *lone = lone_create();
-        rules_set(&lone->rules, rule_name(RULE_DEMOTED_HANDS_OVER), true, NULL);
+        SIM_ASSERT(rules_set(&lone->rules, rule_name(RULE_DEMOTED_HANDS_OVER), true, NULL));
         lone_be_primary(lone, 1, "0");
         lone_primary(lone, 6, 5, "100-199");
         lone_replica(lone, 7, 6, 0);
@@ -140,7 +141,7 @@ static void claim_without_the_rule_never_sets_the_bit(void)
 {
     LoneNode *lone = lone_create();
     Error err;
-    rules_set(&lone->rules, "not-claiming-bit", false, &err);
+    SIM_ASSERT(rules_set(&lone->rules, "not-claiming-bit", false, &err));
     lone_primary(lone, 6, 9, "100-200");
 
     claim(lone, 6, 9, "101-200");
@@ -274,7 +275,7 @@ static void header_with_stale_slots_is_answered_with_one_update(void)
     CU_ASSERT_EQUAL(lone_note(lone, TRACE_UPDATE_WANTED)->u.UPDATE_WANTED.subject, 7);
 
     lone_clear(lone);
-    rules_set(&lone->rules, "update-messages", false, &err);
+    SIM_ASSERT(rules_set(&lone->rules, "update-messages", false, &err));
     hear(lone, MSG_PING, 6, "1 100-160");
     CU_ASSERT_EQUAL(lone_sent(lone, MSG_UPDATE), 0);
     lone_destroy(lone);

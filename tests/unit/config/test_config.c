@@ -1,5 +1,6 @@
 /* test_config.c -- directives of redis.conf, and the rules table. */
 #include "sim/base/array.h"
+#include "sim/base/assert.h"
 #include "sim/config/conffile.h"
 #include "sim/config/rule.h"
 #include "sim/config/settings.h"
@@ -179,7 +180,7 @@ static void switched_rules_are_written_by_name(void)
 {
     static char text[RULES_TEXT_SIZE];
     Rules rules, read;
-    rules_profile("redis-7.0", &rules, NULL);
+    SIM_ASSERT(rules_profile("redis-7.0", &rules, NULL));
     rules_text(rules.release, &rules, text);
     CU_ASSERT_STRING_EQUAL(text, "redis-7.0.15");
 
@@ -191,7 +192,7 @@ static void switched_rules_are_written_by_name(void)
     CU_ASSERT_TRUE(rules_of_text("redis-7.0.15 ~100000080", &read, NULL) &&
                    rules_equal(&read, &rules));
 
-    rules_profile("valkey-9.1", &rules, NULL);
+    SIM_ASSERT(rules_profile("valkey-9.1", &rules, NULL));
     for (Rule rule = 0; rule < RULE_COUNT; rule++) rule_toggle(&rules, rule);
     rules_text(rules.release, &rules, text);
     CU_ASSERT_TRUE(rules_of_text(text, &read, NULL) && rules_equal(&read, &rules));

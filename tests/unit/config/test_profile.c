@@ -1,5 +1,6 @@
 /* test_profile.c -- These tests cover the names of profiles, and pin the rules of the released ones. */
 #include "sim/base/array.h"
+#include "sim/base/assert.h"
 #include "sim/config/rule.h"
 #include "sim/rdb/rdb_version.h"
 
@@ -74,7 +75,7 @@ static void describe(const char *name, char line[RULES_TEXT_SIZE])
 {
     Rules rules, base = {0};
     CU_ASSERT_TRUE_FATAL(rules_of_text(name, &rules, NULL));
-    if (strcmp(name, "redis-7.0") != 0) rules_of_text("redis-7.0", &base, NULL);
+    if (strcmp(name, "redis-7.0") != 0) SIM_ASSERT(rules_of_text("redis-7.0", &base, NULL));
     int size = snprintf(line, RULES_TEXT_SIZE, "%s %u", name, rdb_version_of(&rules));
     for (Rule rule = 0; rule < RULE_COUNT; rule++) {
         if (rule_on(&rules, rule) == rule_on(&base, rule)) continue;

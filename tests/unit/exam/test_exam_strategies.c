@@ -281,7 +281,7 @@ static void observe(uint64_t seed, Text *shown, Text *remedy)
     Debriefing debriefing;
     Session session = begin(seed);
     session_greet(&session, shown);
-    session_line(&session, "help", shown, &err);
+    (void)session_line(&session, "help", shown, &err);
     session_points(session.exam, shown);
     CU_ASSERT_FALSE(type(&session, "try c:fix()"));
     exam_give_up(session.exam);

@@ -280,7 +280,7 @@ static void keyframe_decode_survives_any_bytes(void)
     for (size_t at = 0; at < bytes.size; at++) {
         for (uint32_t bit = 0; bit < 8; bit++) {
             bytes.bytes[at] ^= (uint8_t)(1u << bit);
-            keyframe_decode(bytes.bytes, bytes.size, &definitions, &decoded, NULL);
+            (void)keyframe_decode(bytes.bytes, bytes.size, &definitions, &decoded, NULL);
             bytes.bytes[at] ^= (uint8_t)(1u << bit);
         }
     }

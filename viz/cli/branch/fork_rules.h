@@ -17,6 +17,6 @@ typedef struct RulesQuestion {
 
 /* Plays the fork with each server rule changed in turn, and prints the effect of each. Returns false and sets *err if
  * both branches have the same rules, or if a branch cannot be played. */
-bool fork_tell_rules(const RulesQuestion *question, Printer *printer, Error *err);
+[[nodiscard]] bool fork_tell_rules(const RulesQuestion *question, Printer *printer, Error *err);
 
 #endif

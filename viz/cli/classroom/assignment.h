@@ -13,13 +13,14 @@ typedef struct Assignment {
 } Assignment;
 
 /* Adds a copy of the scenario, and plays it to find its questions. After an error, call only assignment_deinit. */
-bool assignment_add(Assignment *assignment, const char *path, const ByteWriter *source, Error *err);
+[[nodiscard]] bool assignment_add(Assignment *assignment, const char *path,
+                                  const ByteWriter *source, Error *err);
 /* Adds all scenarios of a course file, or the one scenario of a file NAME.lua. */
-bool assignment_read(Assignment *assignment, const char *path, Error *err);
+[[nodiscard]] bool assignment_read(Assignment *assignment, const char *path, Error *err);
 /* Adds the scenarios with these names, skipping those that are not found. With `searches_here`, the current folder's
  * course.txt and the folder itself are searched before the shipped scenarios. */
-bool assignment_search(Assignment *assignment, const char *const *names, uint32_t count,
-                       bool searches_here, Error *err);
+[[nodiscard]] bool assignment_search(Assignment *assignment, const char *const *names,
+                                     uint32_t count, bool searches_here, Error *err);
 void assignment_deinit(Assignment *assignment);
 
 uint32_t assignment_maximum(const Assignment *assignment);

@@ -139,7 +139,8 @@ static bool carry_out(Sitting *sitting, const char *line)
     Error err;
     bool fine = true;
     if (sitting->session.reads != SESSION_NONE)
-        exam_translate_script(sitting->session.exam, line, &sitting->host, &translated, &err);
+        (void)exam_translate_script(sitting->session.exam, line, &sitting->host, &translated,
+                                    &err); /* else it stays as typed */
     else fine = exam_translate_line(sitting->session.exam, line, &sitting->host, &translated, &err);
     if (fine) fine = submit(sitting, text_chars(&translated));
     else cli_refuse("%s", err.text);

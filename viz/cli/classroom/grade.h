@@ -21,13 +21,13 @@ bool grade_finds_homework(const CommandLine *line);
 bool grade_is_lab(const Origin *origin);
 
 /* These two read a student's answers and a class table, converting from encodings such as UTF-16 to UTF-8. */
-bool grade_read_text(const char *path, Text *text, Error *err);
-bool grade_read_table(const char *path, Text *text, Error *err);
+[[nodiscard]] bool grade_read_text(const char *path, Text *text, Error *err);
+[[nodiscard]] bool grade_read_table(const char *path, Text *text, Error *err);
 
 /* --- processes --- */
 
 /* Grades the submissions in parallel. One that exceeds the CPU or memory limit gets is_ungraded and an error. */
-bool grade_jobs_run(const GradeJobs *jobs, Error *err);
+[[nodiscard]] bool grade_jobs_run(const GradeJobs *jobs, Error *err);
 
 /* --- output --- */
 
@@ -38,9 +38,9 @@ bool grade_print_errors(const char *place, const GradeReport *paper);
 void grade_note_repeats(Gradebook *book, const Text *identities, const Text *places);
 /* Writes the folder that -o names, and prints a summary. Writes nothing if no student was graded, or if one of the
  * files must not be replaced. */
-bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err);
+[[nodiscard]] bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err);
 /* Writes one student's results.json for an autograder. `begun` is when grading began, in seconds of progress_clock. */
-bool grade_write_results(const CommandLine *line, const GradeReport *paper, double begun,
-                         Error *err);
+[[nodiscard]] bool grade_write_results(const CommandLine *line, const GradeReport *paper,
+                                       double begun, Error *err);
 
 #endif

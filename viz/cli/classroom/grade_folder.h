@@ -12,8 +12,8 @@
 /* Writes the grades, and prints which files were kept or moved. It changes nothing if it would overwrite a file that it
  * did not create. It appends lines to *warnings about edits that need a check, for the end of the output. Later runs
  * repeat them until grade_folder_forget_warnings is called. */
-bool grade_folder_write(const char *path, const Gradebook *book, const MissedQuestions *missed,
-                        Text *warnings, Error *err);
+[[nodiscard]] bool grade_folder_write(const char *path, const Gradebook *book,
+                                      const MissedQuestions *missed, Text *warnings, Error *err);
 void grade_folder_forget_warnings(const char *path);
 
 /* Has `slotscope grade` written its results to this folder before? */

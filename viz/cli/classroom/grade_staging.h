@@ -27,14 +27,14 @@ typedef struct Staging {
 } Staging;
 
 /* Creates and locks the folder, and recovers from an interrupted run. Call staging_close even after a failure. */
-bool staging_open(Staging *staging, const char *folder, Error *err);
-bool staging_add(Staging *staging, const char *name, Slice contents, Error *err);
+[[nodiscard]] bool staging_open(Staging *staging, const char *folder, Error *err);
+[[nodiscard]] bool staging_add(Staging *staging, const char *name, Slice contents, Error *err);
 /* Stages the list of checksums, which is the journal for recovery (step 2). Call it after all files are added. */
-bool staging_begin(Staging *staging, const ResultFiles *files, Error *err);
+[[nodiscard]] bool staging_begin(Staging *staging, const ResultFiles *files, Error *err);
 /* Renames a staged file to its final path (step 3). Does nothing if the file is not staged. */
-bool staging_install(Staging *staging, const char *name, Error *err);
+[[nodiscard]] bool staging_install(Staging *staging, const char *name, Error *err);
 /* Installs the unedited copy of marks.csv and the warnings, and last the list of checksums (step 4). */
-bool staging_finish(Staging *staging, Error *err);
+[[nodiscard]] bool staging_finish(Staging *staging, Error *err);
 /* Releases the lock, and removes the staging folder unless the next run needs it to recover from a failure. */
 void staging_close(Staging *staging);
 

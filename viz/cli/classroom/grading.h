@@ -17,11 +17,11 @@ typedef struct Grading {
 } Grading;
 
 /* Plays the scenario to find its correct answers. answer_keys_confirm fails if a student's `answers` change them. */
-bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err);
-bool answer_keys_confirm(const AnswerKeys *keys, const Origin *origin, const Text *answers,
-                         Error *err);
+[[nodiscard]] bool answer_keys_find(AnswerKeys *keys, const Origin *origin, Error *err);
+[[nodiscard]] bool answer_keys_confirm(const AnswerKeys *keys, const Origin *origin,
+                                       const Text *answers, Error *err);
 
-bool grading_play(Grading *grading, Error *err);
+[[nodiscard]] bool grading_play(Grading *grading, Error *err);
 /* If the answers are for the lesson's old questions (Slotscope 1.0), these two grade by those and say so in *notice. */
 void grading_fit_table(Grading *grading, const CsvTable *cells, Text *notice);
 void grading_fit_text(Grading *grading, const char *text, Text *notice);
@@ -30,7 +30,7 @@ const Questions *grading_questions(const Grading *grading);
 ColumnQuiz grading_quiz(Grading *grading);
 /* Returns false and sets *err if two exercises share a name, and so get the same answer from a student, but no answer
  * solves both. `sheet` has the columns of a class table, or is NULL for one student's text. */
-bool grading_check_names(Grading *grading, const AnswerColumns *sheet, Error *err);
+[[nodiscard]] bool grading_check_names(Grading *grading, const AnswerColumns *sheet, Error *err);
 /* Appends a template of the name=answer lines that a student must submit, such as " lost=... stop=...". */
 void grading_append_lines(const Grading *grading, Text *out);
 
@@ -38,7 +38,8 @@ void grading_append_lines(const Grading *grading, Text *out);
 void grading_begin_paper(const Grading *grading, const Answers *answers, GradeReport *paper);
 /* Judges the answers, and sets their points in a report from grading_begin_paper. Returns false and sets *err if the
  * scenario's correct answers turn out to depend on the student's. */
-bool grading_mark(const Grading *grading, const Answers *answers, GradeReport *paper, Error *err);
+[[nodiscard]] bool grading_mark(const Grading *grading, const Answers *answers, GradeReport *paper,
+                                Error *err);
 
 /* Appends the title of a run, or else the name of its file. */
 void grading_append_title(Script *script, const char *path, Text *out);

@@ -13,8 +13,8 @@ Script *drill_operation_probe(Runs *runs, RunSetting settings[RUN_SETTINGS_MAX],
                               Error *err);
 /* Describes the cluster at the time `begin` of the first operation. Plans those of the parts in `asked` (--faults, or
  * NULL) for which the probe's result `line` has a fault. */
-bool drill_operation_plan(Runs *runs, SimTime begin, const char *line, const char *asked,
-                          DrillCluster *cluster, Error *err);
+[[nodiscard]] bool drill_operation_plan(Runs *runs, SimTime begin, const char *line,
+                                        const char *asked, DrillCluster *cluster, Error *err);
 /* Plays one run, and appends its result. It is fastest if runs->results has the undisturbed run of the seed. */
 void drill_operation_run(Runs *runs, const SweepGroup *group, uint64_t seed, Text *line);
 

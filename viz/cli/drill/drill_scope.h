@@ -18,8 +18,9 @@ typedef struct DrillScope {
 
 /* Chooses the failures to test, adds the runs of each to the plan, and lists the omitted ones in cluster->untried.
  * `unknown_persistence` is the result of script_unknown. */
-bool drill_scope_choose(DrillScope *scope, const CommandLine *line, const char *unknown_persistence,
-                        DrillCluster *cluster, SweepPlan *plan, Error *err);
+[[nodiscard]] bool drill_scope_choose(DrillScope *scope, const CommandLine *line,
+                                      const char *unknown_persistence, DrillCluster *cluster,
+                                      SweepPlan *plan, Error *err);
 /* Recovers the scope of a drill from its saved cluster and plan. */
 void drill_scope_restore(DrillScope *scope, const DrillCluster *cluster, const SweepPlan *plan);
 /* Returns whether a run had another layout than the one whose failures were grouped, so that the grouping is wrong. */

@@ -13,7 +13,7 @@ typedef struct DrillOutputs {
 } DrillOutputs;
 
 /* Opens the files of --json and --junit, which may be inside the folder of -o. */
-bool drill_outputs_open(DrillOutputs *outputs, const OptionValue *values, Error *err);
+[[nodiscard]] bool drill_outputs_open(DrillOutputs *outputs, const OptionValue *values, Error *err);
 /* Discards the reports that have not been written. */
 void drill_outputs_abandon(DrillOutputs *outputs);
 

@@ -11,7 +11,7 @@ typedef struct LogFiles {
 } LogFiles;
 
 /* Appends the new log lines of all nodes. A file is open only during the call, so it can be moved or deleted later. */
-bool log_files_write(LogFiles *files, const Sim *sim, Error *err);
+[[nodiscard]] bool log_files_write(LogFiles *files, const Sim *sim, Error *err);
 void log_files_deinit(LogFiles *files);
 
 #endif

@@ -78,15 +78,16 @@ void serve_flush(Serving *serving);
 /* --- serve_plan.c: the options --- */
 
 /* Fills *plan from the options. Returns false and sets *err for an invalid value or combination. */
-bool serve_plan(const CommandLine *line, ServePlan *plan, Error *err);
+[[nodiscard]] bool serve_plan(const CommandLine *line, ServePlan *plan, Error *err);
 /* Completes *plan once the scenario is found, whose `path` may be "". Returns false and sets *err as above. */
-bool serve_plan_scenario(const CommandLine *line, const char *path, ServePlan *plan, Error *err);
+[[nodiscard]] bool serve_plan_scenario(const CommandLine *line, const char *path, ServePlan *plan,
+                                       Error *err);
 void serve_command_line(const CommandLine *line, uint64_t seed, Text *out);
 
 /* --- serve_scenario.c: the script and its verdict --- */
 
 /* Creates the script and runs it until its first wait. */
-bool serve_scenario_start(Serving *serving, Error *err);
+[[nodiscard]] bool serve_scenario_start(Serving *serving, Error *err);
 void serve_scenario_run(void *serving, SimTime until); /* the gateway's callback to advance time */
 /* Prints the scenario's new warnings, and its error if it has one. */
 void serve_scenario_warn(Serving *serving);
@@ -97,18 +98,19 @@ void serve_scenario_judge(Serving *serving);
 
 /* --- serve_ready.c: when clients may start, and the addresses for them --- */
 
-bool serve_ready_open(Serving *serving, Error *err);
+[[nodiscard]] bool serve_ready_open(Serving *serving, Error *err);
 /* Sets *is_ready to whether clients may start. Returns false and sets *err if the cluster will never be ready, or if
  * `seconds` of waiting exceed the timeout. */
-bool serve_ready_check(const Serving *serving, double seconds, bool *is_ready, Error *err);
+[[nodiscard]] bool serve_ready_check(const Serving *serving, double seconds, bool *is_ready,
+                                     Error *err);
 /* Announces the nodes' addresses: in --ready-file, in the "ready:" line, and in the user's program's environment. */
-bool serve_ready_publish(Serving *serving, Error *err);
+[[nodiscard]] bool serve_ready_publish(Serving *serving, Error *err);
 
 /* --- serve_control.c: SLOTSCOPE, the control port and --chaos --- */
 
 void serve_control_configure(Serving *serving, GatewayConfig *config);
 void serve_control_begin(Serving *serving); /* sets up --chaos, before the user's program starts */
-bool serve_control_turn(Serving *serving, Error *err);
+[[nodiscard]] bool serve_control_turn(Serving *serving, Error *err);
 void serve_control_end(Serving *serving);   /* stops --chaos, and repairs its last fault */
 void serve_control_judge(Serving *serving); /* may fail the run if --chaos broke the cluster */
 void serve_control_close(Serving *serving); /* safe even without serve_control_begin */
@@ -117,15 +119,16 @@ const ChaosOutcome *serve_control_outcome(const Serving *serving);
 
 /* --- serve_assignment.c: instead of readiness, --chaos and the report, if the scenario grades the program --- */
 
-bool serve_assignment_open(Serving *serving, Error *err);
+[[nodiscard]] bool serve_assignment_open(Serving *serving, Error *err);
 int serve_assignment_run(Serving *serving); /* returns the exit status */
 
 /* --- serve_report.c: the report on the clients --- */
 
-bool serve_report_open(Serving *serving, Error *err); /* opens the files of --json and --junit */
-void serve_report_end(Serving *serving);              /* ends the audit of the clients' requests */
+[[nodiscard]] bool serve_report_open(Serving *serving,
+                                     Error *err); /* opens the files of --json and --junit */
+void serve_report_end(Serving *serving);          /* ends the audit of the clients' requests */
 /* Writes the report. With --fail-on-loss, it may turn serving->outcome into a failure. */
-bool serve_report_write(Serving *serving, Error *err);
+[[nodiscard]] bool serve_report_write(Serving *serving, Error *err);
 void serve_report_close(Serving *serving); /* safe even without serve_report_open */
 
 #endif

@@ -27,7 +27,7 @@ int serve_assignment_run(Serving *serving)
         if (!assignment_turn(serving->assignment, serving->script, &problem)) break;
     if (scenario->error.text[0]) problem = scenario->error;
     else if (interrupt_signal) error_set(&problem, "interrupted before all stages were graded");
-    else if (!problem.text[0]) cli_check_settings(serving->script, RUN_FINISHED, &problem);
+    else if (!problem.text[0]) (void)cli_check_settings(serving->script, RUN_FINISHED, &problem);
     int status = assignment_finish(serving->assignment, serving->script, problem.text);
     if (problem.text[0]) cli_refuse("%s", problem.text);
     if (serving->verdicts.stream) {

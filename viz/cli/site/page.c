@@ -172,7 +172,8 @@ static bool check_run(Page *page, Error *err)
         return false;
     if (!continues) return true;
     if (!runner_is_ok(status)) report_warning(problem.text);
-    if (status == RUN_FINISHED && !check_beat(page, sim_trace(script_sim(page->script)), err)) return false;
+    if (status == RUN_FINISHED && !check_beat(page, sim_trace(script_sim(page->script)), err))
+        return false;
     cli_warn_of_settings(page->script, status);
     return true;
 }

@@ -14,7 +14,7 @@ typedef enum SecretSearch : uint8_t {
 } SecretSearch;
 
 /* Appends a file that `make web` builds, such as "player.js". */
-bool page_read_asset(const char *name, Text *out, Error *err);
+[[nodiscard]] bool page_read_asset(const char *name, Text *out, Error *err);
 
 /* Returns the JSON that a page embeds to play this scenario with default options; the caller deletes it. Returns NULL
  * and sets *err if the scenario fails at its start, or if the search finds a secret. */

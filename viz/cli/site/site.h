@@ -53,15 +53,15 @@ bool site_run_plays_part(const SiteRun *run);
 const char *site_run_language(const Site *site, const SiteRun *run);
 
 /* Adds index.html, the start page, to the site. */
-bool site_add_index(Site *site, Error *err);
+[[nodiscard]] bool site_add_index(Site *site, Error *err);
 
 /* The pages of the manual, in site_manual.c. They are named without .html. */
-bool site_read_manual(Site *site, Error *err);
+[[nodiscard]] bool site_read_manual(Site *site, Error *err);
 bool site_publishes(const Site *site, const char *page); /* ignores the case of `page` */
 /* Adds the pages that this site publishes, their pictures, and the search over them. */
-bool site_add_manual(Site *site, Error *err);
+[[nodiscard]] bool site_add_manual(Site *site, Error *err);
 /* Adds the pictures of the start page. */
-bool site_add_pictures(Site *site, Error *err);
+[[nodiscard]] bool site_add_pictures(Site *site, Error *err);
 /* Begins a page in the style of the site, and leaves its <head> open. */
 void site_begin_page(Text *out, const char *language, const char *title);
 
@@ -70,7 +70,7 @@ void site_begin_page(Text *out, const char *language, const char *title);
  * name is taken. */
 Text *site_files_add(SiteFiles *files, const char *stem, const char *suffix);
 /* Writes the site to `folder`. Replaces or removes only unedited files of an earlier site, and nothing on failure. */
-bool site_files_write(SiteFiles *files, const char *folder, Error *err);
+[[nodiscard]] bool site_files_write(SiteFiles *files, const char *folder, Error *err);
 void site_files_deinit(SiteFiles *files);
 
 #endif

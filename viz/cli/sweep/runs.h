@@ -44,13 +44,13 @@ typedef struct Runs {
 } Runs;
 
 /* Reads the scenario, unless runs->source has it, and the options of sweep and drill. Always call runs_deinit. */
-bool runs_init(Runs *runs, const CommandLine *line, Error *err);
+[[nodiscard]] bool runs_init(Runs *runs, const CommandLine *line, Error *err);
 /* Opens the folder, plays the runs that it lacks, and writes the results. After Ctrl-C, the finished runs are kept. */
-bool runs_carry_out(Runs *runs, bool resume, Error *err);
+[[nodiscard]] bool runs_carry_out(Runs *runs, bool resume, Error *err);
 /* runs_open, runs_play and runs_close are the steps of runs_carry_out. runs_play may be repeated; it sorts results. */
-bool runs_open(Runs *runs, bool resume, Error *err);
-bool runs_play(Runs *runs, Error *err);
-bool runs_close(Runs *runs, Error *err);
+[[nodiscard]] bool runs_open(Runs *runs, bool resume, Error *err);
+[[nodiscard]] bool runs_play(Runs *runs, Error *err);
+[[nodiscard]] bool runs_close(Runs *runs, Error *err);
 void runs_deinit(Runs *runs);
 /* Makes the folder private if this run has used a password. Runs.run calls it, since only that has the trace. */
 void runs_protect_folder(const Runs *runs, const Trace *trace);

@@ -13,31 +13,33 @@
 
 #define PARTS_MAX 1000000u
 
-bool folder_read_plan(const char *folder, SweepPlan *plan, Error *err);
+[[nodiscard]] bool folder_read_plan(const char *folder, SweepPlan *plan, Error *err);
 /* Creates the folder if necessary, and locks it. If another sweep is writing to it, this waits for that one to end. */
-bool folder_lock(const char *folder, FileLock *lock, Error *err);
+[[nodiscard]] bool folder_lock(const char *folder, FileLock *lock, Error *err);
 /* Creates the folder of a sweep. One that already holds a sweep is refused, with `remedy` in the message. If `remedy`
  * is NULL, that sweep is resumed instead, and must have the same plan. */
-bool folder_open(const char *folder, const SweepPlan *plan, const ByteWriter *source,
-                 const char *remedy, Error *err);
+[[nodiscard]] bool folder_open(const char *folder, const SweepPlan *plan, const ByteWriter *source,
+                               const char *remedy, Error *err);
 /* folder_open makes the folder private if the scenario or a setting has a password; folder_restrict does so later. The
  * permissions of sweep.json record that, for the files that any process writes afterwards. */
 void folder_restrict(const char *folder);
 OutputAccess folder_access(const char *folder);
 /* Saves the number of parts and the account of a drill's twin in parts.json. If `parts` is 0, it removes that file. */
-bool folder_write_parts(const char *folder, uint64_t parts, const Text *twin, Error *err);
+[[nodiscard]] bool folder_write_parts(const char *folder, uint64_t parts, const Text *twin,
+                                      Error *err);
 /* Returns the number in parts.json, or 0 if there is none. An empty *twin gets the account; `twin` may be NULL. */
 uint64_t folder_read_parts(const char *folder, Text *twin);
 /* Adds the saved results to *results, skipping incomplete lines. */
-bool folder_read_results(const char *folder, const SweepPlan *plan, SweepResults *results,
-                         Error *err);
+[[nodiscard]] bool folder_read_results(const char *folder, const SweepPlan *plan,
+                                       SweepResults *results, Error *err);
 /* Opens results.jsonl for appending. Returns NULL and sets *err on failure. */
 FILE *folder_journal(const char *folder, Error *err);
 /* These read and write cluster.json, which describes the cluster of a drill. */
-bool folder_read_cluster(const char *folder, DrillCluster *cluster, Error *err);
-bool folder_write_cluster(const char *folder, const DrillCluster *cluster, Error *err);
+[[nodiscard]] bool folder_read_cluster(const char *folder, DrillCluster *cluster, Error *err);
+[[nodiscard]] bool folder_write_cluster(const char *folder, const DrillCluster *cluster,
+                                        Error *err);
 /* If runs are `missing`, both files end with an entry that says so. */
-bool folder_write_results(const char *folder, const SweepPlan *plan, const SweepResults *sorted,
-                          uint64_t missing, Error *err);
+[[nodiscard]] bool folder_write_results(const char *folder, const SweepPlan *plan,
+                                        const SweepResults *sorted, uint64_t missing, Error *err);
 
 #endif

@@ -41,11 +41,11 @@ bool endpoint_parse(const char *text, Endpoint *endpoint);
 void endpoint_append(const Endpoint *endpoint, Text *out);
 
 /* Accepts only connection options for redis-cli, such as --tls and --user, because others can make it write data. */
-bool redis_cli_check_options(const RedisCli *cli, Error *err);
+[[nodiscard]] bool redis_cli_check_options(const RedisCli *cli, Error *err);
 /* Whether redis-cli would log in: with a password from its options or the environment, or with a TLS certificate. */
 [[nodiscard]] bool redis_cli_has_credentials(const RedisCli *cli);
 /* Sends the requests and fills in their replies. Returns false and sets *err if the program cannot be started. */
-bool redis_cli_send(RedisCli *cli, CliRequest *requests, uint32_t count, Error *err);
+[[nodiscard]] bool redis_cli_send(RedisCli *cli, CliRequest *requests, uint32_t count, Error *err);
 /* Fills in the replies. If the first command of a batch gets an error, the others are not sent. redis_cli_send must have
  * found the program. */
 void redis_cli_send_batches(const RedisCli *cli, CliBatch *batches, uint32_t count,

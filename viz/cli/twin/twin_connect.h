@@ -16,7 +16,7 @@ typedef ARRAY_OF(TwinContact) TwinContacts;
 
 /* Appends each node's replies, after prompts such as "10.0.0.1:6379> INFO". A node that does not reply gets a line with
  * the cause. Returns false and sets *err if the node at `address` gives no node list. */
-bool twin_connect(RedisCli *cli, const char *address, Text *transcript, TwinContacts *contacts,
-                  Error *err);
+[[nodiscard]] bool twin_connect(RedisCli *cli, const char *address, Text *transcript,
+                                TwinContacts *contacts, Error *err);
 
 #endif

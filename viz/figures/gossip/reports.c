@@ -144,9 +144,9 @@ static void draw_report(Diagram *diagram, const FigureInput *input, const Lineup
     diagram_object(diagram, OBJECT_SHAPE, reporter, "report");
     draw_line(&diagram->list, (Point){row.x + PADDING, row.y},
               (Point){rect_right(row) - PADDING, row.y}, stroke_solid(diagram->colors.line, 1));
-        diagram_label(diagram, (Point){row.x + PADDING, y},
-                      (TextStyle){24, WEIGHT_BOLD, .width = LABELS_WIDTH - PADDING}, "%s reports",
-                      state->hosts.items[reporter].name);
+    diagram_label(diagram, (Point){row.x + PADDING, y},
+                  (TextStyle){24, WEIGHT_BOLD, .width = LABELS_WIDTH - PADDING}, "%s reports",
+                  state->hosts.items[reporter].name);
     draw_entries(diagram, input, lineup, reporter, row);
 }
 

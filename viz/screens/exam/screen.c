@@ -95,7 +95,8 @@ static void translate_script(ExamScreen *desk)
     Text typed = {0}, script = {0};
     uint32_t host = desk->host;
     editor_text(&desk->editor, &typed);
-    exam_translate_script(desk->session.exam, text_chars(&typed), &host, &script, &desk->message);
+    (void)exam_translate_script(desk->session.exam, text_chars(&typed), &host, &script,
+                                &desk->message);
     if (strcmp(text_chars(&typed), text_chars(&script)) != 0)
         editor_set(&desk->editor, text_chars(&script));
     text_deinit(&typed);

@@ -61,8 +61,9 @@ typedef struct ExamScreen {
     Rect nodes, matrix, reply, causes, script, lines, points, night;
 } ExamScreen;
 
-bool exam_screen_open(ExamScreen *desk, uint64_t seed, Error *err); /* opens the first attempt */
-bool exam_screen_open_as(ExamScreen *desk, const ExamHeader *header, Error *err);
+[[nodiscard]] bool exam_screen_open(ExamScreen *desk, uint64_t seed,
+                                    Error *err); /* opens the first attempt */
+[[nodiscard]] bool exam_screen_open_as(ExamScreen *desk, const ExamHeader *header, Error *err);
 void exam_screen_close(ExamScreen *desk);
 /* Executes a student's command (see session.h), such as "info n3". If refused, sets desk->message and returns false. */
 bool exam_screen_do(ExamScreen *desk, const char *line);

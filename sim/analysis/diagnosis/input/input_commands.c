@@ -4,6 +4,7 @@
  * What real clients sent through a gateway, and passwords of ACL users, are not seen. */
 #include "sim/analysis/diagnosis/input/input.h"
 
+#include "sim/base/assert.h"
 #include "sim/base/bitset.h"
 #include "sim/base/resp/resp.h"
 #include "sim/base/text/redact.h"
@@ -191,7 +192,7 @@ static const CommandReader *read_until(Histories *histories, const Trace *trace,
         histories->destroy_commands = destroy_reader;
         reader->reads_settings = reads_settings;
         if (reads_settings && !rules_of_text(trace_header(trace)->profile, &reader->rules, NULL))
-            rules_profile(PROFILE_DEFAULT, &reader->rules, NULL);
+            SIM_ASSERT(rules_profile(PROFILE_DEFAULT, &reader->rules, NULL));
     }
     uint64_t kinds = BIT(HOST_ADD) | BIT(CLIENT_ADD) | BIT(WRITE_CONF) | BIT(OPERATION) |
                      BIT(PUBLISH) | BIT(WORKLOAD_ADD) | BIT(FORM);

@@ -41,7 +41,7 @@ typedef struct ListDiagnosis {
 
 /* Diagnoses the texts that `twin` has read, and calls twin_finish if they have a node list. The result does not borrow
  * from the twin. Returns false and sets *err if the texts are damaged; *out then needs no deinit. */
-bool list_diagnosis_init(ListDiagnosis *out, Twin *twin, Error *err);
+[[nodiscard]] bool list_diagnosis_init(ListDiagnosis *out, Twin *twin, Error *err);
 void list_diagnosis_deinit(ListDiagnosis *diagnosis);
 
 #endif

@@ -52,7 +52,7 @@ typedef struct WhatIf { /* the "What if?" dialog, and the meaning of each of its
 } WhatIf;
 
 /* Starts comparing the run with a branch, which branch_turn simulates. Returns false and sets *err if it cannot. */
-bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err);
+[[nodiscard]] bool branch_open(App *app, const FutureChange *change, SimTime until, Error *err);
 /* Replaces the suggested branches. The open one is variants[shown], and one without a label is not offered. */
 void branch_offer(App *app, const FutureChange variants[BRANCH_VARIANTS], uint32_t shown);
 void branch_close(App *app);                           /* ends the comparison of branches */

@@ -186,7 +186,9 @@ static void save(ExamPlayer *player, Shell *shell, uint32_t recorded)
 {
     if (player->desk.record.size == recorded) return;
     shell->reply_ms = EXAM_REPLY_MS;
-    if (player->record) exam_write_record(&player->desk, player->record, &shell->problem);
+    if (player->record)
+        (void)exam_write_record(&player->desk, player->record,
+                                &shell->problem); /* the shell shows the problem */
 }
 
 static void act(void *self, Shell *shell, Hit hit)

@@ -16,9 +16,9 @@ extern const ScreenKind exam_screen_kind;
 void exam_push(ExamPlayer *player, Shell *shell);
 
 /* Replays the lines of a saved exam session. Returns false and sets *err at the first line that fails. */
-bool exam_play_record(ExamScreen *desk, const char *text, Error *err);
+[[nodiscard]] bool exam_play_record(ExamScreen *desk, const char *text, Error *err);
 /* Opens the exam that the options name, and resumes the saved session if a file is given. */
-bool exam_open(ExamScreen *desk, const Options *options, Error *err);
-bool exam_write_record(const ExamScreen *desk, const char *path, Error *err);
+[[nodiscard]] bool exam_open(ExamScreen *desk, const Options *options, Error *err);
+[[nodiscard]] bool exam_write_record(const ExamScreen *desk, const char *path, Error *err);
 
 #endif

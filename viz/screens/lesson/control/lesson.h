@@ -41,7 +41,7 @@ bool lesson_is_available(const App *app);
  * run turns out to have no beats. An open question may be shown instead (look_ahead_follow_link). */
 bool lesson_show(App *app, uint32_t beat);
 /* Limits the lesson to a part; call it before a beat is shown. Returns false and sets *err if a beat is missing. */
-bool lesson_select_part(App *app, Part part, Error *err);
+[[nodiscard]] bool lesson_select_part(App *app, Part part, Error *err);
 /* Runs the script to its end, so that all beats are known. */
 void lesson_complete(App *app);
 /* Ends the motion of the present beat; an open question is skipped. */

@@ -333,7 +333,8 @@ void lab_pass_time(App *app, uint32_t wall_ms)
     read_records(app);
     if (is_active) lab->active_at = source_end(&app->source);
     else if (!lab_standby_is_ready(&lab->standby))
-        lab_standby_work(&lab->standby, &app->source, &lab->problem);
+        (void)lab_standby_work(&lab->standby, &app->source,
+                               &lab->problem); /* the lab shows the problem */
     if (is_idle(app)) lab->screen.pace = PACE_RESTING;
     if (has_ended(app)) show_end_card(app);
 }

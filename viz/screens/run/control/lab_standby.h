@@ -17,7 +17,7 @@ typedef struct LabStandby {
 void lab_standby_aim(LabStandby *standby, const Source *original, SimTime met_at);
 bool lab_standby_is_ready(const LabStandby *standby);
 /* Advances the second run of the lab by one frame's worth of work. Returns false and sets *err if that fails. */
-bool lab_standby_work(LabStandby *standby, const Source *original, Error *err);
+[[nodiscard]] bool lab_standby_work(LabStandby *standby, const Source *original, Error *err);
 void lab_standby_take(LabStandby *standby, App *app); /* replaces the App's run by the replay */
 void lab_standby_close(LabStandby *standby);
 

@@ -16,7 +16,7 @@ static void begin_replay(LogReplay *log, const Source *source)
 {
     log->replay = replay_create(source->trace, source->guard);
     log->commands_at_start = trace_command_count(source->trace);
-    if (log->replay.sim) sim_keep_logs(log->replay.sim, NULL);
+    if (log->replay.sim) (void)sim_keep_logs(log->replay.sim, NULL); /* else the tab stays empty */
 }
 
 /* Advances the replay towards the shown time, and returns its simulator, or NULL if the run cannot be replayed. */

@@ -62,13 +62,13 @@ bool start_choose_course(Start *start, const char *name); /* a course file, "tou
 bool start_choose_entry(Start *start, uint32_t index, uint32_t beat);
 bool start_create_scenario(Start *start, const char *from); /* copies a template or an example */
 /* Shows on the start screen why start->path cannot be opened, and returns false. */
-bool start_refuse(Start *start, const Error *err);
+[[nodiscard]] bool start_refuse(Start *start, const Error *err);
 
 /* The screens above it, in start_screens.c. */
 void start_adopt_run(Start *start,
                      App *app); /* takes over a run of app_create, as a part of the course */
-bool start_open_folder(Start *start,
-                       Error *err); /* start->path is the output of sweep, drill or odds */
+[[nodiscard]] bool
+start_open_folder(Start *start, Error *err); /* start->path is the output of sweep, drill or odds */
 void start_open_exam(Start *start);
 void start_close_screens(Start *start, bool closes_exam); /* a finished exam is always closed */
 void start_follow_run(Start *start); /* saves the progress, and opens the next lesson on request */
