@@ -104,16 +104,16 @@ static void draw_named(const Bands *self, const Member *member)
     look.name_size = fmaxf(roundf(rect.h * 0.37F), BAND_TEXT);
     while (look.name_size > BAND_TEXT && diagram_node_width(diagram, look, 0) + 8 > rect.w)
         look.name_size--;
-    /* The badge of a small square is too small to distinguish it from a primary without slots. */
+    /* A small square is filled grey, because its badge alone would not distinguish it from a primary without slots. */
     if (symbol == SYMBOL_DOWN && look.role == NODE_OWNS_SLOTS && rect.h < SMALL_SQUARE) {
-        symbol = SYMBOL_FAILING;
+        symbol = SYMBOL_PRIMARY;
         look.badge = BADGE_DOWN;
-    }
-    if (symbol < SYMBOL_REPLACED || symbol >= SYMBOL_DOWN) {
+    } else if (symbol < SYMBOL_REPLACED || symbol >= SYMBOL_DOWN) {
         diagram_node(diagram, look, rect_center(rect), rect.h)->bounds = rect;
         return;
     }
-    Color inside = draw_mark(self, member, symbol, COLOR_NONE);
+    Color inside = draw_mark(self, member, symbol,
+                             color_mix(diagram->background, diagram->colors.text3, 0.45F));
     diagram_text(diagram, rect_center(rect),
                  (TextStyle){look.name_size, WEIGHT_BOLD, .align = ALIGN_CENTER, .on = inside},
                  look.name);

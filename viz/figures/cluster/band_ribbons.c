@@ -12,7 +12,7 @@ constexpr float THICKNESS_MIN = 3;
 constexpr float THICKNESS_MAX = 12; /* of a lane */
 constexpr float NEARBY = 0.3F;      /* the share of the bar within which ribbons curve */
 constexpr float NECK = 18;          /* the height in which a range narrows to its lane */
-constexpr float LANES_HEIGHT_MIN = 70;
+constexpr float LANES_HEIGHT_MIN = 56;
 
 typedef struct Ribbon {
     Rect range;

@@ -213,6 +213,22 @@ static void begin_search(RunScreen *screen, const Caption *words)
     kept->omits_cause = kept->search.has_ended;
 }
 
+/* A scale-in goes on after its last slot, until the emptied nodes have left (protocol §9.1). */
+static void describe_emptied(const RunScreen *screen, Caption *caption)
+{
+    const Model *model = screen->source->model;
+    const SlotMigration *migration =
+        migrations_last(&screen->source->index->facts->migrations, model->state.seq);
+    if (!migration || migration->planned == 0) return;
+    MigrationCount count = migration_count(migration, (Moment){model->state.seq, model->time});
+    if (count.status != MIGRATION_RUNNING || count.moved < count.planned) return;
+    text_clear(&caption->event);
+    text_clear(&caption->effect);
+    text_append(&caption->event, "All slots of the plan have moved.");
+    if (!model->hosts.items[migration->plan.items->from].is_primary)
+        text_append(&caption->effect, "A primary that gives away its last slot becomes a replica.");
+}
+
 /* A step that has ended has one caption. While it is still being simulated, its second sentence may follow the
  * first, but other words replace them only after they have been read. A cause leaves as soon as it has ended, and
  * stays while it is true. */
@@ -246,6 +262,7 @@ void run_caption_follow_step(RunScreen *screen)
         text_append(&next.event, "The other slots move in the same way.");
         text_append(&next.effect, "A client learns of a new owner when it gets `MOVED`.");
     }
+    if (!is_live && step->is_result && !next.is_harmful) describe_emptied(screen, &next);
     bool has_same_cause = next.cause.form == kept->words.cause.form;
     if (!is_same || !has_same_cause) begin_search(screen, &next);
     kept->has_had_cause =
