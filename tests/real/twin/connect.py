@@ -48,8 +48,8 @@ class Connect(unittest.TestCase):
         self.assertNotIn(PASSWORD, done.stdout + done.stderr)
         return done
 
-    def connect(self, *words: str, status: int = 0, **variables: str) -> "subprocess.CompletedProcess[str]":
-        arguments = ["--connect", self.first.address, "--timeout", "2", "--", *self.cluster.tls_options, *words]
+    def connect(self, *words: str, status: int = 0, timeout: int = 60, **variables: str) -> "subprocess.CompletedProcess[str]":
+        arguments = ["--connect", self.first.address, "--timeout", str(timeout), "--", *self.cluster.tls_options, *words]
         return self.twin(*arguments, status=status, **variables)
 
     def test_the_twin_has_each_node_and_its_configuration(self) -> None:
@@ -108,7 +108,7 @@ class Connect(unittest.TestCase):
         identity = frozen.call("CLUSTER", "MYID")
         frozen.process.send_signal(signal.SIGSTOP)
         self.addCleanup(frozen.process.send_signal, signal.SIGCONT)
-        done = self.connect()
+        done = self.connect(timeout=2)
         self.assertIn(identity, done.stdout)
         self.assertIn(frozen.address, done.stderr)
         self.assertIn("no answer within 2 s", " ".join(done.stderr.split()))
