@@ -4,6 +4,7 @@
 
 #include "viz/screens/exam/control/exam.h"
 #include "viz/screens/exam/facts.h"
+#include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
 
@@ -48,7 +49,7 @@ static void show(ExamScreen *desk)
 static void click(ExamScreen *desk, uint32_t action, int64_t argument)
 {
     show(desk);
-    const Hit *hit = hit_find(&desk->hits, action, argument);
+    const Hit *hit = hit_find(&desk->surface.hits, action, argument);
     CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
     Input input = {.kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = rect_center(hit->rect)};
     give(desk, input);
@@ -74,9 +75,10 @@ static void the_window_records_what_is_done(void)
 {
     ExamScreen desk;
     open_desk(&desk, 107, EXAM_RULES_1);
-    click(&desk, EXAM_SCREEN_LOOK, 0 * EXAM_LOOKS + EXAM_NODES);
+    click(&desk, EXAM_SCREEN_LOOK, EXAM_NODES);
     press(&desk, KEY_TAB); /* n2 */
     type(&desk, "1");
+    click(&desk, EXAM_SCREEN_DRAFT, 1);
     click(&desk, EXAM_SCREEN_CAUSE, 1);
     click(&desk, EXAM_SCREEN_SCRIPT, 0);
     type(&desk, "c.n5:plug_in()\nc.n6:plugin()");
@@ -115,7 +117,7 @@ static void the_picture_tells_nothing_before_the_end(void)
     open_desk(&desk, 107, EXAM_RULES_1);
     exam_screen_resize(&desk, 1920, 1080);
     CU_ASSERT_FALSE(shows(&desk, "must agree on FAIL"));
-    CU_ASSERT_TRUE(shows(&desk, "hidden until the end"));
+    CU_ASSERT_FALSE(shows(&desk, "What was broken"));
     uint32_t items = desk.list.items.count;
     for (uint64_t seed = 1; seed <= 5; seed++) {
         ExamScreen other;
@@ -127,6 +129,51 @@ static void the_picture_tells_nothing_before_the_end(void)
     }
     exam_give_up(desk.session.exam);
     CU_ASSERT_TRUE(shows(&desk, "must agree on FAIL"));
+    exam_screen_close(&desk);
+}
+
+static void describe_all(ExamScreen *desk, Text *out)
+{
+    for (ExamPart part = 0; part < EXAM_PART_COUNT; part++) {
+        Content content = {0};
+        exam_parts[part].describe(desk, &content);
+        for (uint32_t i = 0; i < content.items.count && part != EXAM_PART_HEADER; i++) {
+            const ContentItem *item = &content.items.items[i];
+            text_append(out, "%d %d %d %s|%s\n", (int)item->kind, (int)item->mark, item->action,
+                        text_chars(&item->text), text_chars(&item->value));
+        }
+        content_deinit(&content);
+    }
+}
+
+/* Only the header, which has the seed, may differ before the first inspection. */
+static void all_faults_begin_with_the_same_content(void)
+{
+    Text first = {0};
+    for (uint64_t seed = 1; seed <= 5; seed++) {
+        ExamScreen desk;
+        Text text = {0};
+        open_desk(&desk, seed, EXAM_RULES_2);
+        describe_all(&desk, seed == 1 ? &first : &text);
+        if (seed > 1) CU_ASSERT_STRING_EQUAL(text_chars(&text), text_chars(&first));
+        text_deinit(&text);
+        exam_screen_close(&desk);
+    }
+    text_deinit(&first);
+}
+
+static void a_long_list_shows_its_end_and_can_be_turned(void)
+{
+    ExamScreen desk;
+    open_desk(&desk, 107, EXAM_RULES_1);
+    type(&desk, "\n-- opening");
+    for (int i = 0; i < 30; i++) type(&desk, "\n--");
+    click(&desk, EXAM_SCREEN_TRY, 0);
+    CU_ASSERT_TRUE(shows(&desk, "Errors never end") && !shows(&desk, "Trial 1"));
+
+    click(&desk, EXAM_SCREEN_TURN, EXAM_PART_RESULTS);
+
+    CU_ASSERT_TRUE(shows(&desk, "Trial 1") && shows(&desk, "-- opening"));
     exam_screen_close(&desk);
 }
 
@@ -202,7 +249,8 @@ static void a_named_student_selects_cause_and_node(void)
     open_desk(&desk, 17, EXAM_RULES_2);
     CU_ASSERT_FALSE(shows(&desk, "TRYAGAIN"));
     type(&desk, "nMia Berg\n");
-    click(&desk, EXAM_SCREEN_LOOK, 2 * EXAM_LOOKS + EXAM_NODES);
+    click(&desk, EXAM_SCREEN_NODE, 2);
+    click(&desk, EXAM_SCREEN_LOOK, EXAM_NODES);
     CU_ASSERT_TRUE(shows(&desk, "10923-16383 [15500->-n2]"));
     type(&desk, "\nc:fix()");
     click(&desk, EXAM_SCREEN_TRY, 0);
@@ -210,6 +258,8 @@ static void a_named_student_selects_cause_and_node(void)
     CU_ASSERT_FALSE(desk.asks);
 
     click(&desk, EXAM_SCREEN_DRAFT, 7);
+    CU_ASSERT_FALSE(shows(&desk, "Submit:"));
+    click(&desk, EXAM_SCREEN_BLAME, 2);
     draw_at_every_size(&desk);
     click(&desk, EXAM_SCREEN_CAUSE, 7 * EXAM_HOSTS + 2);
     CU_ASSERT_TRUE(shows(&desk, "TRYAGAIN"));
@@ -245,6 +295,10 @@ void test_exam_screen_suite(void)
     CU_add_test(suite, "a named student selects cause and node",
                 a_named_student_selects_cause_and_node);
     CU_add_test(suite, "nofailover is no failure", nofailover_is_no_failure);
+    CU_add_test(suite, "all faults begin with the same content",
+                all_faults_begin_with_the_same_content);
+    CU_add_test(suite, "a long list shows its end and can be turned",
+                a_long_list_shows_its_end_and_can_be_turned);
     CU_add_test(suite, "an earlier reply is free", an_earlier_reply_is_free);
     CU_add_test(suite, "a line with a dot costs nothing", a_line_with_a_dot_costs_nothing);
 }

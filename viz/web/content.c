@@ -87,9 +87,9 @@ static void add_item(cJSON *items, const ContentItem *item, const Model *model,
                      const ShardPalette *palette)
 {
     static const char *const kinds[CONTENT_KIND_COUNT] = {
-        "sentence", "premise", "question", "heading", "title",  "text",  "note",  "warning",
-        "takeaway", "choice",  "move",     "button",  "slider", "field", "goal",  "hint",
-        "line",     "row",     "switch",   "menu",    "back",   "next",  "unseen"};
+        "sentence", "premise", "question", "heading", "title",  "text",  "note",   "warning",
+        "takeaway", "choice",  "move",     "button",  "slider", "field", "goal",   "hint",
+        "line",     "row",     "switch",   "menu",    "back",   "next",  "unseen", "code"};
     static const char *const marks[CONTENT_MARK_COUNT] = {"", "primary", "chosen", "right",
                                                           "wrong"};
     cJSON *json = cJSON_CreateObject();

@@ -14,26 +14,26 @@ export async function testExam(setup: Setup): Promise<void> {
     { page } = tab;
   const says = (id: string, text: RegExp) => page.locator(`#${id}`, { hasText: text }).waitFor();
   const buttonNamed = (name: string | RegExp) => page.getByRole("button", { name });
-  const script = page.getByLabel("Your repair");
+  const script = page.getByRole("textbox", { name: "Your repair" });
   await page.goto(`file://${setup.build}/site/exam.html#seed=7`);
   await says("alarm", /03:02:00.*Requests fail/);
   assert.doesNotMatch(await page.content(), /NOREPLICAS/);
   page.once("dialog", (dialog) => void dialog.accept());
   await buttonNamed("Start again").tap();
-  await says("attempt", /Attempt 2/);
+  await says("header", /attempt 2/);
   await page.getByLabel("Your name").fill("Mia <b>/Berg");
-  await buttonNamed(/NODES.*inspect n1/).tap();
-  await says("reply", /n1 at 03:02:00.*myself/s);
-  await says("flags", /n1ok/);
-  await page.getByRole("radio", { name: /log in/ }).tap();
+  await buttonNamed("NODES of n1").tap();
+  await says("answer", /n1 at 03:02:00.*myself/s);
+  await says("reports", /n1 says: replicano failure flags/);
+  await buttonNamed(/log in/).tap();
   assert.ok(await buttonNamed("Submit the diagnosis").isDisabled());
-  await page.getByRole("radio", { name: "n6" }).tap();
-  await buttonNamed("Submit the diagnosis").press("Enter");
+  await page.getByRole("region", { name: "Diagnosis" }).getByRole("button", { name: "n6" }).tap();
+  await buttonNamed("Submit: n6 cannot log in").press("Enter");
   await says("score", /diagnosisgraded at the end/);
   await says("alarm", /% of requests fail.*Client error: NOREPLICAS/);
 
   // Mistakes cost nothing.
-  const points = await page.locator(".total").innerText();
+  const points = await page.locator("#score .title").innerText();
   for (const [text, problem] of [
     ["c.n1:restart(", /<eof>|end of/],
     ["c.n1:restart()\n.\n", /line 2 has only a dot/],
@@ -43,7 +43,7 @@ export async function testExam(setup: Setup): Promise<void> {
     await buttonNamed("Try it on a copy").tap();
     await says("problem", problem);
   }
-  assert.equal(await page.locator(".total").innerText(), points);
+  assert.equal(await page.locator("#score .title").innerText(), points);
   await script.fill("c.n1:restart() -- <b>text</b>");
   await buttonNamed("Try it on a copy").tap();
   await says("results", /Trial 1.*<b>text<\/b>.*never/s);

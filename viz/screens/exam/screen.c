@@ -16,7 +16,8 @@ bool exam_screen_open_as(ExamScreen *desk, const ExamHeader *header, Error *err)
 {
     *desk = (ExamScreen){.attempt = header->attempt,
                          .draft = EXAM_CAUSES,
-                         .mouse = {-1000, -1000},
+                         .blamed = EXAM_HOSTS,
+                         .turned = EXAM_PART_COUNT,
                          .read = EXAM_LOOKS,
                          .dirty = true};
     desk->session.exam = exam_create(header->seed, header->rules, err);
@@ -34,7 +35,7 @@ void exam_screen_close(ExamScreen *desk)
     editor_close(&desk->editor);
     text_deinit(&desk->record);
     draw_deinit(&desk->list);
-    hit_deinit(&desk->hits);
+    surface_deinit(&desk->surface);
 }
 
 bool exam_screen_do(ExamScreen *desk, const char *line)
@@ -75,13 +76,24 @@ static void diagnose(ExamScreen *desk, uint32_t choice)
     exam_screen_do(desk, line);
 }
 
-void exam_screen_choose(ExamScreen *desk, uint32_t host)
+bool exam_screen_asks_cause(const ExamScreen *desk)
 {
-    desk->host = host;
-    desk->read = EXAM_LOOKS;
+    return exam_chosen(desk->session.exam) == EXAM_CHOICES && !exam_is_over(desk->session.exam);
 }
 
-void exam_screen_look(ExamScreen *desk, ExamLook look)
+uint32_t exam_screen_cause_count(const ExamScreen *desk)
+{
+    return exam_rules(desk->session.exam) == EXAM_RULES_1 ? EXAM_OFFERED : EXAM_CAUSES;
+}
+
+uint32_t exam_screen_drafted(const ExamScreen *desk)
+{
+    if (desk->draft == EXAM_CAUSES) return EXAM_CHOICES;
+    if (exam_rules(desk->session.exam) == EXAM_RULES_1) return desk->draft;
+    return desk->blamed == EXAM_HOSTS ? EXAM_CHOICES : desk->draft * EXAM_HOSTS + desk->blamed;
+}
+
+static void inspect(ExamScreen *desk, ExamLook look)
 {
     static const char *const words[EXAM_LOOKS] = {"info", "nodes", "log"};
     char line[24];
@@ -142,18 +154,24 @@ void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument)
 {
     bool asked = desk->asks;
     desk->asks = false;
+    desk->turned = EXAM_PART_COUNT;
     desk->types = action == EXAM_SCREEN_SCRIPT;
     desk->dirty = true;
     if (action == EXAM_SCREEN_TRY || action == EXAM_SCREEN_REPAIR) translate_script(desk);
     switch (action) {
-    case EXAM_SCREEN_NODE: exam_screen_choose(desk, (uint32_t)argument); break;
-    case EXAM_SCREEN_READ: desk->read = (ExamLook)argument; break;
-    case EXAM_SCREEN_LOOK:
-        desk->host = (uint32_t)(argument / EXAM_LOOKS);
-        exam_screen_look(desk, (ExamLook)(argument % EXAM_LOOKS));
+    case EXAM_SCREEN_NODE:
+        desk->host = (uint32_t)argument;
+        desk->read = EXAM_LOOKS;
         break;
+    case EXAM_SCREEN_READ: desk->read = (ExamLook)argument; break;
+    case EXAM_SCREEN_LOOK: inspect(desk, (ExamLook)argument); break;
     case EXAM_SCREEN_CAUSE: diagnose(desk, (uint32_t)argument); break;
     case EXAM_SCREEN_DRAFT: desk->draft = (uint32_t)argument; break;
+    case EXAM_SCREEN_BLAME: desk->blamed = (uint32_t)argument; break;
+    case EXAM_SCREEN_TURN:
+        desk->turned = (ExamPart)(argument % EXAM_PART_COUNT);
+        desk->first = (uint32_t)(argument / EXAM_PART_COUNT);
+        break;
     case EXAM_SCREEN_NAME:
         desk->types_name = true;
         edit_set(&desk->name, text_chars(&desk->session.name));

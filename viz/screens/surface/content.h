@@ -30,6 +30,7 @@ typedef enum ContentKind {
     CONTENT_BACK,
     CONTENT_NEXT,
     CONTENT_ALTERNATIVE, /* a description of the figure, only for screen readers */
+    CONTENT_CODE, /* `value` is a line of a script or of a server's reply, in monospaced type */
     CONTENT_KIND_COUNT
 } ContentKind;
 

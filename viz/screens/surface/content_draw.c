@@ -12,6 +12,7 @@
 #define GAP          8.0F
 #define TEXT_SIZE    18.0F
 #define FIELD_WIDTH  140.0F
+#define CODE_LINE    19.0F
 
 static const TextStyle button_style = {
     .size = TEXT_SIZE, .weight = WEIGHT_SEMIBOLD, .align = ALIGN_CENTER, .width = 560};
@@ -128,8 +129,28 @@ static Prose prose_of(const Surface *surface, const ContentItem *item, float wid
                               : colors->text};
 }
 
+/* Returns the height of a line of code, which keeps its spaces and continues in further rows. Draws it if `at` is not
+ * NULL. */
+static float write_code(Diagram *page, const ContentItem *item, float width, const Point *at)
+{
+    TextStyle style = {.size = TEXT_SIZE_DENSE, .is_mono = true};
+    uint32_t columns = (uint32_t)fmaxf(width / diagram_text_width(page, style, "0"), 1);
+    Slice line = slice_of(text_chars(&item->value));
+    float height = 0;
+    if (item->mark == CONTENT_WRONG) style.color = page->colors.danger_text;
+    for (uint32_t start = 0, end = 0; start < line.size; start = end) {
+        for (uint32_t i = 0; i < columns && end < line.size; i++) end += utf8_size_at(line, end);
+        if (at)
+            diagram_label(page, (Point){at->x, at->y + height + CODE_LINE / 2}, style, "%.*s",
+                          (int)(end - start), text_chars(&item->value) + start);
+        height += CODE_LINE;
+    }
+    return height;
+}
+
 static float item_height(Surface *surface, const ContentItem *item, float width)
 {
+    if (item->kind == CONTENT_CODE) return write_code(&surface->page, item, width, NULL);
     Prose prose = prose_of(surface, item, width);
     if (is_button(item)) return SMALL_BUTTON + GAP;
     return (float)prose_lines(surface, prose, trace_text(text_chars(&item->text))) * prose.line +
@@ -139,6 +160,10 @@ static float item_height(Surface *surface, const ContentItem *item, float width)
 static void draw_item(Surface *surface, const ContentItem *item, Rect rect)
 {
     Diagram *page = &surface->page;
+    if (item->kind == CONTENT_CODE) {
+        write_code(page, item, rect.w, &(Point){rect.x, rect.y});
+        return;
+    }
     Prose prose = prose_of(surface, item, rect.w);
     Point at = {rect.x, rect.y + GAP / 2};
     if (is_button(item)) {
@@ -191,6 +216,16 @@ static uint32_t page_end(Surface *surface, const Content *content, uint32_t firs
            (items[end].kind == CONTENT_WARNING || items[end - 1].kind == CONTENT_HEADING))
         end--;
     return end > first ? end : first + 1;
+}
+
+uint32_t content_last_page(Surface *surface, const Content *content, Rect room)
+{
+    uint32_t count = content->items.count;
+    if (count == 0 || page_end(surface, content, 0, room) == count) return 0;
+    uint32_t first = count - 1;
+    room.h -= SMALL_BUTTON;
+    while (first > 0 && page_end(surface, content, first - 1, room) == count) first--;
+    return first;
 }
 
 void content_draw_column(Surface *surface, const Content *content, uint32_t first, Rect room)

@@ -80,6 +80,8 @@ void option_draw(Surface *surface, Rect rect, TraceText label, float size, bool 
 
 /* Draws a Content's texts and buttons from item `first` on, as far as they fit into `room`, and buttons to scroll. */
 void content_draw_column(Surface *surface, const Content *content, uint32_t first, Rect room);
+/* Returns the `first` with which content_draw_column shows as much of a Content's end as possible. */
+uint32_t content_last_page(Surface *surface, const Content *content, Rect room);
 /* Draws a Content's buttons side by side at one end of *row, and removes their space from it. Buttons that do not fit
  * are left out, except for the last one. */
 void content_draw_row(Surface *surface, const Content *content, Rect *row, TextAlign align);

@@ -11,7 +11,7 @@ type TextKind = "sentence" | "premise" | "question" | "heading" | "title" | "tex
 type ButtonKind = "choice" | "move" | "button" | "switch" | "menu" | "back" | "next";
 
 export interface Item {
-  kind: TextKind | ButtonKind | "takeaway" | "slider" | "field" | "goal" | "hint" | "line" | "row";
+  kind: TextKind | ButtonKind | "takeaway" | "slider" | "field" | "goal" | "hint" | "line" | "row" | "code";
   mark: "" | "primary" | "chosen" | "right" | "wrong";
   runs: TextRun[];
   details?: TextRun[];
@@ -23,6 +23,8 @@ export interface Item {
   place: "" | "transport" | "setup" | "editor" | "details" | "work" | "skip";
   opensMenu?: true; // `argument` is the kind of the menu
 }
+
+type Activate = (action: number, argument: number) => void;
 
 interface Part {
   root: HTMLElement;
@@ -50,6 +52,7 @@ function valueElements({ value, kind }: Item): HTMLElement[] {
 function textPart(kind: Item["kind"]): Part {
   const root = element(kind === "title" || kind === "heading" ? "h2" : "p", kind);
   root.dir = "auto";
+  if (kind === "code") root.translate = false;
   const update = (item: Item): void => {
     root.classList.toggle("harm", item.mark === "wrong");
     root.replaceChildren(...runElements(item.runs), ...valueElements(item));
@@ -59,7 +62,7 @@ function textPart(kind: Item["kind"]): Part {
   return { root, update };
 }
 
-function buttonPart(slotscope: Slotscope): Part {
+function buttonPart(activate: Activate): Part {
   const root = element("button", "");
   let act = (): void => undefined;
   root.addEventListener("click", () => act());
@@ -73,7 +76,7 @@ function buttonPart(slotscope: Slotscope): Part {
     root.ariaHasPopup = item.opensMenu ? "true" : null;
     if (item.kind === "switch") root.ariaPressed = String(item.mark === "chosen");
     root.setAttribute("aria-disabled", String(item.action === 0));
-    act = () => item.action !== 0 && slotscope._page_activate(item.action, item.argument);
+    act = () => item.action !== 0 && activate(item.action, item.argument);
     if (item.kind !== "choice" && item.kind !== "move") return;
     const badge = element("span", "badge", sign);
     badge.setAttribute("aria-hidden", String(item.kind === "choice"));
@@ -164,15 +167,15 @@ function takeawayPart(slotscope: Slotscope): Part {
   return { root, update };
 }
 
-function createPart(slotscope: Slotscope, { kind, action }: Item): Part {
-  if (kind === "row" && action !== 0) return buttonPart(slotscope);
+function createPart(slotscope: Slotscope, { kind, action }: Item, activate: Activate): Part {
+  if (kind === "row" && action !== 0) return buttonPart(activate);
   if (kind === "goal") return goalPart();
   if (kind === "line") return linePart();
   if (kind === "slider") return sliderPart(slotscope);
   if (kind === "field") return fieldPart(slotscope);
   if (kind === "takeaway") return takeawayPart(slotscope);
   return ["choice", "move", "button", "switch", "menu", "back", "next"].includes(kind)
-    ? buttonPart(slotscope)
+    ? buttonPart(activate)
     : textPart(kind);
 }
 
@@ -183,6 +186,7 @@ export class ItemList {
   constructor(
     private readonly slotscope: Slotscope,
     readonly root: HTMLElement,
+    private readonly activate: Activate = (action, argument) => slotscope._page_activate(action, argument),
   ) {}
 
   /** `extra` is an additional element, which is inserted before the item at `extra.index`. */
@@ -194,7 +198,7 @@ export class ItemList {
       const place = counts.get(item.kind) ?? 0,
         key = `${item.kind} ${place} ${item.kind === "row" && item.action !== 0}`,
         shown = theme + JSON.stringify(item);
-      const part: Part & { shown?: string } = this.parts.get(key) ?? createPart(this.slotscope, item);
+      const part: Part & { shown?: string } = this.parts.get(key) ?? createPart(this.slotscope, item, this.activate);
       if (!part.shown && AUTHORED.includes(item.kind)) part.root.lang = document.documentElement.lang;
       if (part.shown !== shown) part.update(item);
       part.shown = shown;

@@ -1,13 +1,42 @@
-// exam.ts -- the exam in a page (docs/howto/exam.md). site_exam.ts has its HTML, and viz/web/exam.c its rules.
+// exam.ts -- the exam in a page (docs/howto/exam.md). viz/screens/exam/parts.c describes its texts and buttons, and
+// site_exam.ts has their places.
 import { readAddress } from "./address";
-import { element, setText } from "./dom";
+import { type Item, ItemList } from "./content";
+import { setText } from "./dom";
 import { download } from "./download";
-import { Action, type ExamFacts } from "./exam_facts";
-import * as panels from "./exam_panels";
 import { chooseSeed, emptyExam, loadExam, randomSeed, saveExam } from "./exam_saved";
 import { readJson, type Slotscope, withText } from "./module";
+import { Painter } from "./painter";
 import { Progress } from "./progress";
 import { keepStudent, readStudent } from "./student";
+import { currentTheme } from "./theme";
+
+/** The first values of EXAM_SCREEN_* in viz/screens/exam/screen.h. */
+enum Action {
+  Look = 1,
+  Cause,
+  Try,
+  Repair,
+  Cancel,
+  Replay,
+}
+
+/** From the JSON of page_exam in viz/web/exam.c. */
+interface ExamFacts {
+  parts: Record<string, Item[]> & { examples: Item[] }; // by the IDs of their elements
+  record: string;
+  name: string;
+  fileName: string;
+  nextAttempt: number;
+  script: string;
+  night: string; // describes the timeline
+  message: string;
+  asks: boolean; // the repair awaits the user's confirmation
+  isOver: boolean;
+  replayFrom: number; // in virtual seconds
+}
+
+const NIGHT_HEIGHT = 100; // in the px in which the timeline is drawn
 
 /** Shows a trace on the run screen, from a virtual time. */
 export type Replay = (trace: Uint8Array, from: number) => void;
@@ -32,7 +61,8 @@ export class Exam {
   private readonly seed = chooseSeed();
   private readonly script = part<HTMLTextAreaElement>("script");
   private readonly student = part<HTMLInputElement>("student");
-  private readonly shown = new Map<string, string>(); // the HTML of each panel
+  private readonly night = part<HTMLCanvasElement>("night");
+  private readonly lists = new Map<string, ItemList>();
   private facts!: ExamFacts;
   private isBusy = false;
 
@@ -51,11 +81,6 @@ export class Exam {
     this.script.value = saved.draft;
     part<HTMLInputElement>("seed").value = String(seed);
     this.read();
-    part("causes").append(...panels.causesPanel(this.facts));
-    if (this.facts.hostsPerCause > 1) part("hosts").append(...panels.hostsPanel(this.facts));
-    else part("hosts").hidden = true;
-    setText(part("rules"), this.facts.rules.summary);
-    setText(part("attempt"), `Attempt ${this.facts.attempt}`);
     this.student.value = this.facts.name || readStudent();
     this.show();
     this.listen();
@@ -68,11 +93,7 @@ export class Exam {
 
   private listen(): void {
     const onClick = (id: string, act: () => unknown): void => part(id).addEventListener("click", act);
-    onClick("diagnose", () => this.act(Action.Cause, this.selectedChoice()));
-    onClick("try", () => this.act(Action.Try));
-    onClick("repair", () => this.act(Action.Repair));
-    onClick("cancel", () => this.act(Action.Script).then(() => part("repair").focus()));
-    onClick("download", () => this.download());
+    for (const id of ["download", "submit"]) onClick(id, () => this.download());
     onClick("another", () => location.assign(`#seed=${randomSeed()}`));
     onClick("again", () => {
       const { nextAttempt } = this.facts;
@@ -80,13 +101,16 @@ export class Exam {
       saveExam(this.seed, emptyExam(this.seed, nextAttempt));
       location.reload();
     });
-    for (const id of ["causes", "hosts"]) part(id).addEventListener("change", () => this.showCauses());
     this.student.addEventListener("change", () => this.recordName());
     part("choose").addEventListener("submit", (event) => {
       event.preventDefault();
       location.assign(`#seed=${part<HTMLInputElement>("seed").value}`);
     });
-    this.script.addEventListener("input", () => (this.facts.asks ? void this.act(Action.Script) : this.save()));
+    this.script.addEventListener("input", () => (this.facts.asks ? void this.act(Action.Cancel) : this.save()));
+    const paint = (): void => this.paintNight();
+    new ResizeObserver(paint).observe(this.night);
+    new MutationObserver(paint).observe(document.documentElement, { attributeFilter: ["data-theme"] });
+    matchMedia("(prefers-color-scheme: light)").addEventListener("change", paint);
     // Reload when the user opens another seed, or goes back from the replay.
     window.addEventListener("popstate", () => location.reload());
   }
@@ -95,6 +119,7 @@ export class Exam {
 
   private async act(action: Action, argument = 0): Promise<void> {
     if (this.isBusy) return;
+    if (action === Action.Replay) return this.replay();
     const { slotscope, script } = this,
       typed = script.value,
       needsScript = action === Action.Try || action === Action.Repair;
@@ -111,10 +136,10 @@ export class Exam {
       script.value = this.facts.script;
     this.isBusy = false;
     this.show();
-    if (action === Action.Look) part("reply").scrollIntoView({ block: "nearest" });
+    if (action === Action.Look) part("answer").scrollIntoView({ block: "nearest" });
     if (action === Action.Try) part("results").scrollIntoView({ block: "nearest" });
     if (action === Action.Cause) script.focus();
-    if (step > 0 && this.facts.debriefing) part("debriefing").focus();
+    if (step > 0 && this.facts.isOver) part("end").focus();
   }
 
   /** Reads the exam's state and saves it, so that an action is saved before its result is shown. */
@@ -152,77 +177,34 @@ export class Exam {
     history.pushState(history.state, "", location.hash);
     document.body.replaceChildren();
     document.querySelector("link[href='site.css']")?.remove();
-    this.showTrace(trace, this.facts.night.replay);
+    this.showTrace(trace, this.facts.replayFrom);
   }
 
   // --- the page ---
 
   private show(): void {
-    const { facts } = this,
-      focused = document.activeElement?.id ?? "",
-      act: panels.Act = (action, argument) => void this.act(action, argument);
-    const [submit, replay] = [() => this.download(), () => this.replay()];
-    this.fill("alarm", panels.alarmPanel(facts));
-    this.fill("debriefing", panels.debriefingPanel(facts, submit, replay));
-    this.fill("nodes", panels.nodesPanel(facts, act));
-    this.fill("reply", panels.replyPanel(facts, act));
-    this.fill("flags", panels.flagsPanel(facts));
-    this.fill("results", panels.resultsPanel(facts));
-    this.fill("score", panels.scorePanel(facts));
-    this.fill("night", panels.nightPanel(facts));
-    part("night").ariaLabel =
-      `The night: errors for ${facts.errorMinutes} min, inspections: ${facts.night.looks.length}, repairs: ${facts.repairs.length}`;
-    part("debriefing").hidden = !facts.debriefing;
-    part("busy").textContent = "";
-    this.showCauses();
-    this.showRepair();
-    if (focused !== "") document.getElementById(focused)?.focus({ preventScroll: true });
-  }
-
-  /** Replaces a panel's contents only if they have changed, so that it keeps its selection and is not read aloud
-   * again. */
-  private fill(id: string, children: Node[]): void {
-    const holder = element("div", "");
-    holder.append(...children);
-    if (this.shown.get(id) === holder.innerHTML) return;
-    this.shown.set(id, holder.innerHTML);
-    part(id).replaceChildren(...children);
-  }
-
-  /** Returns the index of the selected diagnosis; NaN until both the cause and the node are selected. */
-  private selectedChoice(): number {
-    const selected = (id: string): number => Number(part(id).querySelector<HTMLInputElement>(":checked")?.value);
-    const { hostsPerCause } = this.facts;
-    return selected("causes") * hostsPerCause + (hostsPerCause > 1 ? selected("hosts") : 0);
-  }
-
-  private showCauses(): void {
-    const { chosen, hostsPerCause, debriefing, rules } = this.facts,
-      isClosed = chosen !== undefined || debriefing !== undefined;
-    const close = (id: string, checked: number): void => {
-      for (const [index, input] of part(id).querySelectorAll("input").entries())
-        Object.assign(input, { disabled: true, checked: index === checked });
-    };
-    if (isClosed) {
-      close("causes", Math.floor((chosen ?? NaN) / hostsPerCause));
-      close("hosts", (chosen ?? NaN) % hostsPerCause);
+    const { parts, night, isOver } = this.facts,
+      { examples, ...shown } = parts;
+    for (const [id, items] of Object.entries(shown)) {
+      const list = this.lists.get(id) ?? new ItemList(this.slotscope, part(id), (...hit) => void this.act(...hit));
+      this.lists.set(id, list);
+      list.show(items);
     }
-    setText(part("cause-prices"), `Correct: +${rules.right}, wrong: ${panels.cost(rules.wrong)}, one answer`);
-    setText(part("diagnose"), chosen === undefined ? "Submit the diagnosis" : "It is graded at the end");
-    part("diagnose").disabled = isClosed || Number.isNaN(this.selectedChoice());
-    part("diagnose").hidden = debriefing !== undefined;
+    this.script.placeholder = examples.map(({ value }) => value).join("\n");
+    this.script.readOnly = isOver;
+    this.night.ariaLabel = night;
+    part("end").hidden = !isOver;
+    part("busy").textContent = "";
+    this.paintNight();
   }
 
-  private showRepair(): void {
-    const { host, examples, message, asks, debriefing, rules } = this.facts;
-    this.script.placeholder = `For example:\n${examples}`;
-    this.script.readOnly = part("try").disabled = part("repair").disabled = debriefing !== undefined;
-    const target = `A command of Redis goes to ${panels.nameOf(host)}, unless it begins with redis-cli -h NODE.`;
-    setText(part("script-hint"), `Lua, or commands of Redis. ${target}`);
-    setText(part("problem"), message);
-    setText(part("try"), `Try it on a copy (${panels.cost(rules.trial)})`);
-    setText(part("repair"), asks ? "Confirm and finish" : "Apply the repair");
-    part("try").hidden = asks;
-    part("cancel").hidden = !asks;
+  private paintNight(): void {
+    const { slotscope, night } = this;
+    if (night.clientWidth === 0) return;
+    night.width = Math.round(night.clientWidth * devicePixelRatio);
+    night.height = Math.round(night.clientHeight * devicePixelRatio);
+    const scale = night.height / NIGHT_HEIGHT,
+      list = slotscope._page_exam_night(currentTheme(), night.width / scale, NIGHT_HEIGHT);
+    new Painter(slotscope, night.getContext("2d")!).paint(list, 0, scale);
   }
 }

@@ -105,6 +105,7 @@ export interface Slotscope {
   _page_exam_set_script(script: number): number;
   _page_exam_trace(size: number): number;
   _page_exam(): number;
+  _page_exam_night(theme: number, width: number, height: number): number;
   _page_input(
     kind: number,
     key: number,

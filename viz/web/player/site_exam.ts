@@ -1,4 +1,4 @@
-// site_exam.ts -- the static HTML of exam.html, which exam.ts fills in.
+// site_exam.ts -- the static HTML of exam.html, in which exam.ts shows the parts of the exam by their IDs.
 import { htmlPage } from "./site_html";
 
 const body = `<nav aria-label="Course">
@@ -11,43 +11,34 @@ const body = `<nav aria-label="Course">
 <main id="exam" hidden>
 <header>
 <h1>Exam: 3 a.m.</h1>
-<p>An online shop's requests are failing. You see only what is reported. <span id="rules"></span></p>
+<div id="header"></div>
 <label>Your name <input id="student" autocomplete="name" maxlength="60" pattern=".*\\S.*" required></label>
-<span id="attempt"></span>
-<div id="alarm" aria-live="polite" aria-atomic="true"></div>
+<div id="alarm" class="items" aria-live="polite" aria-atomic="true"></div>
 </header>
-<section id="debriefing" tabindex="-1" aria-label="Debriefing" hidden></section>
+<section id="end" tabindex="-1" aria-label="Debriefing" hidden>
+<div id="debriefing" class="items"></div>
+<button type="button" id="submit">Download the record</button>
+</section>
 <div class="column">
+<section id="nodes" class="items"></section>
 <section>
-<h2>Inspect a node <small>Each inspection costs points and 30 s.</small></h2>
-<div id="nodes"></div>
+<div id="answer" aria-live="polite" aria-atomic="true"><div id="source" class="items"></div><div id="reply"></div></div>
+<div id="earlier" class="items"></div>
 </section>
-<section id="reports">
-<div id="reply" aria-live="polite"></div>
-<table id="flags"></table>
-</section>
+<section id="reports" class="items"></section>
+<section id="score" class="items" aria-label="Points"></section>
 </div>
 <div class="column">
+<section id="diagnosis" class="items" aria-label="Diagnosis"></section>
 <section>
-<h2 id="cause-title">What is broken? <small id="cause-prices"></small></h2>
-<div id="causes" class="radios" role="radiogroup" aria-labelledby="cause-title"></div>
-<div id="hosts" class="radios" role="radiogroup" aria-label="The faulty node"></div>
-<button type="button" id="diagnose"></button>
+<div id="repair" class="items"></div>
+<textarea id="script" rows="7" spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off" aria-labelledby="repair"></textarea>
+<div id="problem" role="alert"></div>
+<div id="buttons" class="items"></div>
+<div id="results" aria-live="polite"></div>
 </section>
-<section>
-<h2><label for="script">Your repair</label> <small id="script-hint"></small></h2>
-<textarea id="script" rows="7" spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off" aria-describedby="script-hint"></textarea>
-<p id="problem" class="bad" role="alert"></p>
-<div class="buttons">
-<button type="button" id="try"></button>
-<button type="button" id="cancel">Cancel</button>
-<button type="button" id="repair" class="primary"></button>
 </div>
-<div aria-live="polite"><table id="results"></table></div>
-</section>
-<section id="score" aria-label="Points"></section>
-</div>
-<section id="night" role="img"></section>
+<canvas id="night" role="img"></canvas>
 <footer>
 <p id="saved"></p>
 <button type="button" id="download">Download the record</button>

@@ -8,7 +8,6 @@
 #include "viz/app/play.h"
 #include "viz/os/files.h"
 #include "viz/os/output.h"
-#include "viz/screens/exam/facts.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -154,16 +153,16 @@ static void type_name(ExamScreen *desk, const Input *input)
         finish_name(desk);
 }
 
-enum { CAUSE = 100, STEP, LOOK, EDIT };
+enum { CAUSE = 200, STEP };
 
 static const Binding keys[] = {
     {{KEY_TAB, KEY_RIGHT}, STEP, 1, "Select the next node"},
     {{KEY_SHIFT | KEY_TAB, KEY_LEFT}, STEP, -1, "Select the previous node"},
-    {{'1'}, LOOK, EXAM_INFO, "Read its INFO"},
-    {{'2'}, LOOK, EXAM_NODES, "Read its CLUSTER NODES"},
-    {{'3'}, LOOK, EXAM_LOG, "Read its log"},
+    {{'1'}, EXAM_SCREEN_LOOK, EXAM_INFO, "Read its INFO"},
+    {{'2'}, EXAM_SCREEN_LOOK, EXAM_NODES, "Read its CLUSTER NODES"},
+    {{'3'}, EXAM_SCREEN_LOOK, EXAM_LOG, "Read its log"},
     {{KEY_LETTERS}, CAUSE, 0, "Twice: submit that cause for the node"},
-    {{KEY_RETURN}, EDIT, 0, "Type in the editor"},
+    {{KEY_RETURN}, EXAM_SCREEN_SCRIPT, 0, "Type in the editor"},
     {{'n'}, EXAM_SCREEN_NAME, 0, "Type your name"},
     {{'r'}, EXAM_SCREEN_REPLAY, 0, "Afterwards, replay the night"},
     {{0}, 0, 0, NULL}};
@@ -171,14 +170,11 @@ static const Binding keys[] = {
 /* A diagnosis is final, so its key must be pressed twice. */
 static void press_letter(ExamScreen *desk, uint32_t cause, char pressed)
 {
-    const Exam *exam = desk->session.exam;
-    if (cause >= exam_cause_count(exam) || exam_is_over(exam) || exam_chosen(exam) < EXAM_CHOICES)
-        return;
+    if (cause >= exam_screen_cause_count(desk) || !exam_screen_asks_cause(desk)) return;
     char letter = (char)(cause + 'A');
-    uint32_t hosts = exam_hosts_per_cause(exam);
     desk->draft = cause;
-    if (letter == pressed)
-        exam_screen_act(desk, EXAM_SCREEN_CAUSE, cause * hosts + desk->host % hosts);
+    desk->blamed = desk->host;
+    if (letter == pressed) exam_screen_act(desk, EXAM_SCREEN_CAUSE, exam_screen_drafted(desk));
     else desk->letter = letter;
 }
 
@@ -200,9 +196,8 @@ static void act(void *self, Shell *shell, Hit hit)
     desk->letter = 0;
     if (hit.action == CAUSE) press_letter(desk, (uint32_t)hit.argument, pressed);
     else if (hit.action == STEP)
-        exam_screen_choose(desk, (desk->host + EXAM_HOSTS + (uint32_t)hit.argument) % EXAM_HOSTS);
-    else if (hit.action == EDIT) desk->types = true;
-    else if (hit.action == LOOK) exam_screen_look(desk, (ExamLook)hit.argument);
+        exam_screen_act(desk, EXAM_SCREEN_NODE,
+                        (desk->host + EXAM_HOSTS + hit.argument) % EXAM_HOSTS);
     else exam_screen_act(desk, hit.action, hit.argument);
     save(player, shell, recorded);
     if (desk->wants_replay) push_replay(player, shell);
@@ -210,7 +205,7 @@ static void act(void *self, Shell *shell, Hit hit)
 
 static void prepare_click(ExamScreen *desk, const Input *input)
 {
-    const Hit *hit = hit_at(&desk->hits, input->at);
+    const Hit *hit = hit_at(&desk->surface.hits, input->at);
     desk->letter = 0;
     finish_name(desk);
     if (!hit) desk->types = desk->asks = false;
@@ -225,8 +220,6 @@ static bool input(void *self, Shell *shell, const Input *event)
         key & KEY_CTRL ? event->key != KEY_PASTE : event->key >= KEY_F1 && event->key < KEY_PASTE;
     bool is_typed = event->kind == INPUT_TEXT || (event->kind == INPUT_KEY && !is_command);
     bool is_used = is_typed && (desk->types_name || desk->types || event->key == KEY_PASTE);
-    desk->dirty = true;
-    if (event->kind == INPUT_MOUSE_MOVE) desk->mouse = event->at;
     if (event->kind == INPUT_MOUSE_UP) prepare_click(desk, event);
     if (is_used && desk->types_name && event->key != KEY_PASTE) type_name(desk, event);
     else if (is_used && event->kind == INPUT_TEXT) editor_insert(&desk->editor, event->text);
@@ -251,7 +244,7 @@ static void frame(void *self, Shell *shell)
     desk->theme = shell->theme;
     exam_screen_resize(desk, shell->window.w, shell->window.h);
     exam_screen_frame(desk, &shell->metrics);
-    shell->drawn = (ScreenFrame){&desk->list, &desk->hits, HEADER_MARGIN};
+    shell->drawn = (ScreenFrame){&desk->list, &desk->surface.hits, HEADER_MARGIN};
 }
 
 static void close_replay(void *self)
@@ -270,6 +263,7 @@ static void resume(void *self, Shell *shell)
 const ScreenKind exam_screen_kind = {.title = "The exam",
                                      .keys = {keys},
                                      .desk_size = {EXAM_SCREEN_WIDTH_MIN, EXAM_SCREEN_HEIGHT_MIN},
+                                     .unfocused = {RUN_NOTHING},
                                      .frame = frame,
                                      .input = input,
                                      .act = act,
