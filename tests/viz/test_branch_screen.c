@@ -422,22 +422,19 @@ static void both_stages_can_be_read(void)
     look_at_futures("100", "c.n2:kill()");
 }
 
+/* The dialog is laid out in the lessons' grid at every size of the window. */
 static void look_at_question(App *app, const char *row)
 {
-    for (size_t i = 0; i < ARRAY_LENGTH(screens); i++) {
-        DrawList list = {0};
-        TextMetrics metrics = draw_metrics_plain();
-        int width = screens[i].width, height = screens[i].height;
-        app_resize(app, width, height, app_natural_scale(width, height));
-        Ui ui = panel_ui(&list, &app->ui, &metrics);
-        ask_draw(&ui, &app->what_if.ask, app->ui.width, app->ui.height);
-        Legible frame = {
-            .row = row, .list = &list, .metrics = &metrics, .size_least = type_least(ui.projector)};
-        CU_ASSERT_EQUAL(legible_small(&frame), 0);
-        CU_ASSERT_EQUAL(legible_cut(&frame), 0);
-        CU_ASSERT_EQUAL(legible_covered(&frame), 0);
-        draw_deinit(&list);
-    }
+    Surface surface = {0};
+    TextMetrics metrics = draw_metrics_plain();
+    diagram_begin(&surface.page, &metrics, &(ShardPalette){.theme = theme_get(app->ui.theme)});
+    ask_draw(&surface, &app->what_if.ask, LESSON_GRID, 1);
+    Legible frame = {
+        .row = row, .list = &surface.page.list, .metrics = &metrics, .size_least = TEXT_SIZE_DENSE};
+    CU_ASSERT_EQUAL(legible_small(&frame), 0);
+    CU_ASSERT_EQUAL(legible_cut(&frame), 0);
+    CU_ASSERT_EQUAL(legible_covered(&frame), 0);
+    surface_deinit(&surface);
 }
 
 static void the_questions_can_be_read(void)

@@ -6,7 +6,7 @@
 #include "viz/app/play.h"
 #include "viz/app/source.h"
 #include "viz/screens/branch/screen.h"
-#include "viz/ui/ask.h"
+#include "viz/screens/branch/ask.h"
 
 typedef struct FutureChange { /* the change that distinguishes the second branch */
     SimTime at;

@@ -12,7 +12,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define GRID  ((Rect){0, 0, 853, 480})
 #define LATER SIM_SEC /* a fault is tried so much later */
 
 /* Cut where it has no room. */
@@ -272,10 +271,26 @@ static void act(void *self, Shell *shell, Hit hit)
     else what_if_answer(app, hit.action == ANSWER ? (uint32_t)hit.argument - 1 : ask->chosen);
 }
 
-/* The dialog is drawn for a projector, on a grid of its own. */
 static Transform to_window(const Shell *shell)
 {
-    return transform_fit(GRID, shell->window);
+    return transform_fit(LESSON_GRID, shell->window);
+}
+
+static void draw_dialog(const App *app, const Shell *shell, Surface *surface)
+{
+    diagram_begin(&surface->page, &app->metrics, &(ShardPalette){.theme = theme_get(shell->theme)});
+    ask_draw(surface, &app->what_if.ask, LESSON_GRID, ANSWER);
+}
+
+/* Returns the index of the answer under a point of the window, or -1. */
+static int row_at(const App *app, const Shell *shell, Point at)
+{
+    Surface surface = {0};
+    draw_dialog(app, shell, &surface);
+    const Hit *hit = hit_at(&surface.hits, transform_invert(to_window(shell), at));
+    int row = hit && hit->action == ANSWER ? (int)hit->argument - 1 : -1;
+    surface_deinit(&surface);
+    return row;
 }
 
 static bool input(void *self, Shell *shell, const Input *event)
@@ -283,7 +298,7 @@ static bool input(void *self, Shell *shell, const Input *event)
     App *app = self;
     Ask *ask = &app->what_if.ask;
     EditOp op;
-    int row = ask_row_at(ask, true, GRID.w, GRID.h, transform_invert(to_window(shell), event->at));
+    int row = row_at(app, shell, event->at);
     app->dirty = true;
     if (event->kind == INPUT_MOUSE_MOVE && row >= 0) ask->chosen = (uint32_t)row;
     if (event->kind == INPUT_MOUSE_UP && row >= 0) what_if_answer(app, (uint32_t)row);
@@ -301,18 +316,14 @@ static bool input(void *self, Shell *shell, const Input *event)
 
 static void frame(void *self, Shell *shell)
 {
-    App *app = self;
-    DrawList list = {0};
-    Ui ui = {.list = &list,
-             .metrics = &app->metrics,
-             .theme = theme_get(shell->theme),
-             .projector = true};
-    ask_draw(&ui, &app->what_if.ask, GRID.w, GRID.h);
-    draw_rect(shell->drawn.list, shell->window, 0, color_alpha(ui.theme->stage, 0.72F),
+    Surface surface = {0};
+    const DrawList *list = &surface.page.list;
+    draw_dialog(self, shell, &surface);
+    draw_rect(shell->drawn.list, shell->window, 0, color_alpha(surface.page.colors.stage, 0.72F),
               STROKE_NONE);
-    draw_copy(shell->drawn.list, &list, 0, list.items.count, to_window(shell), 1);
+    draw_copy(shell->drawn.list, list, 0, list->items.count, to_window(shell), 1);
     shell->drawn.hits = NULL;
-    draw_deinit(&list);
+    surface_deinit(&surface);
 }
 
 static bool back(void *self)

@@ -1,12 +1,12 @@
 /* ask.h -- An Ask is a modal dialog: a question with answers that the user selects by number, arrow key or mouse. An
  * answer may lead to a line of text input. */
-#ifndef UI_ASK_H
-#define UI_ASK_H
+#ifndef BRANCH_ASK_H
+#define BRANCH_ASK_H
 
+#include "viz/screens/surface/surface.h"
 #include "viz/ui/edit.h"
-#include "viz/ui/ui.h"
 
-#define ASK_ROWS 9u
+#define ASK_ROWS 9U
 
 typedef struct AskRow {
     char words[80];
@@ -25,9 +25,7 @@ typedef struct Ask {
 /* Adds an answer with a printf-style text. */
 AskRow *ask_add(Ask *ask, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void ask_step(Ask *ask, int direction);
-/* Draws the dialog in the centre of a window of this size. */
-void ask_draw(const Ui *ui, const Ask *ask, float width, float height);
-/* Returns the index of the row under a point, or -1. */
-int ask_row_at(const Ask *ask, bool projector, float width, float height, Point at);
+/* Draws the dialog in the centre of `grid`. A click on an answer has `action`, with its number from 1. */
+void ask_draw(Surface *surface, const Ask *ask, Rect grid, uint32_t action);
 
 #endif
