@@ -373,9 +373,9 @@ void story_view_tab(StoryView *view, DockTab tab, SimTime time)
     Content content = {0};
     view->ui.has_panel = true;
     view->ui.dock = tab;
-    draw_clear(&view->screen.canvas.list);
+    draw_clear(&view->screen.canvas.surface.page.list);
     story_view_frame(view, time);
-    keep_only(view, &view->screen.canvas.list);
+    keep_only(view, &view->screen.canvas.surface.page.list);
     details_content(&view->screen, &content);
     for (uint32_t i = 0; i < content.items.count; i++) {
         add_text(view, &content.items.items[i].text);

@@ -85,7 +85,7 @@ static void read_frame(Claims *claims)
     if (!app->ui.has_panel) return;
     Content content = {0};
     if (details_content(&app->run.screen, &content)) reading_begin(&claims->reading);
-    else read_list(claims, &app->run.screen.canvas.list);
+    else read_list(claims, &app->run.screen.canvas.surface.page.list);
     for (uint32_t i = 0; i < content.items.count; i++)
         read_sentence(claims, text_chars(&content.items.items[i].text),
                       content.items.items[i].text.size);

@@ -43,7 +43,7 @@ static void keys_are_found_where_commands_have_them(void)
 /* Returns the colour in which the Slots tab has drawn a slot. */
 static Color cell_of(const Bench *bench, int slot)
 {
-    const DrawList *list = &bench->app.run.screen.canvas.list;
+    const DrawList *list = &bench->app.run.screen.canvas.surface.page.list;
     for (uint32_t i = 0; i < list->items.count; i++) {
         const DrawItem *item = &list->items.items[i];
         if (item->kind == DRAW_CELLS) return list->colors.items[item->first + (uint32_t)slot];

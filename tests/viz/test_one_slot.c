@@ -67,7 +67,7 @@ static void commands_of_the_operator_are_listed(void)
     CU_ASSERT_EQUAL(draw_occurs(&play.view.list, "\"MIGRATE n2 {cart58}:"), 1);
     char faint[60];
     snprintf(faint, sizeof(faint), "%08X \"CLUSTER SETSLOT 1179 NODE n2\"",
-             theme_get(THEME_DARK)->ghost);
+             theme_get(THEME_DARK)->text3);
     CU_ASSERT_TRUE(draw_occurs(&play.view.list, faint) > 0);
     CU_ASSERT_EQUAL(draw_occurs(&play.view.list, faint),
                     draw_occurs(&play.view.list, " NODE n2\""));

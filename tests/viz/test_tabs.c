@@ -156,7 +156,7 @@ static void check_legible(Bench *bench, int width, int height, DockTab tab)
     const RunScreen *screen = &app->run.screen;
     float to_device = screen->canvas.to_grid.scale * screen->to_window.scale * app->shell->scale;
     Legible legible = {.row = details_tab_name(tab),
-                       .list = &app->run.screen.canvas.list,
+                       .list = &app->run.screen.canvas.surface.page.list,
                        .metrics = &app->metrics,
                        .size_least = 14 / to_device};
     CU_ASSERT_EQUAL(legible_small(&legible), 0);

@@ -1,6 +1,7 @@
-/* test_ui_control.c -- buttons, segments, tabs, marks: what can be hit, what is shown as chosen. */
+/* test_ui_control.c -- buttons, filters, tooltips and icons: what can be hit, what is shown as chosen. */
 #include "tests/viz/draw_expect.h"
 #include "viz/ui/control.h"
+#include "viz/ui/icon.h"
 #include "viz/ui/label.h"
 
 #include <CUnit/CUnit.h>
@@ -65,25 +66,6 @@ static void button_without_a_hit_list_is_only_a_picture(void)
     bench_deinit(&bench);
 }
 
-static void segments_lie_side_by_side_and_one_is_inverted(void)
-{
-    static const char *const titles[] = {"Truth", "Node", "Client"};
-    UiBench bench;
-    bench_init(&bench);
-
-    float width = control_segments(&bench.ui, (Point){100, 14}, titles, 3, 1, ACTION_PRESS);
-
-    CU_ASSERT_DOUBLE_EQUAL(width, control_segments_width(&bench.ui, titles, 3), 0.001);
-    CU_ASSERT_EQUAL(bench.hits.items.count, 3);
-    const Hit *hits = bench.hits.items.items;
-    for (uint32_t i = 0; i < 3; i++) CU_ASSERT_EQUAL(hits[i].argument, i);
-    CU_ASSERT_DOUBLE_EQUAL(rect_right(hits[0].rect), hits[1].rect.x, 0.001);
-    CU_ASSERT_DOUBLE_EQUAL(rect_right(hits[2].rect), 100 + width - 2, 0.01);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.list, "fill ECEFF3FF"), 1);
-    CU_ASSERT_EQUAL(draw_occurs(&bench.list, "0A0D10FF \"Node\""), 1); /* ink on invert */
-    bench_deinit(&bench);
-}
-
 static void a_filter_is_as_wide_as_it_says(void)
 {
     UiBench bench;
@@ -96,21 +78,6 @@ static void a_filter_is_as_wide_as_it_says(void)
 }
 
 /* View tokens §1: what vermillion says is said again by a shape and a word. */
-static void lamp_tells_trouble_by_shape_and_colour(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-
-    control_lamp(&bench.ui, (Point){0, 20}, true, "one owner per slot");
-    CU_ASSERT_EQUAL(draw_occurs(&bench.list, "FF8A45FF"), 0);
-    uint32_t shapes = bench.list.items.count;
-    draw_clear(&bench.list);
-    control_lamp(&bench.ui, (Point){0, 20}, false, "two owners of a slot");
-    CU_ASSERT_TRUE(draw_occurs(&bench.list, "FF8A45FF") >= 2);
-    CU_ASSERT_TRUE(bench.list.items.count > shapes);
-    bench_deinit(&bench);
-}
-
 static void hover_note_stays_inside_its_bounds(void)
 {
     static const Point points[] = {{5, 5}, {795, 5}, {5, 595}, {795, 595}, {400, 300}};
@@ -147,9 +114,7 @@ void test_ui_control_suite(void)
     CU_ADD_TEST(suite, button_is_hit_unless_disabled_or_without_action);
     CU_ADD_TEST(suite, button_is_brighter_under_the_mouse);
     CU_ADD_TEST(suite, button_without_a_hit_list_is_only_a_picture);
-    CU_ADD_TEST(suite, segments_lie_side_by_side_and_one_is_inverted);
     CU_ADD_TEST(suite, a_filter_is_as_wide_as_it_says);
-    CU_ADD_TEST(suite, lamp_tells_trouble_by_shape_and_colour);
     CU_ADD_TEST(suite, hover_note_stays_inside_its_bounds);
     CU_ADD_TEST(suite, every_icon_draws_inside_its_square);
 }

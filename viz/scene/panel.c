@@ -7,19 +7,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define PROJECTOR_SCALE 1.25f /* from here on the projector's type is large enough */
-#define FAR_AWAY        -10000.0f
-
-Ui panel_ui(DrawList *list, const UiState *ui, const TextMetrics *metrics)
-{
-    bool is_small = ui->projector || ui->width < 1600 || ui->height < 900;
-    return (Ui){.list = list,
-                .metrics = metrics,
-                .theme = theme_get(ui->theme),
-                .projector = is_small && ui->scale >= PROJECTOR_SCALE,
-                .mouse = {FAR_AWAY, FAR_AWAY}};
-}
-
 void panel_time(SimTime time, uint32_t decimals, char *out, size_t size)
 {
     uint64_t seconds = time / SIM_SEC;
@@ -68,14 +55,6 @@ HostId panel_client(const Model *model, const UiState *ui)
 bool panel_is_truth(const Model *model, const UiState *ui)
 {
     return !panel_is_belief(model, ui) && panel_client(model, ui) == HOST_NONE;
-}
-
-Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const TextMetrics *metrics)
-{
-    Ui draw = panel_ui(list, ui, metrics);
-    draw.hits = hits;
-    if (!ui->mouse_gone) draw.mouse = ui->mouse;
-    return draw;
 }
 
 void panel_node_name(const Model *model, NodeId node, Text *out)

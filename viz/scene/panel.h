@@ -1,24 +1,12 @@
-/* panel.h -- This header declares what all panels share: the Ui that they draw with, and the formatting of names and
- * times. */
+/* panel.h -- This header declares what all panels share, such as the formatting of names and times. */
 #ifndef SCENE_PANEL_H
 #define SCENE_PANEL_H
 
 #include "viz/scene/scene.h"
-#include "viz/ui/ui.h"
+#include "viz/ui/hit.h"
+#include "viz/ui/rect.h"
 
 #include <stddef.h>
-
-/* Returns a drawing context that records no clickable areas. It has large text if the window is small and scaled up. */
-Ui panel_ui(DrawList *list, const UiState *ui, const TextMetrics *metrics);
-
-typedef struct Scene { /* what every panel needs */
-    Ui draw;           /* the drawing context, which also collects the clickable areas */
-    const Model *model;
-    const UiState *ui;
-} Scene;
-
-/* Returns a drawing context that records the clickable areas in `hits`, unless that is NULL. */
-Ui panel_ui_with_hits(DrawList *list, HitList *hits, const UiState *ui, const TextMetrics *metrics);
 
 /* Formats a time in seconds: "19.460", or with six decimals "19.460 700". */
 void panel_time(SimTime time, uint32_t decimals, char *out, size_t size);

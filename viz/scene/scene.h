@@ -38,7 +38,6 @@ typedef struct UiState {
     float width, height; /* the window's size in logical px */
     float scale;         /* device px per logical px */
     ThemeName theme;
-    bool projector; /* the window is small, so widgets need larger text */
     bool is_export; /* drawing an exported slide or video: no key hints, no play button */
     Lens lens;
     HostId selected; /* HOST_NONE if no host is selected */

@@ -1,4 +1,4 @@
-/* control.c -- what can be clicked: buttons, choices, segments, tabs, filters; see control.h. */
+/* control.c -- what can be clicked: buttons, choices, filters; see control.h. */
 #include "viz/ui/control.h"
 
 #include "viz/ui/label.h"
@@ -6,11 +6,9 @@
 #include <math.h>
 #include <stdio.h>
 
-#define BUTTON_RADIUS   7
-#define SEGMENT_RADIUS  5.5f
-#define SEGMENT_PADDING 14
-#define FILTER_HEIGHT   28
-#define HOVER_MIX       0.07f /* how far a fill moves towards the text when the mouse is over it */
+#define BUTTON_RADIUS 7
+#define FILTER_HEIGHT 28
+#define HOVER_MIX     0.07f /* how far a fill moves towards the text when the mouse is over it */
 
 static Color mix_hover(const Ui *ui, Rect rect, Color fill, bool can_click)
 {
@@ -52,43 +50,6 @@ void control_choice(const Ui *ui, Rect rect, uint32_t number, const char *title,
     Rect rest = {rect.x + side, rect.y, rect.w - side, rect.h};
     if (fits_middle) label_in(ui, rect, ALIGN_CENTER, side, TYPE_TITLE, ink, title);
     else label_in(ui, rest, ALIGN_CENTER, 4, TYPE_TITLE, ink, title);
-}
-
-/* ---- segments ---- */
-
-static float segment_width(const Ui *ui, const char *title)
-{
-    return label_width(ui, TYPE_BODY_STRONG, title) + 2 * SEGMENT_PADDING;
-}
-
-float control_segments_width(const Ui *ui, const char *const *titles, uint32_t count)
-{
-    float width = 4; /* the well shows 2 px round the segments */
-    for (uint32_t i = 0; i < count; i++) width += segment_width(ui, titles[i]);
-    return width;
-}
-
-float control_segments(const Ui *ui, Point top_left, const char *const *titles, uint32_t count,
-                       uint32_t chosen, uint32_t action)
-{
-    const Theme *theme = ui->theme;
-    float width = control_segments_width(ui, titles, count);
-    Rect well = {top_left.x, top_left.y, width, CONTROL_SEGMENTS_HEIGHT};
-    draw_rect(ui->list, well, BUTTON_RADIUS, theme->well, stroke_solid(theme->line, 1));
-    Rect rest = rect_inset(well, 2, 2);
-    for (uint32_t i = 0; i < count; i++) {
-        Rect segment = rect_take_left(&rest, segment_width(ui, titles[i]));
-        bool is_chosen = i == chosen;
-        bool is_hovered = action != HIT_NONE && ui_is_hovered(ui, segment);
-        Action act = {.id = action, .argument = i};
-        if (is_chosen) {
-            draw_rect(ui->list, segment, SEGMENT_RADIUS, theme->invert, STROKE_NONE);
-        }
-        Color ink = is_chosen ? theme->ink : is_hovered ? theme->text : theme->text2;
-        label_in(ui, segment, ALIGN_CENTER, 2, TYPE_BODY_STRONG, ink, titles[i]);
-        ui_hit(ui, segment, act);
-    }
-    return width;
 }
 
 /* ---- filters ---- */

@@ -3,8 +3,6 @@
 
 #include "viz/draw/letters.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
 #define ROUNDED       0.01f /* px that a box made for a text may have lost by rounding */
@@ -28,17 +26,6 @@ float label_draw(const Ui *ui, Point at, TextAlign align, TypeRole role, Color c
     TypeStyle style = type_style(role, ui->projector);
     draw_text(ui->list, at, align, style.face, style.size, color, chars);
     return width_of(ui, style, chars);
-}
-
-float label_drawf(const Ui *ui, Point at, TextAlign align, TypeRole role, Color color,
-                  const char *format, ...)
-{
-    char line[LINE_SIZE_MAX];
-    va_list args;
-    va_start(args, format);
-    vsnprintf(line, sizeof(line), format, args);
-    va_end(args);
-    return label_draw(ui, at, align, role, color, line);
 }
 
 /* ---- cutting ---- */

@@ -10,8 +10,6 @@
 /* Draws one line; returns its width. */
 float label_draw(const Ui *ui, Point at, TextAlign align, TypeRole role, Color color,
                  const char *chars);
-float label_drawf(const Ui *ui, Point at, TextAlign align, TypeRole role, Color color,
-                  const char *format, ...) __attribute__((format(printf, 6, 7)));
 float label_width(const Ui *ui, TypeRole role, const char *chars);
 
 /* Draws at most `width` px of a line, left aligned; what does not fit ends in an ellipsis. Returns

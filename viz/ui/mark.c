@@ -1,41 +1,11 @@
-/* mark.c -- small marks that say something and cannot be clicked: chips, pills, badges, lamps,
- * steps, hover notes. The second half of control.h. */
+/* mark.c -- draws tooltips; see control.h. */
 #include "viz/ui/control.h"
 #include "viz/ui/label.h"
 
-#include "sim/base/assert.h"
-
 #include <stddef.h>
 
-#define CHIP_RADIUS    3
-#define LAMP_ICON      11
 #define HOVER_PADDING  12
 #define HOVER_DISTANCE 14
-
-void control_chip(const Ui *ui, Rect rect, Color hue)
-{
-    /* 12 px chips have radius 3, those of 20 px 5. */
-    float radius = rect.h / 4 < CHIP_RADIUS ? CHIP_RADIUS : rect.h / 4;
-    draw_rect(ui->list, rect, radius, hue, STROKE_NONE);
-}
-
-/* ---- badges and lamps ---- */
-
-float control_lamp(const Ui *ui, Point at, bool holds, const char *words)
-{
-    const Theme *theme = ui->theme;
-    TypeStyle style = type_style(TYPE_BODY, ui->projector);
-    FontFace face = holds ? FONT_SANS_MEDIUM : FONT_SANS_SEMIBOLD;
-    Color color = holds ? theme->text : theme->danger_text;
-    float size = holds ? LAMP_ICON : LAMP_ICON + 3;
-    Point middle = {at.x + size / 2, at.y - type_cap_middle(style.size)};
-    icon_draw(ui->list, holds ? ICON_CHECK : ICON_WARNING, middle, size, color);
-    float x = at.x + size + 6;
-    draw_text(ui->list, (Point){x, at.y}, ALIGN_LEFT, face, style.size, color, words);
-    return size + 6 + text_width(ui->metrics, face, style.size, words);
-}
-
-/* ---- hover note ---- */
 
 /* Moves the rect inside the bounds; a note larger than them keeps its left top corner inside. */
 static Rect keep_inside(Rect rect, Rect bounds)

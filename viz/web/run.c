@@ -102,12 +102,12 @@ EXPORT const DrawList *page_panel(float x, float y, float width, float height, f
     screen->panel = (Rect){x, y, width, height};
     canvas->to_grid = (Transform){scale, {x, y}};
     if (!screen->is_frozen) details_draw_canvas(screen, width / scale, height / scale);
-    for (uint32_t i = 0; i < canvas->hits.items.count; i++) {
-        Hit hit = canvas->hits.items.items[i];
+    for (uint32_t i = 0; i < canvas->surface.hits.items.count; i++) {
+        Hit hit = canvas->surface.hits.items.items[i];
         hit_add(&screen->surface->hits, transform_rect(canvas->to_grid, hit.rect), hit.action,
                 hit.argument);
     }
-    return &canvas->list;
+    return &canvas->surface.page.list;
 }
 
 /* --- the time bar --- */

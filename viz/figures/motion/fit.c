@@ -3,7 +3,6 @@
 
 #include "viz/figures/input/input.h"
 #include "viz/ui/rect.h"
-#include "viz/ui/type.h"
 
 #include <math.h>
 
@@ -13,30 +12,24 @@
 #define HEIGHT_MAX 640.0f
 #define WIDTH_MIN  700.0f /* no figure has a narrower layout; below this, text shrinks */
 #define HEIGHT_MIN 280.0f
+#define LEGIBLE    0.74F /* the least scale at which the text stays readable */
 
 static float scale_for(Rect room, float width, float height)
 {
     return fminf(room.w / (width + 2 * MARGIN_X), room.h / (height + 2 * MARGIN_Y));
 }
 
-/* Scales a figure into `room`. `legible` is the least scale for readable text; `least` is the figure's minimum size. */
-static FigureFit fit_into(Rect room, float legible, Point least)
+FigureFit figure_fit(Rect room)
 {
     Rect area = FIGURE_AREA;
     room.w = fmaxf(room.w, 1);
     room.h = fmaxf(room.h, 1);
-    float scale = fmaxf(fminf(scale_for(room, area.w, area.h), 1), legible);
-    scale = fminf(scale, scale_for(room, least.x, least.y));
+    float scale = fmaxf(fminf(scale_for(room, area.w, area.h), 1), LEGIBLE);
+    scale = fminf(scale, scale_for(room, WIDTH_MIN, HEIGHT_MIN));
     area.w = fminf(room.w / scale - 2 * MARGIN_X, WIDTH_MAX);
     area.h = fminf(room.h / scale - 2 * MARGIN_Y, HEIGHT_MAX);
     Point from = rect_center(area), to = rect_center(room);
     return (FigureFit){area, {scale, {to.x - from.x * scale, to.y - from.y * scale}}};
-}
-
-FigureFit figure_fit(Rect room, bool is_projector)
-{
-    return fit_into(room, type_least(is_projector) / TEXT_SIZE_SMALL,
-                    (Point){WIDTH_MIN, HEIGHT_MIN});
 }
 
 void figure_fit_draw(DrawList *list, const Diagram *still, FigureFit fit)

@@ -11,9 +11,9 @@ typedef struct FigureFit {
     Transform transform; /* from the figure's coordinates to the screen */
 } FigureFit;
 
-/* Fits a figure and its margins into `room`. In a small room the figure gets a smaller area, so that its text is no
- * smaller than the panel's own. For a projector, that least text size is larger. */
-FigureFit figure_fit(Rect room, bool is_projector);
+/* Fits a figure and its margins into `room`. In a small room the figure gets a smaller area, so that its text stays
+ * readable. */
+FigureFit figure_fit(Rect room);
 /* Appends the figure's picture to the draw list, scaled and moved as `fit` says. */
 void figure_fit_draw(DrawList *list, const Diagram *still, FigureFit fit);
 

@@ -3,18 +3,16 @@
 
 #include "sim/base/text/duration.h"
 #include "viz/scene/message.h"
-#include "viz/ui/label.h"
 
 #include <stdio.h>
 
-#define MARGIN_X      12.0f
-#define LINE_HEIGHT   20.0f
-#define BAR_HEIGHT    34.0f
-#define BUTTON_HEIGHT 26.0f
+#define MARGIN_X     15.0F
+#define BAR_HEIGHT   42.0F
+#define SMALL_BUTTON 32.0F
 
 static Rect inside_of(Rect bar)
 {
-    return rect_inset(bar, MARGIN_X, (BAR_HEIGHT - BUTTON_HEIGHT) / 2);
+    return rect_inset(bar, MARGIN_X, (BAR_HEIGHT - SMALL_BUTTON) / 2);
 }
 
 Rect dock_take_toolbar(Rect *rect)
@@ -27,34 +25,31 @@ Rect dock_take_bottom_bar(Rect *rect)
     return inside_of(rect_take_bottom(rect, BAR_HEIGHT));
 }
 
-void dock_button(const Scene *scene, Rect *bar, const char *title, ControlState state,
-                 Action action)
+void dock_button(const Scene *scene, Rect *bar, const char *title, bool is_on, int action,
+                 int64_t argument)
 {
-    float width = label_width(&scene->draw, TYPE_TITLE, title) + 17;
-    if (width > bar->w) return;
-    control_button(&scene->draw, rect_take_right(bar, width), title, state, action);
-    rect_take_right(bar, 4);
+    Content content = {0};
+    content_add_switch(&content, title, action, argument, is_on);
+    content_draw_row(scene->surface, &content, bar, ALIGN_RIGHT);
+    content_deinit(&content);
 }
 
 void dock_routine_button(const Scene *scene, Rect *bar, bool is_hidden)
 {
-    dock_button(scene, bar, "Hide routine", is_hidden ? CONTROL_CHOSEN : CONTROL_NORMAL,
-                (Action){DOCK_ACTION_ROUTINE, 0});
+    dock_button(scene, bar, "Hide routine", is_hidden, DOCK_ACTION_ROUTINE, 0);
 }
 
 static void draw_fault_buttons(const Scene *scene, Rect *bar)
 {
     static const SimSpan delays[] = {10 * SIM_SEC, SIM_SEC, 100 * SIM_MS};
-    bool can_change = !scene->ui->is_served;
-    ControlState state = can_change ? CONTROL_NORMAL : CONTROL_DISABLED;
+    int action = scene->ui->is_served ? 0 : RUN_MESSAGE_FAULT;
     for (size_t i = 0; i < ARRAY_LENGTH(delays); i++) {
         char title[48];
         snprintf(title, sizeof(title), "%s%s", i + 1 == ARRAY_LENGTH(delays) ? "Delay by " : "",
                  duration_text(delays[i], DURATION_EXACT).chars);
-        dock_button(scene, bar, title, state, (Action){RUN_MESSAGE_FAULT, (int64_t)delays[i]});
+        dock_button(scene, bar, title, false, action, (int64_t)delays[i]);
     }
-    rect_take_right(bar, 10);
-    dock_button(scene, bar, "Drop", state, (Action){RUN_MESSAGE_FAULT, 0});
+    dock_button(scene, bar, "Drop", false, action, 0);
 }
 
 static void describe(const Scene *scene, const MessageView *view, Text *out)
@@ -71,9 +66,9 @@ static void describe(const Scene *scene, const MessageView *view, Text *out)
 
 Rect dock_message_bar(const Scene *scene, Rect *rect, const RecordSearch *search, const char *hint)
 {
-    const Theme *theme = scene->draw.theme;
+    const Theme *theme = dock_colors(scene);
     Rect bar = dock_take_bottom_bar(rect);
-    Rect line = rect_take_bottom(rect, LINE_HEIGHT);
+    Rect line = rect_inset(rect_take_bottom(rect, DOCK_LINE), MARGIN_X, 0);
     MessageView view;
     Text text = {0};
     bool has_message = message_view(scene->model, scene->ui->chosen_message, &view);
@@ -87,8 +82,11 @@ Rect dock_message_bar(const Scene *scene, Rect *rect, const RecordSearch *search
     } else {
         text_append(&text, "%s", hint);
     }
-    label_in(&scene->draw, line, ALIGN_LEFT, MARGIN_X, has_message ? TYPE_BODY_STRONG : TYPE_BODY,
-             has_message ? theme->text : theme->text2, text_chars(&text));
+    diagram_text(&scene->surface->page, (Point){line.x, rect_center(line).y},
+                 (TextStyle){.size = TEXT_SIZE_DENSE,
+                             .color = has_message ? theme->text : theme->text2,
+                             .width = line.w},
+                 text_chars(&text));
     text_deinit(&text);
     return bar;
 }

@@ -4,62 +4,51 @@
 
 #include "sim/base/text/duration.h"
 #include "viz/scene/asked.h"
-#include "viz/scene/panel.h"
-#include "viz/ui/label.h"
-#include "viz/ui/table.h"
 
-#include <stdio.h>
+#include <math.h>
 
-#define COLUMNS   5u
-#define LOOKED_AT 50000u /* events, for those of one client */
+#define LOOKED_AT 50000U /* events, for those of one client */
 
-static void add_event(const Model *model, TableTexts *table, const ClientEvent *event)
+static void draw_request(DockRow row, const ClientEvent *event)
 {
+    const Model *model = row.scene->model;
     Text asked = {0}, answer = {0};
-    char words[32];
+    char time[32];
     bool is_bad = event->operation.end == CLIENT_ERROR || event->operation.end == CLIENT_LOST;
     asked_question(model, event, &asked);
     asked_answer(model, event, &answer);
-    panel_time(event->time, 3, words, sizeof(words));
-    table_fill(table, 0, TABLE_PLAIN, words);
-    table_fill(table, 1, TABLE_PLAIN, text_chars(&asked));
-    table_fill(table, 2, TABLE_PLAIN,
-               event->operation.to == HOST_NONE ? "-" : panel_host(model, event->operation.to));
-    table_fill(table, 3, is_bad ? TABLE_DANGER : TABLE_PLAIN, text_chars(&answer));
-    snprintf(words, sizeof(words), "%s",
-             duration_text(asked_took(model, event), DURATION_MEASURED).chars);
-    table_fill(table, 4, TABLE_PLAIN, words);
-    table->rows++;
+    panel_time(event->time, 3, time, sizeof(time));
+    dock_cell(&row, COLOR_NONE, "%s", time);
+    dock_cell(&row, COLOR_NONE, "%s", text_chars(&asked));
+    dock_cell(&row, COLOR_NONE, "%s",
+              event->operation.to == HOST_NONE ? "-" : panel_host(model, event->operation.to));
+    dock_cell(&row, is_bad ? dock_colors(row.scene)->danger_text : COLOR_NONE, "%s",
+              text_chars(&answer));
+    dock_cell(&row, COLOR_NONE, "%s",
+              duration_text(asked_took(model, event), DURATION_MEASURED).chars);
     text_deinit(&asked);
     text_deinit(&answer);
 }
 
-static void collect(const Scene *scene, HostId client, TableTexts *table)
-{
-    uint32_t end = 0, skip = scene->ui->dock_first;
-    const RunIndex *index = scene->ui->index;
-    if (index) run_index_clients(index, scene->model->state.seq, SIM_TIME_NEVER, &end);
-    for (uint32_t n = 0; end-- > 0 && n < LOOKED_AT && table->rows < TABLE_TEXTS_ROWS; n++) {
-        const ClientEvent *event = &index->clients.items[end];
-        if (event->client != client || (skip > 0 && skip--)) continue;
-        add_event(scene->model, table, event);
-    }
-}
-
 void dock_client(const Scene *scene, Rect rect, HostId client)
 {
-    static const TableColumn columns[COLUMNS] = {
-        {.title = "time", .width = 72},
-        {.title = "request", .width = 180, .is_strong = true},
-        {.title = "node", .width = 48},
-        {.title = "reply"},
-        {.title = "latency", .width = 80}};
-    TableTexts *table = mem_alloc(NULL, sizeof(*table));
-    table->columns = COLUMNS;
-    collect(scene, client, table);
-    if (table->rows > 0) dock_table(scene, rect, columns, table);
-    else
+    Rect room = rect_inset(rect, 15, 10);
+    float shared = fmaxf(room.w - 240, 0);
+    const DockColumn columns[] = {{"time", 92, false},
+                                  {"request", shared / 2, true},
+                                  {"node", 58, false},
+                                  {"reply", shared / 2, false},
+                                  {"latency", DOCK_REST, false}};
+    uint32_t end = 0, skip = scene->ui->dock_first, shown = 0;
+    const RunIndex *index = scene->ui->index;
+    if (index) run_index_clients(index, scene->model->state.seq, SIM_TIME_NEVER, &end);
+    for (uint32_t n = 0; end-- > 0 && n < LOOKED_AT && room.h >= DOCK_LINE; n++) {
+        const ClientEvent *event = &index->clients.items[end];
+        if (event->client != client || (skip > 0 && skip--)) continue;
+        if (shown++ == 0) dock_titles(scene, &room, columns);
+        draw_request(dock_row(scene, &room, columns), event);
+    }
+    if (shown == 0)
         dock_sentence(scene, rect, "*%s* is a client. It has received no reply yet.",
                       panel_host(scene->model, client));
-    mem_free(NULL, table, sizeof(*table));
 }

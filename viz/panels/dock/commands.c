@@ -11,17 +11,16 @@
 #include "viz/panels/dock/next_commands.h"
 #include "viz/scene/request.h"
 #include "viz/draw/letters.h"
-#include "viz/ui/label.h"
 
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
 
 #define ROWS_MAX   1000u
-#define PADDING_X  12.0f
-#define PADDING_Y  10.0f
-#define TIME_WIDTH 62.0f
-#define HOST_WIDTH 42.0f
+#define PADDING_X  15.0F
+#define PADDING_Y  12.0F
+#define TIME_WIDTH 80.0F
+#define HOST_WIDTH 54.0F
 #define REPLIES    256u /* remembered until their command is found */
 #define LINE_SIZE  160u
 
@@ -217,16 +216,15 @@ static void find_rows(const Scene *scene, uint32_t most, CommandRows *rows)
 
 static void draw_row(const Scene *scene, Rect line, const CommandRow *row, bool is_last)
 {
-    const Ui *ui = &scene->draw;
-    const Theme *theme = ui->theme;
+    const Theme *theme = dock_colors(scene);
     char words[80];
     bool is_error = tell_reply(scene->model, row, words, sizeof(words));
     if (row->count > 1) snprintf(words, sizeof(words), "%u times", row->count);
-    if (is_last) draw_rect(ui->list, rect_inset(line, -8, 0), 4, theme->raised, STROKE_NONE);
+    if (is_last) dock_highlight(scene, line);
     Rect rest = line;
     char time[24];
     snprintf(time, sizeof(time), "%.3f", (double)row->time / 1e9);
-    label_in(ui, rect_take_left(&rest, TIME_WIDTH), ALIGN_LEFT, 0, TYPE_TABLE, theme->text3, time);
+    dock_write(scene, rect_take_left(&rest, TIME_WIDTH), theme->text3, time);
     char prompt[64];
     bool has_client = row->client != HOST_NONE, has_host = row->host != HOST_NONE;
     snprintf(prompt, sizeof(prompt), "%s%s%s>",
@@ -235,40 +233,31 @@ static void draw_row(const Scene *scene, Rect line, const CommandRow *row, bool 
              has_host     ? panel_host(scene->model, row->host)
              : has_client ? ""
                           : "all");
-    Rect host = rect_take_left(&rest, fmaxf(HOST_WIDTH, label_width(ui, TYPE_TABLE, prompt) + 8));
-    label_in(ui, host, ALIGN_LEFT, 0, TYPE_TABLE, theme->text3, prompt);
-    float reply = label_width(ui, TYPE_TABLE, words);
-    reply = fminf(reply, fmaxf(rest.w / 2, rest.w - label_width(ui, TYPE_TABLE, row->line) - 16));
+    Rect host = rect_take_left(&rest, fmaxf(HOST_WIDTH, dock_text_width(scene, prompt) + 8));
+    dock_write(scene, host, theme->text3, prompt);
+    float reply = dock_text_width(scene, words);
+    reply = fminf(reply, fmaxf(rest.w / 2, rest.w - dock_text_width(scene, row->line) - 16));
     /* Until its reply comes, a long command gets the room of the word "pending". */
-    if (!row->reply && label_width(ui, TYPE_TABLE, row->line) > rest.w) reply = 0;
-    label_in(ui, rect_take_right(&rest, reply), ALIGN_LEFT, 0, TYPE_TABLE,
-             is_error ? theme->danger_text : theme->text2, words);
+    if (!row->reply && dock_text_width(scene, row->line) > rest.w) reply = 0;
+    dock_write(scene, rect_take_right(&rest, reply + 0.25F),
+               is_error ? theme->danger_text : theme->text2, words);
     rest.w -= 8;
-    /* A long command is cut inside a word, so that as much of it as possible is seen. */
-    char shown[LINE_SIZE + 4];
-    uint32_t size = (uint32_t)strlen(row->line);
-    uint32_t room = (uint32_t)fmaxf(rest.w / label_width(ui, TYPE_TABLE, "0"), 1);
-    snprintf(shown, sizeof(shown), "%.*s%s",
-             (int)(size > room ? letters_whole(row->line, room - 1) : size), row->line,
-             size > room ? "…" : "");
-    label_in(ui, rest, ALIGN_LEFT, 0, TYPE_TABLE, row->count > 1 ? theme->text2 : theme->text,
-             shown);
+    dock_write(scene, rest, row->count > 1 ? theme->text2 : theme->text, row->line);
 }
 
 /* What will be sent is faint, and has no time. */
 static void draw_next(const Scene *scene, Rect line, const NextCommand *next)
 {
-    const Ui *ui = &scene->draw;
-    Color ink = ui->theme->ghost;
+    Color ink = dock_colors(scene)->text3;
     char prompt[40];
     Rect rest = line;
     rect_take_left(&rest, TIME_WIDTH);
     snprintf(prompt, sizeof(prompt), "%s>", panel_host(scene->model, next->host));
-    label_in(ui, rect_take_left(&rest, HOST_WIDTH), ALIGN_LEFT, 0, TYPE_TABLE, ink, prompt);
-    float note = label_width(ui, TYPE_TABLE, next->note);
-    label_in(ui, rect_take_right(&rest, note + 1), ALIGN_LEFT, 0, TYPE_TABLE, ink, next->note);
+    dock_write(scene, rect_take_left(&rest, HOST_WIDTH), ink, prompt);
+    float note = dock_text_width(scene, next->note);
+    dock_write(scene, rect_take_right(&rest, note + 1), ink, next->note);
     rest.w -= 12;
-    label_in(ui, rest, ALIGN_LEFT, 0, TYPE_TABLE, ink, next->line);
+    dock_write(scene, rest, ink, next->line);
 }
 
 void dock_commands(const Scene *scene, Rect rect)
@@ -276,7 +265,7 @@ void dock_commands(const Scene *scene, Rect rect)
     NextCommand next[NEXT_MAX];
     CommandRows *rows = mem_alloc(NULL, sizeof(*rows));
     Rect inside = rect_inset(rect, PADDING_X, PADDING_Y);
-    float pitch = type_style(TYPE_TABLE, scene->draw.projector).line + 1;
+    float pitch = DOCK_LINE + 1;
     uint32_t fits = inside.h > pitch ? (uint32_t)(inside.h / pitch) : 1;
     uint32_t skip = scene->ui->dock_first;
     uint32_t coming = skip == 0 && scene->ui->selected == HOST_NONE

@@ -1,12 +1,16 @@
 /* dock.c -- what the tabs of the side panel share. */
 #include "viz/panels/dock/dock.h"
 
-#include "viz/scene/panel.h"
+#include "sim/base/text/utf8.h"
 #include "viz/scene/real.h"
-#include "viz/ui/rich.h"
 
+#include <math.h>
 #include <stdarg.h>
 #include <stdio.h>
+
+#define CELL_GAP 10.0F
+
+static const TextStyle table_style = {.size = TEXT_SIZE_DENSE, .is_mono = true};
 
 void dock_sentence(const Scene *scene, Rect rect, const char *format, ...)
 {
@@ -15,17 +19,71 @@ void dock_sentence(const Scene *scene, Rect rect, const char *format, ...)
     va_start(args, format);
     vsnprintf(sentence, sizeof(sentence), format, args);
     va_end(args);
-    const Theme *theme = scene->draw.theme;
-    RichStyle style = {.role = TYPE_BODY, .color = theme->text2, .bold_color = theme->text};
-    Rect inside = rect_inset(rect, 24, 20);
-    if (inside.w > 560) inside.w = 560;
-    rich_draw(&scene->draw, inside, &style, sentence);
+    rect = rect_inset(rect, 16, 20);
+    prose_draw(scene->surface, (Prose){18, 25, rect.w, FONT_SANS_MEDIUM, dock_colors(scene)->text2},
+               (Point){rect.x, rect.y}, trace_text(sentence));
 }
 
-void dock_table(const Scene *scene, Rect rect, const TableColumn *columns, const TableTexts *texts)
+/* --- tables --- */
+
+float dock_text_width(const Scene *scene, const char *text)
 {
-    Table table = {columns, texts->columns, texts->cells, texts->rows, .chosen_row = -1};
-    table_draw(&scene->draw, rect_inset(rect, 12, 8), &table);
+    return diagram_text_width(&scene->surface->page, table_style, text);
+}
+
+/* diagram_text measures once for each letter that it omits, so most of them are dropped beforehand. */
+void dock_write(const Scene *scene, Rect rect, Color color, const char *text)
+{
+    TextStyle style = table_style;
+    Slice whole = slice_of(text);
+    uint32_t size = 0, columns = (uint32_t)(fmaxf(rect.w, 0) / dock_text_width(scene, "0"));
+    if (columns == 0) return;
+    for (uint32_t i = 0; i < columns + 2 && size < whole.size; i++)
+        size += utf8_size_at(whole, size);
+    style.color = color;
+    style.width = rect.w;
+    diagram_label(&scene->surface->page, (Point){rect.x, rect_center(rect).y}, style, "%.*s",
+                  (int)size, text);
+}
+
+DockRow dock_row(const Scene *scene, Rect *room, const DockColumn *columns)
+{
+    return (DockRow){scene, columns, rect_take_top(room, DOCK_LINE)};
+}
+
+void dock_cell(DockRow *row, Color color, const char *format, ...)
+{
+    const Theme *colors = dock_colors(row->scene);
+    const DockColumn *column = row->column++;
+    char text[256];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(text, sizeof(text), format, arguments);
+    va_end(arguments);
+    Rect cell = rect_take_left(&row->rest, column->width);
+    if (column->width < DOCK_REST) cell.w -= CELL_GAP;
+    if (color == COLOR_NONE) color = column->is_strong ? colors->text : colors->text2;
+    dock_write(row->scene, cell, color, text);
+}
+
+void dock_titles(const Scene *scene, Rect *room, const DockColumn *columns)
+{
+    Rect row = rect_take_top(room, DOCK_LINE);
+    for (; row.w > 0; columns++) {
+        Rect cell = rect_take_left(&row, columns->width);
+        if (cell.w > 0)
+            diagram_text(&scene->surface->page, (Point){cell.x, rect_center(cell).y},
+                         (TextStyle){.size = TEXT_SIZE_DENSE,
+                                     .color = dock_colors(scene)->text3,
+                                     .width = cell.w},
+                         columns->title);
+    }
+}
+
+void dock_highlight(const Scene *scene, Rect row)
+{
+    draw_rect(&scene->surface->page.list, rect_inset(row, -10, 0), 4, dock_colors(scene)->raised,
+              STROKE_NONE);
 }
 
 /* --- the bar --- */

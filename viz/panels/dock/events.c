@@ -2,15 +2,11 @@
 #include "viz/panels/dock/dock.h"
 
 #include "sim/trace/record.h"
-#include "viz/ui/control.h"
-#include "viz/ui/field.h"
-#include "viz/ui/label.h"
 
 #include <math.h>
 #include <string.h>
 
-#define TABLE_MARGINS 16.0F
-#define TIME_WIDTH    72.0f
+#define TIME_WIDTH 92.0F
 
 void dock_event_text(const TraceRecord *record, const TraceState *names, const RunIndex *index,
                      Text *out)
@@ -41,9 +37,18 @@ static void draw_toolbar(const Scene *scene, Rect bar)
 {
     const EventsUi *events = &scene->ui->tabs->events;
     dock_routine_button(scene, &bar, !events->shows_routine);
-    field_draw(&scene->draw, bar, &events->filter, events->has_focus,
-               "Filter, such as: n2 vote -denies");
-    ui_hit(&scene->draw, bar, (Action){DOCK_ACTION_FILTER, 0});
+    ContentItem field = {.kind = CONTENT_FIELD,
+                         .action = DOCK_ACTION_FILTER,
+                         .number = events->has_focus ? events->filter.cursor + 1 : 0};
+    text_append(&field.value, "%s", events->filter.chars);
+    content_draw_button(scene->surface, &field, bar);
+    text_deinit(&field.value);
+    if (events->filter.size == 0)
+        diagram_text(&scene->surface->page, (Point){bar.x + 14, rect_center(bar).y},
+                     (TextStyle){.size = TEXT_SIZE_DENSE,
+                                 .color = dock_colors(scene)->text3,
+                                 .width = bar.w - 20},
+                     "Filter, such as: n2 vote -denies");
 }
 
 /* Writes the text of listed event `index`. Returns where its second row begins, or 0 if it fits into `columns`. */
@@ -82,56 +87,50 @@ static uint32_t first_event(const Scene *scene, uint32_t rows, uint32_t columns)
     return first < latest ? first : latest;
 }
 
-/* Draws the list of events. Those after the moment shown are dimmed, and a line separates them from earlier ones. */
-static void draw_rows(const Scene *scene, Rect rect)
+/* `second` is where the second row of the text begins, or 0. */
+static void draw_event(const Scene *scene, Rect rect, const TraceRecord *record, Text *text,
+                       uint32_t second)
 {
-    static const TableColumn columns[] = {{.width = TIME_WIDTH, .align = ALIGN_RIGHT},
-                                          {.is_strong = true}};
-    const EventsUi *events = &scene->ui->tabs->events;
-    const Ui *draw = &scene->draw;
-    TableCell cells[EVENT_ROWS_MAX * 2];
-    Text words[EVENT_ROWS_MAX] = {{0}};
-    char times[EVENT_ROWS_MAX][32];
-    Table table = {.columns = columns, .column_count = 2, .cells = cells, .chosen_row = -1};
-    uint32_t rows = table_rows_visible(draw, rect, &table), passed = 0;
-    if (rows > EVENT_ROWS_MAX) rows = EVENT_ROWS_MAX;
-    uint32_t width = (uint32_t)fmaxf(
-        (rect.w - TIME_WIDTH - TABLE_MARGINS) / label_width(draw, TYPE_TABLE, "0"), 1);
-    uint32_t first = first_event(scene, rows, width), count = 0, passed_rows = 0;
+    const Theme *colors = dock_colors(scene);
     uint64_t now = scene->model->state.seq;
-    float line = type_style(TYPE_TABLE, draw->projector).line;
-    for (; table.row_count < rows && first + count < events->search.found.count; count++) {
+    bool is_fault = fault_started_by(record) != FAULT_NONE &&
+                    faults_planned(&scene->ui->index->facts->faults, record->seq) == PLANNED_NONE;
+    Color color = is_fault ? colors->danger_text : colors->text;
+    char time[32];
+    panel_time(record->time, 3, time, sizeof(time));
+    hit_add(&scene->surface->hits, rect, DOCK_ACTION_EVENT, (int64_t)record->seq);
+    if (record->seq == now) dock_highlight(scene, rect);
+    if (record->seq > now) color = colors->text3;
+    Rect times = rect_take_left(&rect, TIME_WIDTH);
+    dock_write(scene, rect_take_top(&times, DOCK_LINE), record->seq > now ? color : colors->text2,
+               time);
+    if (second > 0) text->chars[second - 1] = '\0';
+    dock_write(scene, rect_take_top(&rect, DOCK_LINE), color, text_chars(text));
+    if (second > 0) dock_write(scene, rect, color, text->chars + second);
+}
+
+/* Draws the list of events. Those after the moment shown are dimmed, and a line separates them from earlier ones. */
+static void draw_rows(const Scene *scene, Rect room)
+{
+    const RecordNumbers *found = &scene->ui->tabs->events.search.found;
+    uint32_t rows = (uint32_t)fminf(room.h / DOCK_LINE, EVENT_ROWS_MAX);
+    uint32_t columns = (uint32_t)fmaxf((room.w - TIME_WIDTH) / dock_text_width(scene, "0"), 1);
+    uint32_t next = array_until(found, scene->model->state.seq);
+    Text text = {0};
+    for (uint32_t i = first_event(scene, rows, columns);; i++) {
         TraceRecord record;
-        size_t row = table.row_count;
-        uint32_t second = read_event(scene, first + count, width, &record, &words[count]);
-        if (second > 0 && row + 1 == rows) break;
-        panel_time(record.time, 3, times[count], sizeof(times[count]));
-        bool is_fault =
-            fault_started_by(&record) != FAULT_NONE &&
-            faults_planned(&scene->ui->index->facts->faults, record.seq) == PLANNED_NONE;
-        TableTone tone = record.seq > now ? TABLE_FAINT : is_fault ? TABLE_DANGER : TABLE_PLAIN;
-        cells[2 * row] = (TableCell){times[count], record.seq > now ? TABLE_FAINT : TABLE_PLAIN};
-        cells[2 * row + 1] = (TableCell){text_chars(&words[count]), tone};
-        table.row_count += second > 0 ? 2 : 1;
-        if (second > 0) {
-            words[count].chars[second - 1] = '\0';
-            cells[2 * row + 2] = (TableCell){"", tone};
-            cells[2 * row + 3] = (TableCell){words[count].chars + second, tone};
-        }
-        ui_hit(draw,
-               (Rect){rect.x, rect.y + (float)row * line, rect.w, second > 0 ? 2 * line : line},
-               (Action){DOCK_ACTION_EVENT, (int64_t)record.seq});
-        if (record.seq == now) table.chosen_row = (int64_t)row;
-        passed += record.seq <= now;
-        if (record.seq <= now) passed_rows = table.row_count;
+        if (i == next)
+            draw_line(&scene->surface->page.list, (Point){room.x - 10, room.y},
+                      (Point){rect_right(room) + 10, room.y},
+                      stroke_solid(dock_colors(scene)->text2, 1));
+        if (i == found->count) break;
+        uint32_t second = read_event(scene, i, columns, &record, &text),
+                 needed = second > 0 ? 2 : 1;
+        if (needed > rows) break;
+        rows -= needed;
+        draw_event(scene, rect_take_top(&room, (float)needed * DOCK_LINE), &record, &text, second);
     }
-    table_draw(draw, rect, &table);
-    if (array_until(&events->search.found, now) == first + passed) {
-        float y = rect.y + (float)passed_rows * line;
-        draw_line(draw->list, (Point){rect.x - 10, y}, (Point){rect_right(rect) + 10, y},
-                  stroke_solid(draw->theme->text2, 1));
-    }
-    for (uint32_t i = 0; i < rows; i++) text_deinit(&words[i]);
+    text_deinit(&text);
 }
 
 void dock_events(const Scene *scene, Rect rect)
@@ -140,9 +139,8 @@ void dock_events(const Scene *scene, Rect rect)
     draw_toolbar(scene, dock_take_toolbar(&rect));
     Rect bar = dock_message_bar(scene, &rect, search,
                                 "Click an event to go to it, or a message to drop it.");
-    dock_button(scene, &bar, "Follow the cursor",
-                scene->ui->tabs->events.top ? CONTROL_NORMAL : CONTROL_CHOSEN,
-                (Action){DOCK_ACTION_FOLLOW, 0});
-    if (search->found.count > 0) draw_rows(scene, rect_inset(rect, 12, 2));
+    dock_button(scene, &bar, "Follow the cursor", !scene->ui->tabs->events.top, DOCK_ACTION_FOLLOW,
+                0);
+    if (search->found.count > 0) draw_rows(scene, rect_inset(rect, 15, 2));
     else if (!search->is_pending) dock_sentence(scene, rect, "No event matches the filter.");
 }

@@ -5,16 +5,15 @@
 #include "sim/cluster/log/serverlog.h"
 #include "viz/scene/panel.h"
 #include "viz/terminal/nodes.h"
-#include "viz/ui/label.h"
 
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
-#define PADDING_X    12.0f
-#define PADDING_Y    10.0f
-#define TIME_WIDTH   66.0f
-#define MARKS_WIDTH  30.0f
+#define PADDING_X    15.0F
+#define PADDING_Y    12.0F
+#define TIME_WIDTH   84.0F
+#define MARKS_WIDTH  40.0F
 #define MESSAGE_SIZE 1024u
 #define ID_DIGITS    8u
 #define COLUMNS_MIN  20u
@@ -74,48 +73,42 @@ static uint32_t first_fitting(const Model *model, const ServerLog *log, uint32_t
     return first;
 }
 
-/* Draws an entry from *row downwards, and moves *row below it. */
-static void draw_entry(const Scene *scene, Rect *row, const ServerLog *log, const LogEntry *entry,
+/* Draws an entry at the top of *room, and takes its rows from it. */
+static void draw_entry(const Scene *scene, Rect *room, const ServerLog *log, const LogEntry *entry,
                        uint32_t columns)
 {
-    const Ui *ui = &scene->draw;
-    const Theme *theme = ui->theme;
+    static const DockColumn cells[] = {
+        {.width = TIME_WIDTH}, {.width = MARKS_WIDTH}, {.width = DOCK_REST}};
+    const Theme *theme = dock_colors(scene);
     Color ink = entry->level == LL_WARNING  ? theme->text
                 : entry->level == LL_NOTICE ? theme->text2
                                             : theme->text3;
-    float y = label_middle(ui, *row, TYPE_TABLE);
-    label_drawf(ui, (Point){row->x, y}, ALIGN_LEFT, TYPE_TABLE, theme->text3, "%.3f",
-                (double)entry->time / 1e9);
-    label_drawf(ui, (Point){row->x + TIME_WIDTH, y}, ALIGN_LEFT, TYPE_TABLE, ink, "%c %c",
-                entry->role, SERVERLOG_MARKS[entry->level]);
     char whole[MESSAGE_SIZE];
     Slice message = message_of(scene->model, log, entry, whole);
-    do {
+    DockRow row = dock_row(scene, room, cells);
+    dock_cell(&row, theme->text3, "%.3f", (double)entry->time / 1e9);
+    dock_cell(&row, ink, "%c %c", entry->role, SERVERLOG_MARKS[entry->level]);
+    for (;;) {
         Slice part = take_row(&message, columns);
-        char chars[COLUMNS_MAX + 1];
-        snprintf(chars, sizeof(chars), "%.*s", (int)part.size, part.chars);
-        Point at = {row->x + TIME_WIDTH + MARKS_WIDTH, label_middle(ui, *row, TYPE_TABLE)};
-        label_draw(ui, at, ALIGN_LEFT, TYPE_TABLE, ink, chars);
-        row->y += row->h;
-    } while (message.size > 0);
+        dock_cell(&row, ink, "%.*s", (int)part.size, part.chars);
+        if (message.size == 0 || room->h < DOCK_LINE) break;
+        row = dock_row(scene, room, &cells[2]);
+        rect_take_left(&row.rest, TIME_WIDTH + MARKS_WIDTH);
+    }
 }
 
 /* Draws the latest lines of a server log that fit, or earlier ones if scrolled. Entries from `count` on are ignored. */
 static void draw_log(const Scene *scene, Rect inside, const ServerLog *log, uint32_t count)
 {
-    const Ui *ui = &scene->draw;
-    float pitch = type_style(TYPE_TABLE, ui->projector).line;
-    float fit =
-        (inside.w - TIME_WIDTH - MARKS_WIDTH) * 10 / label_width(ui, TYPE_TABLE, "0123456789");
+    float fit = (inside.w - TIME_WIDTH - MARKS_WIDTH) * 10 / dock_text_width(scene, "0123456789");
     uint32_t columns = fit > COLUMNS_MAX   ? COLUMNS_MAX
                        : fit > COLUMNS_MIN ? (uint32_t)fit
                                            : COLUMNS_MIN;
-    uint32_t rows = inside.h > pitch ? (uint32_t)(inside.h / pitch) : 1;
+    uint32_t rows = inside.h > DOCK_LINE ? (uint32_t)(inside.h / DOCK_LINE) : 1;
     uint32_t end = count > scene->ui->dock_first ? count - scene->ui->dock_first : 1;
     while (end < count && first_fitting(scene->model, log, end + 1, rows, columns) == 0) end++;
-    Rect row = {inside.x, inside.y, inside.w, pitch};
     for (uint32_t i = first_fitting(scene->model, log, end, rows, columns); i < end; i++)
-        draw_entry(scene, &row, log, &log->entries.items[i], columns);
+        draw_entry(scene, &inside, log, &log->entries.items[i], columns);
 }
 
 void dock_log(const Scene *scene, Rect rect)

@@ -3,18 +3,14 @@
 
 #include "viz/figures/motion/fit.h"
 #include "viz/figures/sequence/figure.h"
-#include "viz/ui/label.h"
 
-static bool draw_host(const Scene *scene, Rect *bar, HostId host)
+#define HOST_TRIM 6.0F /* a host's button is narrower than others, so that more of them fit */
+#define HOST_GAP  5.0F
+
+static void add_host(const Scene *scene, Content *buttons, HostId host)
 {
-    const char *name = panel_host(scene->model, host);
-    bool is_selected = host_list_has(&scene->ui->tabs->sequence.selected, host);
-    float width = label_width(&scene->draw, TYPE_TITLE, name) + 17;
-    if (width > bar->w) return false;
-    control_button(&scene->draw, rect_take_left(bar, width), name,
-                   is_selected ? CONTROL_CHOSEN : CONTROL_NORMAL, (Action){DOCK_ACTION_HOST, host});
-    rect_take_left(bar, 4);
-    return true;
+    content_add_switch(buttons, panel_host(scene->model, host), DOCK_ACTION_HOST, host,
+                       host_list_has(&scene->ui->tabs->sequence.selected, host));
 }
 
 /* Draws a button that selects each host. If not all fit, the hosts that are in the sequence figure come first. */
@@ -23,15 +19,28 @@ static void draw_toolbar(const Scene *scene, Rect bar)
     const HostList *lanes = &scene->ui->tabs->sequence.lanes;
     uint32_t count = scene->model->state.hosts.count;
     dock_routine_button(scene, &bar, scene->ui->tabs->sequence.hides_routine);
+    Content buttons = {0};
     float needed = 0;
-    for (uint32_t i = 0; i < count && needed <= bar.w; i++)
-        needed += label_width(&scene->draw, TYPE_TITLE, panel_host(scene->model, (HostId)i)) + 21;
-    bool all_fit = needed <= bar.w;
-    for (uint32_t i = 0; !all_fit && i < lanes->count; i++) draw_host(scene, &bar, lanes->items[i]);
-    for (uint32_t i = 0; i < count; i++) {
-        bool is_drawn = !all_fit && host_list_has(lanes, (HostId)i);
-        if (!is_drawn && !draw_host(scene, &bar, (HostId)i)) break;
+    for (uint32_t i = 0; i < count && needed <= bar.w; i++) {
+        add_host(scene, &buttons, (HostId)i);
+        needed +=
+            content_button_width(scene->surface, &buttons.items.items[i]) - HOST_TRIM + HOST_GAP;
     }
+    if (needed > bar.w) {
+        uint32_t listed = buttons.items.count;
+        content_deinit(&buttons);
+        for (uint32_t i = 0; i < lanes->count; i++) add_host(scene, &buttons, lanes->items[i]);
+        for (uint32_t i = 0; i < listed; i++) {
+            if (!host_list_has(lanes, (HostId)i)) add_host(scene, &buttons, (HostId)i);
+        }
+    }
+    for (uint32_t i = 0; i < buttons.items.count; i++) {
+        float width = content_button_width(scene->surface, &buttons.items.items[i]) - HOST_TRIM;
+        if (width > bar.w) break;
+        content_draw_button(scene->surface, &buttons.items.items[i], rect_take_left(&bar, width));
+        rect_take_left(&bar, HOST_GAP);
+    }
+    content_deinit(&buttons);
 }
 
 static Records records_near(const Scene *scene)
@@ -48,7 +57,8 @@ static void draw_figure(const Scene *scene, Rect rect)
 {
     const SequenceUi *sequence = &scene->ui->tabs->sequence;
     const Model *model = scene->model;
-    FigureFit fit = figure_fit(rect, scene->draw.projector);
+    Diagram *page = &scene->surface->page;
+    FigureFit fit = figure_fit(rect);
     FigureInput input = {.model = model,
                          .index = scene->ui->index,
                          .kind = FIGURE_SEQUENCE,
@@ -59,16 +69,16 @@ static void draw_figure(const Scene *scene, Rect rect)
     ShardPalette palette = shard_palette(model, scene->ui);
     Diagram still = {0};
     HitList hits = {0};
-    diagram_begin(&still, scene->draw.metrics, &palette);
+    diagram_begin(&still, page->metrics, &palette);
     sequence_figure_draw_traffic(
         &still, &input, &(SequenceTraffic){records_near(scene), scene->ui->chosen_message, &hits});
     diagram_finish(&still);
-    draw_rect(scene->draw.list, rect, 6, scene->draw.theme->stage, STROKE_NONE);
-    figure_fit_draw(scene->draw.list, &still, fit);
+    draw_rect(&page->list, rect, 6, page->colors.stage, STROKE_NONE);
+    figure_fit_draw(&page->list, &still, fit);
     for (uint32_t i = 0; i < hits.items.count; i++) {
         const Hit *hit = &hits.items.items[i];
-        ui_hit(&scene->draw, transform_rect(fit.transform, hit->rect),
-               (Action){DOCK_ACTION_MESSAGE, hit->argument});
+        hit_add(&scene->surface->hits, transform_rect(fit.transform, hit->rect),
+                DOCK_ACTION_MESSAGE, hit->argument);
     }
     hit_deinit(&hits);
     diagram_deinit(&still);
@@ -95,7 +105,7 @@ void dock_sequence(const Scene *scene, Rect rect)
         return;
     }
     Rect bar = dock_message_bar(scene, &rect, &sequence->search, hint_of(scene));
-    dock_button(scene, &bar, "Later", CONTROL_NORMAL, (Action){DOCK_ACTION_STEP, 1});
-    dock_button(scene, &bar, "Earlier", CONTROL_NORMAL, (Action){DOCK_ACTION_STEP, -1});
+    dock_button(scene, &bar, "Later", false, DOCK_ACTION_STEP, 1);
+    dock_button(scene, &bar, "Earlier", false, DOCK_ACTION_STEP, -1);
     draw_figure(scene, rect_inset(rect, 4, 0));
 }

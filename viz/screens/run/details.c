@@ -8,10 +8,10 @@
 #define TERMINAL_WIDTH 748.0F
 #define TAB_ROW        44.0F
 #define PADDING        16.0F
-/* The scale of the canvas. The widgets' smallest text, of 11.5 px, then has 14 px in a window of 1280x720. */
-#define SCALE            1.22F
-#define CANVAS_WIDTH_MIN 440.0F /* in a narrower panel, the canvas shrinks */
-#define TABLE_WIDTH_MIN  594.0F /* the same for CLUSTER NODES */
+/* The scale of the canvas. Its tables then have 74 letters in a row. */
+#define SCALE            0.95F
+#define CANVAS_WIDTH_MIN 564.0F /* in a narrower panel, the canvas shrinks */
+#define TABLE_WIDTH_MIN  760.0F /* the same for CLUSTER NODES */
 
 static const struct {
     DockTab tab;
@@ -50,7 +50,7 @@ void details_add_tabs(const RunScreen *screen, Content *content)
     }
 }
 
-/* The Node tab describes a client or a real client with widgets. */
+/* The Node tab describes a client or a real client with a table. */
 static bool is_content(const RunScreen *screen)
 {
     const UiState *ui = screen->ui;
@@ -86,20 +86,20 @@ void details_draw_canvas(RunScreen *screen, float width, float height)
     PanelCanvas *canvas = &screen->canvas;
     const MotionSource *source = screen->source;
     Rect rect = {0, 0, width, height};
-    UiState ui = *screen->ui;
-    ui.mouse = transform_invert(transform_then(canvas->to_grid, screen->to_window), ui.mouse);
-    Scene scene = {panel_ui_with_hits(&canvas->list, &canvas->hits, &ui, source->metrics),
-                   source->model, &ui};
-    scene.draw.projector = false; /* the canvas is scaled as a whole */
-    draw_clear(&canvas->list);
-    hit_clear(&canvas->hits);
+    Diagram *page = &canvas->surface.page;
+    Scene scene = {&canvas->surface, source->model, screen->ui};
+    diagram_begin(page, source->metrics, &(ShardPalette){.theme = theme_get(screen->ui->theme)});
+    page->is_dense = true;
+    page->background = page->colors.panel;
+    hit_clear(&canvas->surface.hits);
     canvas->map = (Rect){0};
     canvas->size = (Point){width, height};
     if (screen->is_loading) return;
-    draw_clip(&canvas->list, rect);
-    if (ui.dock == DOCK_SLOTS) canvas->map = details_draw_slots(screen, &scene.draw, rect);
+    draw_clip(&page->list, rect);
+    if (screen->ui->dock == DOCK_SLOTS)
+        canvas->map = details_draw_slots(screen, &canvas->surface, rect);
     else dock_draw(&scene, rect);
-    draw_unclip(&canvas->list);
+    draw_unclip(&page->list);
 }
 
 static void draw_canvas(RunScreen *screen, Rect rect)
@@ -111,9 +111,10 @@ static void draw_canvas(RunScreen *screen, Rect rect)
     canvas->to_grid = (Transform){scale, {rect.x, rect.y}};
     details_draw_canvas(screen, rect.w / scale, rect.h / scale);
     diagram_object(&surface->page, OBJECT_SHAPE, HOST_NONE, "tab")->bounds = rect;
-    draw_copy(&surface->page.list, &canvas->list, 0, canvas->list.items.count, canvas->to_grid, 1);
-    for (uint32_t i = 0; i < canvas->hits.items.count; i++) {
-        Hit hit = canvas->hits.items.items[i];
+    draw_copy(&surface->page.list, &canvas->surface.page.list, 0,
+              canvas->surface.page.list.items.count, canvas->to_grid, 1);
+    for (uint32_t i = 0; i < canvas->surface.hits.items.count; i++) {
+        Hit hit = canvas->surface.hits.items.items[i];
         hit_add(&surface->hits, transform_rect(canvas->to_grid, hit.rect), hit.action,
                 hit.argument);
     }

@@ -7,19 +7,17 @@
 #include "viz/scene/choice.h"
 #include "viz/scene/heat.h"
 #include "viz/scene/panel.h"
-#include "viz/ui/control.h"
-#include "viz/ui/label.h"
 
 #include <stdarg.h>
 #include <string.h>
 
 #define SIDE     128U /* slots in a row */
-#define MARGIN_X 14.0F
-#define LINE     22.0F
+#define MARGIN_X 18.0F
+#define LINE     28.0F
 #define HEAT_MIN 0.25F /* the strength of a slot's colour without any load */
 
 typedef struct SlotMap {
-    const Ui *draw;
+    Diagram *page;
     const UiState *ui;
     const Model *model; /* the true state, or the view of one host */
     ShardPalette palette;
@@ -46,15 +44,15 @@ int details_slot_at(const RunScreen *screen, Point at)
 static Color color_of(const SlotMap *self, HostId owner)
 {
     Color fill, ink;
-    if (owner == HOST_NONE) return self->draw->theme->stage;
-    if (!panel_is_running(self->model, owner)) return self->draw->theme->danger;
+    if (owner == HOST_NONE) return self->page->colors.stage;
+    if (!panel_is_running(self->model, owner)) return self->page->colors.danger;
     uint16_t shard = self->model->hosts.items[owner].shard;
     /* Where many shards share a hue, every second one is paler. */
     if (shard_hue(&self->palette, shard, &fill, &ink))
         return self->palette.by_position && shard % 2
-                   ? color_mix(fill, self->draw->theme->panel, 0.3F)
+                   ? color_mix(fill, self->page->colors.panel, 0.3F)
                    : fill;
-    return shard % 2 ? self->draw->theme->ghost : self->draw->theme->line2;
+    return shard % 2 ? self->page->colors.ghost : self->page->colors.line2;
 }
 
 static void __attribute__((format(printf, 3, 4)))
@@ -68,13 +66,16 @@ add_line(SlotMap *self, Color chip, const char *format, ...)
     va_end(arguments);
     Rect line = rect_take_top(&self->legend, LINE);
     if (chip != COLOR_NONE)
-        control_chip(self->draw, rect_inset(rect_take_left(&line, LINE), 4, 4), chip);
-    label_in(self->draw, line, ALIGN_LEFT, 2, TYPE_BODY_STRONG, self->draw->theme->text, text);
+        draw_rect(&self->page->list, rect_inset(rect_take_left(&line, LINE), 5, 5), 4, chip,
+                  STROKE_NONE);
+    diagram_text(
+        self->page, (Point){line.x + 2, rect_center(line).y},
+        (TextStyle){.size = TEXT_SIZE_DENSE, .weight = WEIGHT_SEMIBOLD, .width = line.w - 2}, text);
 }
 
 static void mark(const SlotMap *self, uint32_t slot, Color color)
 {
-    draw_rect(self->draw->list, rect_inset(cell_of(self, slot), -3, -3), 2, COLOR_NONE,
+    draw_rect(&self->page->list, rect_inset(cell_of(self, slot), -3, -3), 2, COLOR_NONE,
               stroke_solid(color, 2));
 }
 
@@ -82,7 +83,7 @@ static void draw_cells_of(const SlotMap *self, const Model *truth)
 {
     static Color colors[SLOT_COUNT];
     static uint32_t counts[SLOT_COUNT];
-    const Theme *theme = self->draw->theme;
+    const Theme *theme = &self->page->colors;
     HeatMode mode = heat_mode(truth, self->ui);
     const Heat *heat = mode == HEAT_REQUESTS ? heat_now(truth, self->ui, NULL) : NULL;
     uint32_t most = heat ? heat->most : mode == HEAT_KEYS ? heat_keys(truth, self->ui, counts) : 0;
@@ -98,16 +99,16 @@ static void draw_cells_of(const SlotMap *self, const Model *truth)
             colors[slot] = theme->danger;
         if (has_choice && slot >= first && slot <= last) colors[slot] = theme->text;
     }
-    draw_cells(self->draw->list, (Point){self->map.x, self->map.y}, SIDE, SIDE, self->map.w / SIDE,
+    draw_cells(&self->page->list, (Point){self->map.x, self->map.y}, SIDE, SIDE, self->map.w / SIDE,
                colors, 0, COLOR_NONE);
-    draw_rect(self->draw->list, self->map, 0, COLOR_NONE, stroke_solid(theme->line2, 1));
+    draw_rect(&self->page->list, self->map, 0, COLOR_NONE, stroke_solid(theme->line2, 1));
 }
 
 /* Marks and names single slots: the one under the mouse, those of the script's picture, open ones and busy ones. */
 static void add_slots(SlotMap *self, const Model *truth)
 {
     const Model *model = self->model;
-    Color color = self->draw->theme->text;
+    Color color = self->page->colors.text;
     Picture picture = picture_now(truth, self->ui);
     const Heat *heat =
         heat_mode(truth, self->ui) == HEAT_REQUESTS ? heat_now(truth, self->ui, NULL) : NULL;
@@ -122,7 +123,7 @@ static void add_slots(SlotMap *self, const Model *truth)
         add_line(self, COLOR_NONE, "%s: slot %u", figure_text(row.cells[0]).chars, slot);
     }
     if (model->contest.count > 0)
-        add_line(self, self->draw->theme->danger, "%u slots: both %s and %s", model->contest.count,
+        add_line(self, self->page->colors.danger, "%u slots: both %s and %s", model->contest.count,
                  panel_host(model, model->contest.a), panel_host(model, model->contest.b));
     for (uint32_t i = 0; i < model->open_slots.count; i++) {
         const OpenSlotModel *open = &model->open_slots.items[i];
@@ -147,7 +148,7 @@ static void add_owners(SlotMap *self)
         else owners += counts[owner]++ == 0;
     }
     if (unowned > 0)
-        add_line(self, self->draw->theme->stage, "No owner: %s slots", count_text(unowned).chars);
+        add_line(self, self->page->colors.stage, "No owner: %s slots", count_text(unowned).chars);
     for (uint32_t host = 0; host < self->model->hosts.count && owners > 0; host++) {
         if (counts[host] == 0) continue;
         if (self->legend.h < 2 * LINE && owners > 1) break;
@@ -160,20 +161,26 @@ static void add_owners(SlotMap *self)
     if (owners > 0) add_line(self, COLOR_NONE, "%u more owners", owners);
 }
 
-Rect details_draw_slots(const RunScreen *screen, const Ui *draw, Rect rect)
+Rect details_draw_slots(const RunScreen *screen, Surface *surface, Rect rect)
 {
     static const char *const modes[] = {
         [HEAT_OFF] = "Owners", [HEAT_REQUESTS] = "Requests", [HEAT_KEYS] = "Keys"};
     const Model *truth = screen->source->model;
     HostId observer = live_figure_observer(truth, screen->ui);
     Model *seen = observer == HOST_NONE ? NULL : model_seen_create(truth, observer);
-    SlotMap self = {draw, screen->ui, seen ? seen : truth, screen->figure.still.palette,
+    SlotMap self = {&surface->page, screen->ui, seen ? seen : truth, screen->figure.still.palette,
                     .legend = rect_inset(rect, MARGIN_X, 4)};
-    control_segments(draw, (Point){self.legend.x, self.legend.y}, modes, ARRAY_LENGTH(modes),
-                     heat_mode(truth, screen->ui), DOCK_ACTION_HEAT);
-    rect_take_top(&self.legend, CONTROL_SEGMENTS_HEIGHT + 8);
-    label_in(draw, rect_take_bottom(&self.legend, LINE), ALIGN_LEFT, 0, TYPE_BODY,
-             draw->theme->text2, "Drag slots onto a node to move them.");
+    Content buttons = {0};
+    Rect row = rect_take_top(&self.legend, 32), hint = rect_take_bottom(&self.legend, LINE);
+    for (uint32_t i = 0; i < ARRAY_LENGTH(modes); i++)
+        content_add_switch(&buttons, modes[i], DOCK_ACTION_HEAT, i,
+                           i == heat_mode(truth, screen->ui));
+    content_draw_row(surface, &buttons, &row, ALIGN_LEFT);
+    content_deinit(&buttons);
+    rect_take_top(&self.legend, 12);
+    diagram_text(self.page, (Point){hint.x, rect_center(hint).y},
+                 (TextStyle){.size = TEXT_SIZE_DENSE, .color = self.page->colors.text2},
+                 "Drag slots onto a node to move them.");
     self.map = rect_take_left(&self.legend, fminf(self.legend.h, self.legend.w * 0.5F));
     self.map.h = self.map.w;
     rect_take_left(&self.legend, MARGIN_X / 2);

@@ -5,7 +5,7 @@
 
 #include "sim/analysis/metrics/requests.h"
 #include "viz/screens/run/screen.h"
-#include "viz/ui/ui.h"
+#include "viz/ui/rect.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -55,7 +55,7 @@ void details_add_agreement(const RunScreen *screen, Content *content);
 void details_add_metrics(const RunScreen *screen, Content *content);
 void details_add_causes(const RunScreen *screen, Content *content); /* of the latest decision */
 /* Draws the map of all slots and its legend, and returns the map's rectangle. */
-Rect details_draw_slots(const RunScreen *screen, const Ui *draw, Rect rect);
+Rect details_draw_slots(const RunScreen *screen, Surface *surface, Rect rect);
 
 uint32_t run_caption_words(const RunScreen *screen);
 /* Returns the height of the caption below the figure: that of `room`, or more if the text needs it. */

@@ -438,6 +438,5 @@ void run_screen_deinit(RunScreen *screen)
     text_deinit(&screen->note);
     text_deinit(&screen->event);
     text_deinit(&screen->rows);
-    draw_deinit(&screen->canvas.list);
-    hit_deinit(&screen->canvas.hits);
+    surface_deinit(&screen->canvas.surface);
 }

@@ -36,10 +36,9 @@ typedef struct StepCaption {
     CauseSearch search;
 } StepCaption;
 
-/* The tab of the side panel that is drawn with the widgets of viz/ui, at a scale of its own. */
+/* The tab of the side panel that is a table or a figure, at a scale of its own. */
 typedef struct PanelCanvas {
-    DrawList list;
-    HitList hits;
+    Surface surface;
     Point size;
     Rect map;          /* the slot map, in the canvas's px; empty if another tab is shown */
     Transform to_grid; /* from the canvas's px to those of the screen's layout */

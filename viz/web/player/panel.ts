@@ -15,7 +15,7 @@ export interface PanelFacts {
   first: number; // the item to which the keys have scrolled
 }
 
-const CANVAS_WIDTH = { least: 470, usual: 780 }; // in the px in which a tab is drawn
+const CANVAS_WIDTH = { least: 600, usual: 1000 }; // in the px in which a tab is drawn
 
 export class Panel {
   readonly root = element("section", "panel");

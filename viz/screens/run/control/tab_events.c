@@ -140,8 +140,8 @@ static uint64_t first_shown(App *app)
     const PanelCanvas *canvas = &app->run.screen.canvas;
     tab_events_frame(app);
     details_draw_canvas(&app->run.screen, canvas->size.x, canvas->size.y);
-    for (uint32_t i = 0; i < canvas->hits.items.count; i++) {
-        const Hit *hit = &canvas->hits.items.items[i];
+    for (uint32_t i = 0; i < canvas->surface.hits.items.count; i++) {
+        const Hit *hit = &canvas->surface.hits.items.items[i];
         if (hit->action == DOCK_ACTION_EVENT) return (uint64_t)hit->argument;
     }
     return 0;
