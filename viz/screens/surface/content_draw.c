@@ -180,6 +180,9 @@ static void draw_item(Surface *surface, const ContentItem *item, Rect rect)
         draw_line(&page->list, (Point){rect.x, rect.y}, (Point){rect_right(rect), rect.y},
                   stroke_solid(page->colors.line, 1));
     }
+    if (item->kind == CONTENT_ROW && item->mark == CONTENT_CHOSEN)
+        draw_rect(&page->list, rect_inset(rect, -GAP, 0), 6, page->colors.raised,
+                  stroke_solid(page->colors.text2, 1.5F));
     prose_draw(surface, prose, at, trace_text(text_chars(&item->text)));
     if (item->value.size > 0)
         diagram_label(page, (Point){rect_right(rect), at.y + prose.line / 2},
@@ -228,16 +231,22 @@ uint32_t content_last_page(Surface *surface, const Content *content, Rect room)
     return first;
 }
 
+uint32_t content_column_end(Surface *surface, const Content *content, uint32_t first, Rect room)
+{
+    if (first > 0 || page_end(surface, content, 0, room) < content->items.count)
+        rect_take_bottom(&room, SMALL_BUTTON);
+    return page_end(surface, content, first, room);
+}
+
 void content_draw_column(Surface *surface, const Content *content, uint32_t first, Rect room)
 {
     uint32_t count = content->items.count;
     if (count == 0) return;
     if (first >= count) first = count - 1;
-    uint32_t end = page_end(surface, content, first, room);
+    uint32_t end = content_column_end(surface, content, first, room);
     if (first > 0 || end < count) {
         Content buttons = {0};
         Rect row = rect_take_bottom(&room, SMALL_BUTTON);
-        end = page_end(surface, content, first, room);
         content_add_button(&buttons, "Top", first > 0 ? DOCK_ACTION_FIRST : 0, 0);
         content_add_button(&buttons, "Next page", end < count ? DOCK_ACTION_FIRST : 0, end);
         if (!surface->is_export) content_draw_row(surface, &buttons, &row, ALIGN_RIGHT);

@@ -16,7 +16,7 @@
 #define BUTTON_HEIGHT 52.0F
 
 typedef struct Surface {
-    const MotionSource *source; /* the run whose nodes are drawn as symbols in texts */
+    const MotionSource *source; /* the run whose nodes are drawn as symbols in texts, or NULL */
     const Diagram *stage;       /* on the run screen, the figure whose symbols those repeat */
     bool is_export; /* the frame is a slide or part of a film, without buttons or input */
     Rect bare_area; /* in a browser, which draws the texts itself, the figure's area; else empty */
@@ -82,6 +82,8 @@ void option_draw(Surface *surface, Rect rect, TraceText label, float size, bool 
 void content_draw_column(Surface *surface, const Content *content, uint32_t first, Rect room);
 /* Returns the `first` with which content_draw_column shows as much of a Content's end as possible. */
 uint32_t content_last_page(Surface *surface, const Content *content, Rect room);
+/* Returns the index after the last item that content_draw_column draws. */
+uint32_t content_column_end(Surface *surface, const Content *content, uint32_t first, Rect room);
 /* Draws a Content's buttons side by side at one end of *row, and removes their space from it. Buttons that do not fit
  * are left out, except for the last one. */
 void content_draw_row(Surface *surface, const Content *content, Rect *row, TextAlign align);

@@ -42,7 +42,7 @@ static float place_glyph(void *state, const char *chars, uint32_t count, float s
 {
     Surface *surface = state;
     NodeLook look;
-    if (size < (surface->page.is_dense ? TEXT_SIZE_LABEL : GLYPH_TEXT_MIN) ||
+    if (size < (surface->page.is_dense ? TEXT_SIZE_LABEL : GLYPH_TEXT_MIN) || !surface->source ||
         !figure_find_node(surface->source->model, (TraceText){chars, count}, &look))
         return 0;
     look.hides_badge = surface->page.is_dense; /* in a compact layout, omit the status icon */
