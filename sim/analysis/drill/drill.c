@@ -263,7 +263,7 @@ static void sum_up(Drill *drill)
         begun += fault->runs + fault->broken + fault->skipped > 0;
         if (fault->runs == 0) continue;
         if (!drill->cluster->is_during) add_to_row(&drill->rows[fault->kind], fault);
-        add_to_row(&drill->total, fault);
+        if (fault->kind != DRILL_UNDISTURBED) add_to_row(&drill->total, fault);
     }
     drill->is_finished = drill->cluster->state == DRILL_DOWN ||
                          (drill->runs >= drill->runs_wanted && begun == drill->faults.count);
