@@ -2,7 +2,8 @@
  * everything in its place. */
 #include "tests/viz/draw_expect.h"
 #include "tests/viz/legible.h"
-#include "viz/screens/drill/screen.h"
+#include "viz/app/overview.h"
+#include "viz/ui/rect.h"
 
 #include <CUnit/CUnit.h>
 
@@ -148,25 +149,29 @@ static void cluster_survives_its_file(void)
     text_deinit(&twice);
 }
 
-static const struct {
-    float width, height;
-    bool projector;
-} screens[] = {{1920, 1080, false}, {1600, 900, false}, {853, 480, true}};
+static const Point windows[] = {{1920, 1080}, {1600, 900}, {853, 480}, {390, 664}};
+
+static void draw(DrillScreen *board, ResultsPage *page, const TextMetrics *metrics, Point window)
+{
+    results_page_begin(page, metrics, THEME_DARK, (Rect){0, 0, window.x, window.y});
+    drill_screen_frame(board, (DrillStage){0}, page);
+    results_page_finish(page);
+}
 
 static void everything_has_its_place(void)
 {
     TextMetrics metrics = draw_metrics_plain();
+    ResultsPage page = {0};
     static const uint32_t sizes[] = {3, 6, 30, 300};
     for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
         DrillScreen board;
         open_made_up(&board, sizes[i], weak, sizes[i] >= 6 ? ARRAY_LENGTH(weak) : 0);
-        for (size_t k = 0; k < ARRAY_LENGTH(screens); k++) {
-            drill_screen_resize(&board, screens[k].width, screens[k].height, screens[k].projector);
-            drill_screen_frame(&board, &metrics);
+        for (size_t k = 0; k < ARRAY_LENGTH(windows); k++) {
+            draw(&board, &page, &metrics, windows[k]);
             uint32_t outside = 0, touching = 0;
             for (uint32_t n = 0; n < board.nodes.count; n++) {
                 Point at = board.nodes.items[n];
-                outside += !rect_contains(rect_inset(board.stage, board.radius, board.radius), at);
+                outside += !rect_contains(rect_inset(board.map, board.radius, board.radius), at);
                 for (uint32_t m = 0; m < n; m++) {
                     float x = board.nodes.items[m].x - at.x, y = board.nodes.items[m].y - at.y;
                     touching += x * x + y * y < 4 * board.radius * board.radius;
@@ -174,34 +179,34 @@ static void everything_has_its_place(void)
             }
             CU_ASSERT_EQUAL(outside, 0);
             CU_ASSERT_EQUAL(touching, 0);
-            CU_ASSERT_TRUE(rect_bottom(board.stage) <= board.cards.y);
-            CU_ASSERT_TRUE(rect_bottom(board.cards) <=
-                           (screens[k].projector ? screens[k].height : board.tried.y));
-            Legible frame = {.row = "a drill",
-                             .list = &board.list,
-                             .metrics = &metrics,
-                             .size_least = type_least(screens[k].projector)};
+            CU_ASSERT_FALSE(rect_meets(board.map, page.column));
+            CU_ASSERT_FALSE(board.cell > 0 && rect_meets(board.map, board.cells));
+            Legible frame = {.row = "a drill", .metrics = &metrics, .size_least = TEXT_SIZE_DENSE};
+            frame.list = &page.figure.list;
+            CU_ASSERT_EQUAL(legible_small(&frame), 0);
+            frame.list = &page.surface.page.list;
             CU_ASSERT_EQUAL(legible_small(&frame), 0);
         }
         drill_screen_close(&board);
     }
+    results_page_deinit(&page);
 }
 
 static void mouse_and_keys_choose(void)
 {
     DrillScreen board;
+    ResultsPage page = {0};
     Text command = {0};
     TextMetrics metrics = draw_metrics_plain();
     open_made_up(&board, 6, weak, ARRAY_LENGTH(weak));
-    drill_screen_resize(&board, 1920, 1080, false);
-    drill_screen_frame(&board, &metrics);
+    draw(&board, &page, &metrics, windows[0]);
     drill_screen_step(&board, 1);
-    CU_ASSERT_EQUAL(board.place, 1);
+    CU_ASSERT_TRUE(drill_screen_selects(&board, DRILL_SCREEN_PLACE, 1));
     drill_screen_command(&board, &command);
     CU_ASSERT_STRING_EQUAL(text_chars(&command), "slotscope run twin.lua --seed 2 --set fault=n1");
     /* The square of n3 and n9: column 2, and row 8 of those that begin with the second node. */
-    float cell = board.cell;
-    drill_screen_point(&board, (Point){board.cells.x + 2.5f * cell, board.cells.y + 7.5f * cell});
+    Point at = {board.cells.x + 2.5f * board.cell, board.cells.y + 7.5f * board.cell};
+    board.selection = (DrillSelection){DRILL_SCREEN_FAULT, drill_screen_pair_at(&board, at)};
     text_clear(&command);
     drill_screen_command(&board, &command);
     CU_ASSERT_STRING_EQUAL(text_chars(&command),
@@ -210,7 +215,128 @@ static void mouse_and_keys_choose(void)
     CU_ASSERT_TRUE(drill_screen_is_marked(&board, 8));
     CU_ASSERT_FALSE(drill_screen_is_marked(&board, 3));
     text_deinit(&command);
+    results_page_deinit(&page);
     drill_screen_close(&board);
+}
+
+/* --- a drill during an operation, in a window of 1280 x 720 --- */
+
+#define DURING "tests/viz/folders/during"
+
+typedef struct Window {
+    Shell shell;
+    Overview overview;
+} Window;
+
+static void settle(Window *window)
+{
+    while (drill_advance_stage(&window->overview)) continue;
+    shell_frame(&window->shell);
+}
+
+static void open_window(Window *window, const char *folder)
+{
+    Error err = {{0}};
+    window->shell = (Shell){.metrics = draw_metrics_plain(), .window = {0, 0, 853, 480}};
+    CU_ASSERT_TRUE_FATAL(overview_open(&window->overview, folder, &window->shell, &err));
+    settle(window);
+}
+
+static void send_input(Window *window, Input input)
+{
+    shell_input(&window->shell, &input);
+    settle(window);
+}
+
+static void close_window(Window *window)
+{
+    overview_close(&window->overview);
+    shell_deinit(&window->shell);
+}
+
+static void undisturbed_run_is_no_fault(void)
+{
+    static Window window;
+    open_window(&window, DURING);
+    CU_ASSERT_EQUAL(window.overview.board.drill.faults.count, 4);
+    CU_ASSERT_STRING_EQUAL(window.overview.page.content.state.chars, "3 faults, 2 seeds each");
+    close_window(&window);
+}
+
+static void stage_shows_the_selected_run(void)
+{
+    static Window window;
+    open_window(&window, DURING);
+    const Overview *overview = &window.overview;
+    const Diagram *figure = &overview->page.figure;
+    for (uint32_t i = 0; i < 4 + overview->board.drill.places.count; i++) {
+        const char *fault = drill_screen_example(&overview->board)->fault;
+        uint32_t crashed = 0;
+        for (uint32_t k = 0; k < figure->objects.count; k++) {
+            const DiagramObject *node = &figure->objects.items[k];
+            if (node->kind != OBJECT_NODE || !(node->state & NODE_STATE_DOWN)) continue;
+            CU_ASSERT_EQUAL(strncmp(fault, node->name, strcspn(fault, " ")), 0);
+            crashed++;
+        }
+        CU_ASSERT_EQUAL(crashed, fault[0] == 'n');
+        CU_ASSERT_PTR_NOT_NULL(diagram_find(figure, OBJECT_RANGE, HOST_NONE, NULL));
+        send_input(&window, (Input){.kind = INPUT_KEY, .key = KEY_RIGHT});
+    }
+    close_window(&window);
+}
+
+static void wheel_and_keys_reach_every_text(void)
+{
+    static const Input inputs[] = {{.kind = INPUT_WHEEL, .by = {0, -1}},
+                                   {.kind = INPUT_KEY, .key = KEY_DOWN},
+                                   {.kind = INPUT_KEY, .key = KEY_PAGE_DOWN}};
+    static Window window;
+    const ResultsPage *page = &window.overview.page;
+    for (size_t i = 0; i < ARRAY_LENGTH(inputs); i++) {
+        open_window(&window, DURING);
+        uint32_t count = page->content.items.count;
+        CU_ASSERT_TRUE(page->first == 0 && page->end < count);
+        for (uint32_t k = 0; k < count; k++) {
+            uint32_t seen = page->end;
+            send_input(&window, inputs[i]);
+            CU_ASSERT_TRUE(page->first <= seen);
+        }
+        CU_ASSERT_EQUAL(page->end, count);
+        close_window(&window);
+    }
+}
+
+static void selection_scrolls_into_view(void)
+{
+    static Window window;
+    open_window(&window, DURING);
+    for (int i = 0; i < 20; i++) {
+        send_input(&window, (Input){.kind = INPUT_KEY, .key = i < 10 ? KEY_RIGHT : KEY_LEFT});
+        DrillSelection selection = window.overview.board.selection;
+        CU_ASSERT_PTR_NOT_NULL(
+            hit_find(window.shell.drawn.hits, selection.action, selection.index));
+    }
+    close_window(&window);
+}
+
+/* The scenario is read only when a run is opened, so the folder can be exchanged for one without it. */
+static void banner_says_why_a_run_does_not_open(void)
+{
+    static const char *const folders[] = {DURING, "tests/viz/folders/drill",
+                                          "tests/viz/folders/sweep"};
+    static Window window;
+    const Banner *banner = &window.overview.page.surface.banner;
+    for (size_t i = 0; i < ARRAY_LENGTH(folders); i++) {
+        open_window(&window, folders[i]);
+        window.overview.folder = "tests/viz/folders";
+        send_input(&window, (Input){.kind = INPUT_KEY, .key = KEY_RETURN});
+        CU_ASSERT_PTR_NULL(window.overview.run);
+        CU_ASSERT_PTR_NOT_NULL(strstr(banner->detail.text, "scenario.lua"));
+        CU_ASSERT_TRUE(draw_occurs(window.shell.drawn.list, "scenario.lua") > 0);
+        send_input(&window, (Input){.kind = INPUT_KEY, .key = KEY_ESCAPE});
+        CU_ASSERT_STRING_EQUAL(banner->title.text, "");
+        close_window(&window);
+    }
 }
 
 void test_drill_screen_suite(void)
@@ -221,4 +347,9 @@ void test_drill_screen_suite(void)
     CU_ADD_TEST(suite, cluster_survives_its_file);
     CU_ADD_TEST(suite, everything_has_its_place);
     CU_ADD_TEST(suite, mouse_and_keys_choose);
+    CU_ADD_TEST(suite, undisturbed_run_is_no_fault);
+    CU_ADD_TEST(suite, stage_shows_the_selected_run);
+    CU_ADD_TEST(suite, wheel_and_keys_reach_every_text);
+    CU_ADD_TEST(suite, selection_scrolls_into_view);
+    CU_ADD_TEST(suite, banner_says_why_a_run_does_not_open);
 }

@@ -506,6 +506,11 @@ static void play_drill(MonkeyTest *test)
     play_folder(test, "tests/viz/folders/drill");
 }
 
+static void play_drill_during(MonkeyTest *test)
+{
+    play_folder(test, "tests/viz/folders/during");
+}
+
 static void write_file(const char *path, const void *bytes, size_t size)
 {
     FILE *file = fopen(path, "wb");
@@ -635,6 +640,7 @@ static void on_two_futures(void)    { each_seed("two futures", play_two_futures)
 static void on_a_long_run(void)     { each_seed("long run", play_long_run); }
 static void on_a_sweep(void)        { each_seed("sweep", play_sweep); }
 static void on_a_drill(void)        { each_seed("drill", play_drill); }
+static void on_a_drill_during(void) { each_seed("drill during", play_drill_during); }
 static void on_odds(void)           { each_seed("odds", play_odds); }
 static void on_an_exam(void)        { each_seed("exam", play_exam); }
 static void on_shipped_scenarios(void) { each_seed("scenario", play_shipped_scenario); }
@@ -688,6 +694,7 @@ void test_monkey_suite(void)
     CU_add_test(suite, "on a long run", on_a_long_run);
     CU_add_test(suite, "on a sweep", on_a_sweep);
     CU_add_test(suite, "on a drill", on_a_drill);
+    CU_add_test(suite, "on a drill during an operation", on_a_drill_during);
     CU_add_test(suite, "on odds", on_odds);
     CU_add_test(suite, "on an exam", on_an_exam);
     if (getenv("MONKEY_SEEDS")) CU_add_test(suite, "on shipped scenarios", on_shipped_scenarios);

@@ -12,10 +12,17 @@
 
 void test_sweep_screen_suite(void);
 
-static const struct {
-    float width, height;
-    bool projector;
-} screens[] = {{1920, 1080, false}, {853, 480, true}, {683, 512, true}};
+static const Point windows[] = {{1920, 1080}, {853, 480}, {683, 512}, {390, 664}};
+static const Rect wide = {0, 0, 1800, 900};
+
+static void draw(SweepScreen *cloud, ResultsPage *page, Point window)
+{
+    static TextMetrics metrics;
+    metrics = draw_metrics_plain();
+    results_page_begin(page, &metrics, THEME_DARK, (Rect){0, 0, window.x, window.y});
+    sweep_screen_frame(cloud, page);
+    results_page_finish(page);
+}
 
 /* Hills at three places; every 50th run did not hold, and every 100th has no number. */
 static void open_made_up(SweepScreen *cloud, uint32_t seeds)
@@ -45,32 +52,32 @@ static void open_made_up(SweepScreen *cloud, uint32_t seeds)
 
 static void every_run_has_its_dot(void)
 {
-    TextMetrics metrics = draw_metrics_plain();
+    ResultsPage page = {0};
     static const uint32_t sizes[] = {100, 1000, 5000};
     for (size_t i = 0; i < ARRAY_LENGTH(sizes); i++) {
         SweepScreen cloud;
         open_made_up(&cloud, sizes[i]);
-        for (size_t k = 0; k < ARRAY_LENGTH(screens); k++) {
-            sweep_screen_resize(&cloud, screens[k].width, screens[k].height, screens[k].projector);
-            Rect card = sweep_screen_card(&cloud);
+        for (size_t k = 0; k < ARRAY_LENGTH(windows); k++) {
+            draw(&cloud, &page, windows[k]);
             uint32_t outside = 0, covered = 0;
             for (uint32_t n = 0; n < cloud.runs.count; n++) {
                 const SweepScreenRun *run = &cloud.runs.items[n];
                 if (!run->has_value) continue;
-                outside += !rect_contains(rect_inset(cloud.plot, -cloud.pitch, 0), run->dot);
-                covered += rect_contains(card, run->dot);
+                outside += !rect_contains(rect_inset(cloud.plot, -SWEEP_SCREEN_PITCH, 0), run->dot);
+                covered +=
+                    !rect_contains(page.area, run->dot) || rect_contains(page.column, run->dot);
                 float away = fabsf(run->dot.x - sweep_screen_x(&cloud, run->value));
-                CU_ASSERT_TRUE(away <= cloud.pitch);
+                CU_ASSERT_TRUE(away <= SWEEP_SCREEN_PITCH);
             }
             CU_ASSERT_EQUAL(outside, 0);
             CU_ASSERT_EQUAL(covered, 0);
             CU_ASSERT_EQUAL(cloud.rows.items[1].missing, sizes[i] / 100);
-            sweep_screen_frame(&cloud, &metrics);
-            CU_ASSERT_EQUAL(draw_occurs(&cloud.list, " no value\""), 3);
+            CU_ASSERT_EQUAL(draw_occurs(&page.figure.list, " no value\""), 3);
         }
         CU_ASSERT_EQUAL(cloud.runs_a_dot == 1, sizes[i] < 1000);
         sweep_screen_close(&cloud);
     }
+    results_page_deinit(&page);
 }
 
 static void keys_go_from_run_to_run(void)
@@ -78,7 +85,7 @@ static void keys_go_from_run_to_run(void)
     SweepScreen cloud;
     Text command = {0};
     open_made_up(&cloud, 200);
-    sweep_screen_resize(&cloud, 1920, 1080, false);
+    sweep_screen_resize(&cloud, wide);
     CU_ASSERT_FALSE(cloud.runs.items[cloud.chosen].held); /* the first to look at */
     sweep_screen_next_failed(&cloud);
     CU_ASSERT_FALSE(cloud.runs.items[cloud.chosen].held);
@@ -110,7 +117,7 @@ static void choice_lasts_while_runs_come_in(void)
     SweepScreen cloud, fresh;
     uint32_t all, some, again;
     open_made_up(&cloud, 100);
-    sweep_screen_resize(&cloud, 1920, 1080, false);
+    sweep_screen_resize(&cloud, wide);
     sweep_screen_values(&cloud, 1, &all);
     float middle = sweep_screen_x(&cloud, 9);
     sweep_screen_choose_range(&cloud, (Point){middle, 300}, (Point){middle + 400, 600});
@@ -134,7 +141,7 @@ static void choice_lasts_while_runs_come_in(void)
  * measure is labelled as seconds. */
 static bool shows_seconds(const char *script, const char *stored)
 {
-    TextMetrics metrics = draw_metrics_plain();
+    ResultsPage page = {0};
     SweepPlan plan;
     SweepResults results = {0};
     SweepScreen cloud;
@@ -151,9 +158,9 @@ static bool shows_seconds(const char *script, const char *stored)
     }
     if (stored) CU_ASSERT_TRUE(results_add(&results, stored, plan.groups.items, 1));
     CU_ASSERT_TRUE_FATAL(sweep_screen_open(&cloud, &plan, &results));
-    sweep_screen_resize(&cloud, 1920, 1080, false);
-    sweep_screen_frame(&cloud, &metrics);
-    bool has_unit = draw_occurs(&cloud.list, " s\"") > 0;
+    draw(&cloud, &page, windows[0]);
+    bool has_unit = draw_occurs(&page.list, " s\"") > 0;
+    results_page_deinit(&page);
     sweep_screen_close(&cloud);
     return has_unit;
 }

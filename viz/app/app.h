@@ -100,7 +100,7 @@ bool app_shows(const App *app, const ScreenKind *kind);
 bool app_is_covered(const App *app);   /* by a menu, a dialog, the list of keys or a blank screen */
 int app_work(void *app, Shell *shell); /* the ScreenKind.work of the App's screens */
 
-/* The smallest layout of two branches, a sweep or a drill, in logical pixels. A smaller window shows only a part. */
+/* The smallest layout of two branches or an odds curve, in logical pixels. A smaller window shows only a part. */
 #define LAYOUT_WIDTH_MIN  420
 #define LAYOUT_HEIGHT_MIN 260
 /* Returns a window's default UI scale: 1 for 1920 x 1080, 2 for 3840 x 2160, 1.5 for 1280 x 720. */

@@ -4,12 +4,11 @@
 
 #include "viz/app/overview.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-
-#define RELOAD_MS 1000
 
 /* --- the folder --- */
 
@@ -39,6 +38,22 @@ bool overview_is_folder(const char *path)
     return is_there(path, "sweep.json", NULL) || is_there(path, "odds.json", NULL);
 }
 
+size_t overview_results_size(const char *folder)
+{
+    size_t size = 0;
+    is_there(folder, "results.jsonl", &size);
+    return size;
+}
+
+bool overview_is_reload_due(Overview *overview)
+{
+    const Wall *wall = &overview->shell->wall;
+    uint64_t now = wall->milliseconds(wall->state);
+    if (now < overview->read_at + OVERVIEW_RELOAD_MS) return false;
+    overview->read_at = now;
+    return true;
+}
+
 bool overview_read(const char *folder, SweepPlan *plan, SweepResults *results, size_t *size,
                    Error *err)
 {
@@ -63,7 +78,6 @@ bool overview_open(Overview *overview, const char *folder, Shell *shell, Error *
 {
     static const ScreenKind *const kinds[] = {&sweep_screen_kind, &drill_screen_kind,
                                               &odds_screen_kind};
-    bool *const flags[] = {&overview->cloud.dirty, &overview->board.dirty, &overview->curve.dirty};
     *overview = (Overview){.folder = folder, .shell = shell};
     if (is_there(folder, "odds.json", NULL)) overview->kind = OVERVIEW_CURVE;
     else if (is_there(folder, "cluster.json", NULL)) overview->kind = OVERVIEW_DRILL;
@@ -73,7 +87,9 @@ bool overview_open(Overview *overview, const char *folder, Shell *shell, Error *
     case OVERVIEW_DRILL: fine = drill_open(&overview->board, folder, err); break;
     case OVERVIEW_CURVE: fine = curve_read(&overview->curve, folder, err); break;
     }
-    if (fine) shell_push(shell, kinds[overview->kind], overview, flags[overview->kind]);
+    bool *is_dirty =
+        overview->kind == OVERVIEW_CURVE ? &overview->curve.dirty : &overview->page.dirty;
+    if (fine) shell_push(shell, kinds[overview->kind], overview, is_dirty);
     return fine;
 }
 
@@ -92,6 +108,8 @@ void overview_close(Overview *overview)
 {
     overview_close_run(overview);
     shell_remove(overview->shell, overview, NULL);
+    app_destroy(&overview->stage.app);
+    results_page_deinit(&overview->page);
     switch (overview->kind) {
     case OVERVIEW_SWEEP: sweep_screen_close(&overview->cloud); break;
     case OVERVIEW_DRILL: drill_screen_close(&overview->board); break;
@@ -99,52 +117,53 @@ void overview_close(Overview *overview)
     }
 }
 
-void overview_frame(void *self, Shell *shell)
+void overview_curve_frame(void *self, Shell *shell)
 {
-    Overview *overview = self;
-    const TextMetrics *metrics = &shell->metrics;
-    float width = shell->window.w, height = shell->window.h;
-    SweepScreen *cloud = &overview->cloud;
-    DrillScreen *board = &overview->board;
-    Curve *curve = &overview->curve;
-    if (width < LAYOUT_WIDTH_MIN) width = LAYOUT_WIDTH_MIN;
-    if (height < LAYOUT_HEIGHT_MIN) height = LAYOUT_HEIGHT_MIN;
-    cloud->theme = board->theme = curve->theme = shell->theme;
-    bool projector = width < 1600 || height < 900;
-    switch (overview->kind) {
-    case OVERVIEW_SWEEP:
-        if (width != cloud->width || height != cloud->height)
-            sweep_screen_resize(cloud, width, height, projector);
-        sweep_screen_frame(cloud, metrics);
-        shell->drawn = (ScreenFrame){&cloud->list, &cloud->hits, HEADER_MARGIN};
-        return;
-    case OVERVIEW_DRILL:
-        if (width != board->width || height != board->height)
-            drill_screen_resize(board, width, height, projector);
-        drill_screen_frame(board, metrics);
-        shell->drawn = (ScreenFrame){&board->list, &board->hits, HEADER_MARGIN};
-        return;
-    case OVERVIEW_CURVE: break;
-    }
+    Curve *curve = &((Overview *)self)->curve;
+    float width = fmaxf(shell->window.w, LAYOUT_WIDTH_MIN);
+    float height = fmaxf(shell->window.h, LAYOUT_HEIGHT_MIN);
+    curve->theme = shell->theme;
     if (width != curve->width || height != curve->height)
-        curve_resize(curve, width, height, projector);
-    curve_frame(curve, metrics);
+        curve_resize(curve, width, height, width < 1600 || height < 900);
+    curve_frame(curve, &shell->metrics);
     shell->drawn = (ScreenFrame){&curve->list, &curve->hits, HEADER_MARGIN};
 }
 
-int overview_work(void *self, Shell *shell)
+/* --- the page of a sweep or drill --- */
+
+const Binding overview_scroll_keys[] = {{{KEY_DOWN}, RESULTS_SCROLL, 1, "Scroll down"},
+                                        {{KEY_UP}, RESULTS_SCROLL, -1, "Scroll up"},
+                                        {{KEY_PAGE_DOWN}, RESULTS_PAGE, 1, "Next page"},
+                                        {{KEY_PAGE_UP}, RESULTS_PAGE, -1, "Previous page"},
+                                        {{0}, 0, 0, NULL}};
+
+void overview_begin_page(Overview *overview)
 {
-    Overview *overview = self;
-    size_t size;
-    uint64_t now = shell->wall.milliseconds(shell->wall.state);
-    if (overview->run || overview->kind == OVERVIEW_CURVE) return SHELL_IDLE;
-    if (now < overview->read_at + RELOAD_MS) return RELOAD_MS;
-    overview->read_at = now;
-    if (overview->kind == OVERVIEW_DRILL) drill_reload(&overview->board, overview->folder);
-    else if (is_there(overview->folder, "results.jsonl", &size) &&
-             size != overview->cloud.read_size)
-        sweep_reload(&overview->cloud, overview->folder);
-    return RELOAD_MS;
+    const Shell *shell = overview->shell;
+    overview->page.surface.enlargement = shell->enlargement;
+    results_page_begin(&overview->page, &shell->metrics, shell->theme, shell->window);
+}
+
+void overview_finish_page(Overview *overview)
+{
+    ResultsPage *page = &overview->page;
+    results_page_finish(page);
+    Rect margin = transform_rect(page->to_window, (Rect){0, 0, MARGIN, 52});
+    overview->shell->drawn = (ScreenFrame){&page->list, &page->surface.hits, margin};
+}
+
+bool overview_turn_wheel(Overview *overview, const Input *input)
+{
+    return input->kind == INPUT_WHEEL &&
+           results_page_act(&overview->page,
+                            (Hit){.action = RESULTS_SCROLL, .argument = -input->notches});
+}
+
+bool overview_close_banner(void *overview)
+{
+    ResultsPage *page = &((Overview *)overview)->page;
+    return page->surface.banner.title.text[0] &&
+           results_page_act(page, (Hit){.action = RUN_CLOSE_BANNER});
 }
 
 /* --- one run --- */
@@ -166,10 +185,10 @@ static Chosen chosen_of(const Overview *overview)
     return (Chosen){&overview->cloud.plan, run->group, {.seed = run->seed, .at = run->at}};
 }
 
-static App *open_run(Overview *overview, Error *err)
+App *overview_create_run(const Overview *overview, DrillExample *example, Shell *shell, Error *err)
 {
     Chosen run = chosen_of(overview);
-    overview->shown = run.example;
+    *example = run.example;
     if (run.group >= run.plan->groups.count) return NULL;
     if (overview->kind == OVERVIEW_DRILL && overview->board.cluster.rdb.count > 0) {
         error_set(err, "a window cannot load the files of --rdb; write a trace with the command in "
@@ -177,15 +196,24 @@ static App *open_run(Overview *overview, Error *err)
         return NULL;
     }
     AppOptions options = {.source = {.seed = run.example.seed, .reads_lazily = true},
-                          .shell = overview->shell};
+                          .shell = shell};
     options.source.setting_count =
-        drill_example_settings(run.plan, run.group, &overview->shown, options.source.settings);
+        drill_example_settings(run.plan, run.group, example, options.source.settings);
     Text path = {0};
     text_append(&path, "%s/scenario.lua", overview->folder);
     App *app = app_create(text_chars(&path), &options, err);
     text_deinit(&path);
+    return app;
+}
+
+static App *open_run(Overview *overview, Error *err)
+{
+    Error problem = {{0}};
+    App *app = overview_create_run(overview, &overview->shown, overview->shell, &problem);
+    results_page_warn(&overview->page, problem.text[0] ? OVERVIEW_RUN_REFUSED : "", problem.text);
+    if (problem.text[0]) *err = problem;
     if (!app) return NULL;
-    SimTime at = (SimTime)(run.example.at * 1e9);
+    SimTime at = (SimTime)(overview->shown.at * 1e9);
     run_open(app);
     run_reach(app, at > SIM_SEC ? at - SIM_SEC : 0);
     return app;

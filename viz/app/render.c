@@ -109,10 +109,13 @@ int render_overview(const Options *options)
     Painter *painter = painter_create(options->width, options->height, scale, &err);
     if (!painter) return render_fail(&err);
     Shell shell = {.theme = options->app.theme,
+                   .enlargement = options->app.enlargement,
                    .metrics = painter_metrics(painter),
                    .window = {0, 0, (float)options->width / scale, (float)options->height / scale}};
     bool ok = overview_open(&overview, options->file, &shell, &err);
     if (ok) {
+        overview.page.surface.is_export = true;
+        while (overview.kind == OVERVIEW_DRILL && drill_advance_stage(&overview)) continue;
         ok = render_save(painter, shell_frame(&shell), theme_get(shell.theme)->stage, "", options,
                          options->pictures.output, &err);
         overview_close(&overview);

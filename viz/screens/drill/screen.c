@@ -1,6 +1,7 @@
 /* screen.c -- see screen.h: what is on it and where, and what is chosen. */
 #include "viz/screens/drill/screen.h"
 
+#include "viz/figures/motion/figures.h"
 #include "viz/ui/rect.h"
 
 #include <inttypes.h>
@@ -8,18 +9,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define HEADER      56.0f
-#define MARGIN      24.0f
-#define GAP         12.0f
-#define TITLE       44.0f /* of the stage: how many weak places, the legend */
-#define ZONE_NAMES  190.0f
-#define CARDS       196.0f
-#define LEADS       40.0f  /* room for the lines to the cards */
-#define FOOT        352.0f /* the table, and the pairs */
+#define LEGEND      32.0f
 #define PITCH_MOST  200.0f
 #define RADIUS_MOST 26.0f
 #define BAND_MOST   260.0f
-#define TABLE_PART  0.54f
+#define PAIRS_SHARE 0.3f
+#define STAGE_HEIGHT                                                                               \
+    420.0f /* the least that the cluster figure needs; in less, it is scaled down */
 
 /* --- life --- */
 
@@ -33,15 +29,15 @@ static void forget_repaired(DrillScreen *board)
 void drill_screen_open(DrillScreen *board, SweepPlan *plan, SweepResults *results,
                        DrillCluster *cluster)
 {
-    *board = (DrillScreen){
-        .plan = *plan, .results = *results, .cluster = *cluster, .fault = DRILL_NONE, .kind = -1};
+    *board = (DrillScreen){.plan = *plan, .results = *results, .cluster = *cluster};
     *plan = (SweepPlan){0};
     *results = (SweepResults){0};
     *cluster = (DrillCluster){0};
     results_sort(&board->results);
     drill_read(&board->drill, &board->cluster, &board->plan, &board->results);
-    board->place = board->drill.weak > 0 ? 0 : DRILL_NONE;
-    board->dirty = true;
+    if (board->drill.places.count > 0) board->selection = (DrillSelection){DRILL_SCREEN_PLACE, 0};
+    else if (board->cluster.is_during)
+        board->selection = (DrillSelection){DRILL_SCREEN_ROW, DRILL_UNDISTURBED};
 }
 
 void drill_screen_add_repaired(DrillScreen *board, const SweepPlan *plan,
@@ -51,9 +47,8 @@ void drill_screen_add_repaired(DrillScreen *board, const SweepPlan *plan,
     board->better = *cluster;
     *cluster = (DrillCluster){0};
     drill_read(&board->repaired, &board->better, plan, results);
-    board->repaired_runs = (uint32_t)board->repaired.runs;
     board->is_repairing = !board->repaired.is_finished;
-    board->has_repaired = board->dirty = true;
+    board->has_repaired = true;
 }
 
 void drill_screen_close(DrillScreen *board)
@@ -65,8 +60,6 @@ void drill_screen_close(DrillScreen *board)
     cluster_deinit(&board->cluster);
     array_deinit(NULL, &board->zones);
     array_deinit(NULL, &board->nodes);
-    draw_deinit(&board->list);
-    hit_deinit(&board->hits);
 }
 
 void drill_screen_replace(DrillScreen *board, DrillScreen *newer)
@@ -76,10 +69,12 @@ void drill_screen_replace(DrillScreen *board, DrillScreen *newer)
     *newer = (DrillScreen){0};
     board->drill.cluster = &board->cluster;
     board->repaired.cluster = &board->better;
-    board->theme = before.theme;
     if (!board->has_repaired) board->is_repairing = before.is_repairing; /* it has just begun */
-    if (before.place < board->drill.weak) board->place = before.place;
-    drill_screen_resize(board, before.width, before.height, before.projector);
+    DrillSelection kept = before.selection;
+    uint32_t count = kept.action == DRILL_SCREEN_PLACE   ? board->drill.places.count
+                     : kept.action == DRILL_SCREEN_FAULT ? board->drill.faults.count
+                                                         : DRILL_KINDS;
+    if (kept.action && kept.index < count) board->selection = kept;
     drill_screen_close(&before);
 }
 
@@ -208,10 +203,10 @@ static void place_nodes(DrillScreen *board)
     Column *columns = mem_alloc(NULL, all * sizeof(*columns));
     uint32_t count = find_columns(board, columns);
     bool has_names = board->zones.items[0].name[0] != '\0';
-    float left = board->stage.x + (!has_names ? 16 : board->projector ? 120 : ZONE_NAMES);
-    float room = rect_right(board->stage) - left - 16;
+    float left = board->map.x + (has_names ? DRILL_ZONE_NAMES : 8);
+    float room = rect_right(board->map) - left - 8;
     board->pitch = fminf(PITCH_MOST, room / (float)count);
-    board->radius = fminf(RADIUS_MOST, board->pitch * 0.3f);
+    board->radius = fminf(RADIUS_MOST, board->pitch * 0.38f);
     float most = 1; /* of one shard in one zone: they stand under each other */
     for (uint32_t i = 0; i < all; i++) {
         uint32_t here = 0;
@@ -222,6 +217,7 @@ static void place_nodes(DrillScreen *board)
         most = fmaxf(most, (float)here);
     }
     board->radius = fminf(board->radius, (board->zones.items[0].band.h - 16) / most / 2 - 3);
+    board->radius = fmaxf(board->radius, 0.1f);
     left += (room - board->pitch * (float)count) / 2;
     array_clear(&board->nodes);
     for (uint32_t i = 0; i < all; i++) array_push(NULL, &board->nodes, (Point){0});
@@ -235,48 +231,87 @@ static void place_nodes(DrillScreen *board)
 static void place_bands(DrillScreen *board)
 {
     uint32_t count = board->zones.count;
-    Rect rest = {board->stage.x, board->stage.y + TITLE, board->stage.w, board->stage.h - TITLE};
+    Rect rest = board->map;
+    rect_take_top(&rest, LEGEND);
     float high =
         fminf(BAND_MOST * (count == 1 ? 2 : 1), (rest.h - 8 * (float)(count - 1)) / (float)count);
     for (uint32_t i = 0; i < count; i++)
         board->zones.items[i].band = (Rect){rest.x, rest.y + (high + 8) * (float)i, rest.w, high};
 }
 
-static void place_pairs(DrillScreen *board)
+static void place_pairs(DrillScreen *board, Rect *area)
 {
-    uint32_t count = board->cluster.nodes.count;
-    Rect rest = board->pairs;
-    rect_take_top(&rest, 44);
-    float side = fminf(rest.h - 8, rest.w * 0.45f);
-    board->cell = floorf(fminf(16, side / (float)(count > 1 ? count - 1 : 1)));
-    float size = board->cell * (float)(count > 0 ? count - 1 : 0);
-    board->cells = (Rect){rest.x + 24, rest.y, size, size};
+    float count = (float)board->cluster.nodes.count - 1;
+    board->cells = (Rect){0};
+    board->cell = 0;
+    if (board->drill.rows[DRILL_PAIRS].tried == 0 || count < 1) return;
+    float cell = fminf(16, area->h * PAIRS_SHARE / count);
+    if (cell < 1) return;
+    board->cell = floorf(cell);
+    board->cells = rect_take_bottom(area, fmaxf(board->cell * count, 80));
+    board->cells.w = board->cells.h = board->cell * count;
+    rect_take_bottom(area, 20);
 }
 
-void drill_screen_resize(DrillScreen *board, float width, float height, bool projector)
+void drill_screen_place(DrillScreen *board, Rect area)
 {
-    board->width = width;
-    board->height = height;
-    board->projector = projector;
-    Rect rest = {MARGIN, HEADER, width - 2 * MARGIN, height - HEADER - GAP};
-    Rect foot = {0};
-    if (!projector) {
-        foot = rect_take_top(&rest, 0);
-        foot = (Rect){rest.x, rect_bottom(rest) - FOOT, rest.w, FOOT};
-        rest.h -= FOOT + GAP;
-    }
-    float cards = board->drill.weak > 0 ? CARDS : 0;
-    board->cards = (Rect){rest.x, rect_bottom(rest) - cards, rest.w, cards};
-    rest.h -= cards > 0 ? cards + LEADS : 0;
-    board->stage = rest;
-    board->tried = (Rect){foot.x, foot.y, foot.w * TABLE_PART, foot.h};
-    board->pairs =
-        (Rect){rect_right(board->tried) + GAP, foot.y, foot.w * (1 - TABLE_PART) - GAP, foot.h};
+    place_pairs(board, &area);
+    board->map = area;
     find_zones(board);
     place_bands(board);
     place_nodes(board);
-    place_pairs(board);
-    board->dirty = true;
+}
+
+/* --- the frame --- */
+
+static void draw_stage_title(const DrillScreen *board, ResultsPage *page, Rect row)
+{
+    const DrillExample *example = drill_screen_example(board);
+    DrillKind kind = board->drill.faults.items[drill_screen_chosen(board)].kind;
+    Text text = {0};
+    text_append(&text, "%s", drill_kind_title(kind));
+    if (kind != DRILL_UNDISTURBED && kind != DRILL_TOOL)
+        text_append(&text, " (%.*s)", (int)strcspn(example->fault, " "), example->fault);
+    if (kind != DRILL_UNDISTURBED) text_append(&text, " at %.1f s", example->at);
+    text_append(&text, ", seed %" PRIu64, example->seed);
+    diagram_label(&page->surface.page, (Point){row.x + FIGURE_BLEED, rect_center(row).y},
+                  (TextStyle){18, WEIGHT_SEMIBOLD, .width = row.w}, "%s", text_chars(&text));
+    description_add_text(&page->figure.description, TOPIC_OVERVIEW, "%s", text_chars(&text));
+    text_deinit(&text);
+}
+
+static void draw_stage(const DrillScreen *board, DrillStage stage, ResultsPage *page)
+{
+    const Diagram *texts = &page->surface.page;
+    Rect room = page->area, title = rect_take_top(&room, LEGEND);
+    if (stage.model) {
+        FigureInput input = {.model = stage.model,
+                             .index = stage.index,
+                             .kind = FIGURE_CLUSTER,
+                             .rows = trace_text("show\tservice\nhide\toperator\n"),
+                             .area = rect_inset(room, FIGURE_BLEED, 8)};
+        float enlarged = fmaxf(STAGE_HEIGHT / input.area.h, 1);
+        input.area.w *= enlarged;
+        input.area.h *= enlarged;
+        figure_input_follow(&input, stage.model->state.seq);
+        figure_input_prepare(&input);
+        ShardPalette palette = figure_palette(&input, page->theme);
+        figure_draw_with(&page->figure, &input, texts->metrics, &palette);
+        page->surface.to_room = transform_fit(figure_frame(input.area), room);
+    } else {
+        diagram_label(&page->figure, rect_center(room),
+                      (TextStyle){.align = ALIGN_CENTER, .color = texts->colors.text2},
+                      "Simulating the run");
+    }
+    draw_stage_title(board, page, title);
+}
+
+void drill_screen_frame(DrillScreen *board, DrillStage stage, ResultsPage *page)
+{
+    drill_screen_place(board, page->area);
+    if (stage.model || stage.is_loading) draw_stage(board, stage, page);
+    else drill_screen_draw_map(board, page);
+    drill_screen_add_content(board, page);
 }
 
 /* --- choosing --- */
@@ -305,61 +340,79 @@ uint32_t drill_screen_pair_at(const DrillScreen *board, Point at)
     return column < row ? drill_screen_find_pair(board, column, row) : DRILL_NONE;
 }
 
-void drill_screen_point(DrillScreen *board, Point at)
+bool drill_screen_selects(const DrillScreen *board, DrillAction action, uint32_t index)
 {
-    const Hit *hit = hit_at(&board->hits, at);
-    uint32_t fault = DRILL_NONE;
-    int kind = -1;
-    if (hit && hit->action == DRILL_SCREEN_PAIRS) fault = drill_screen_pair_at(board, at);
-    if (hit && hit->action == DRILL_SCREEN_ROW) kind = (int)hit->argument;
-    if (hit && hit->action == DRILL_SCREEN_ZONE) fault = board->zones.items[hit->argument].fault;
-    if (hit && hit->action == DRILL_SCREEN_PLACE) board->place = (uint32_t)hit->argument;
-    board->fault = fault;
-    board->kind = kind;
-    board->dirty = true;
+    return board->selection.action == action && board->selection.index == index;
 }
 
+/* The rows of the table are numbered by their kind, and the weak places follow them. */
 void drill_screen_step(DrillScreen *board, int direction)
 {
-    uint32_t count = board->drill.weak;
-    if (count == 0) return;
-    board->place = (board->place + (direction > 0 ? 1 : count - 1)) % count;
-    board->fault = DRILL_NONE;
-    board->kind = -1;
-    board->dirty = true;
+    DrillSelection *selection = &board->selection;
+    uint32_t count = DRILL_KINDS + board->drill.places.count;
+    uint32_t at = selection->action == DRILL_SCREEN_ROW     ? selection->index
+                  : selection->action == DRILL_SCREEN_PLACE ? DRILL_KINDS + selection->index
+                  : direction > 0                           ? count - 1
+                                                            : 0;
+    for (uint32_t i = 0; i < count; i++) {
+        at = (at + (direction > 0 ? 1 : count - 1)) % count;
+        if (at < DRILL_KINDS && board->drill.rows[at].tried == 0) continue;
+        *selection = at < DRILL_KINDS ? (DrillSelection){DRILL_SCREEN_ROW, at}
+                                      : (DrillSelection){DRILL_SCREEN_PLACE, at - DRILL_KINDS};
+        return;
+    }
 }
 
-static uint32_t first_failed(const DrillScreen *board, int kind)
+/* Returns the first failure of this kind that was not survived, or else the first that was tried. */
+static uint32_t example_of_kind(const Drill *drill, uint32_t kind)
 {
-    for (uint32_t i = 0; i < board->drill.faults.count; i++) {
-        const DrillFault *fault = &board->drill.faults.items[i];
-        if (fault->failed > 0 && (kind < 0 || fault->kind == (DrillKind)kind)) return i;
+    uint32_t first = DRILL_NONE;
+    for (uint32_t i = 0; i < drill->faults.count; i++) {
+        const DrillFault *fault = &drill->faults.items[i];
+        if (fault->kind != kind || fault->runs == 0) continue;
+        if (fault->failed > 0) return i;
+        if (first == DRILL_NONE) first = i;
     }
-    return DRILL_NONE;
+    return first;
 }
 
 uint32_t drill_screen_chosen(const DrillScreen *board)
 {
-    if (board->fault != DRILL_NONE) return board->fault;
-    if (board->kind >= 0) return first_failed(board, board->kind);
-    if (board->place < board->drill.weak) return board->drill.places.items[board->place].fault;
-    return first_failed(board, -1);
+    DrillSelection selection = board->selection;
+    if (selection.action == DRILL_SCREEN_FAULT) return selection.index;
+    if (selection.action == DRILL_SCREEN_ROW)
+        return example_of_kind(&board->drill, selection.index);
+    if (selection.action != DRILL_SCREEN_PLACE) return DRILL_NONE;
+    return board->drill.places.items[selection.index].fault;
 }
 
 const DrillExample *drill_screen_example(const DrillScreen *board)
 {
     const Drill *drill = &board->drill;
-    if (board->fault == DRILL_NONE && board->kind < 0 && board->place < drill->weak)
-        return drill_place_example(drill, &drill->places.items[board->place]);
+    if (board->selection.action == DRILL_SCREEN_PLACE)
+        return drill_place_example(drill, &drill->places.items[board->selection.index]);
     return &drill->faults.items[drill_screen_chosen(board)].example;
 }
 
 bool drill_screen_is_marked(const DrillScreen *board, uint32_t node)
 {
-    const DrillFault *fault =
-        board->fault == DRILL_NONE ? NULL : &board->drill.faults.items[board->fault];
-    if (fault) return fault->nodes[0] == node || fault->nodes[1] == node;
+    if (board->selection.action != DRILL_SCREEN_FAULT) return false;
+    const DrillFault *fault = &board->drill.faults.items[board->selection.index];
+    return fault->kind == DRILL_PAIRS && (fault->nodes[0] == node || fault->nodes[1] == node);
+}
+
+bool drill_screen_has_weak_place(const DrillScreen *board, const DrillFault *fault)
+{
+    for (uint32_t i = 0; i < fault->places.count; i++)
+        if (fault->places.items[i] < board->drill.weak) return true;
     return false;
+}
+
+/* During an operation, a repair would come too late. */
+bool drill_screen_can_repair(const DrillScreen *board)
+{
+    return board->drill.weak > 0 && !board->cluster.is_during && !board->is_repairing &&
+           !board->has_repaired;
 }
 
 void drill_screen_command(const DrillScreen *board, Text *out)

@@ -1,21 +1,27 @@
-/* screen.h -- A DrillScreen shows the results of a drill: the shards in their zones, the
- * weak places with their remedies, the failures that were tried, and the result for every pair of nodes. */
+/* screen.h -- A DrillScreen shows the results of a drill: a table of the failures that were tried, and the weak places
+ * with their remedies.
+ *
+ * Its figure is the map of the shards in their zones, with the result for every pair of nodes. For a drill during an
+ * operation, it is the cluster of the selected run at the moment of its failure. */
 #ifndef SCREENS_DRILL_SCREEN_H
 #define SCREENS_DRILL_SCREEN_H
 
 #include "sim/analysis/drill/drill.h"
-#include "viz/draw/draw.h"
-#include "viz/draw/theme.h"
-#include "viz/ui/ui.h"
+#include "viz/screens/results/page.h"
 
-enum {
-    DRILL_SCREEN_PLACE = 1, /* a weakness's card or node in the drill; argument: its index */
-    DRILL_SCREEN_ROW,  /* a row in the table of simulated failures; argument: the kind of failure */
-    DRILL_SCREEN_ZONE, /* an availability zone; argument: its index in DrillScreen.zones */
-    DRILL_SCREEN_PAIRS, /* the triangular matrix of node pairs; drill_screen_pair_at finds the cell */
-    DRILL_SCREEN_OPEN,
+typedef enum DrillAction {
+    /* These three select something, or open its run if it is selected already. */
+    DRILL_SCREEN_PLACE = RESULTS_ACTION_END, /* argument: an index in Drill.places */
+    DRILL_SCREEN_ROW,                        /* argument: a DrillKind */
+    DRILL_SCREEN_FAULT,                      /* argument: an index in Drill.faults */
+    DRILL_SCREEN_PAIRS, /* the matrix of node pairs; drill_screen_pair_at finds the cell */
     DRILL_SCREEN_REPAIR
-};
+} DrillAction;
+
+typedef struct DrillSelection {
+    DrillAction action; /* the one that selects it; 0 if nothing is selected */
+    uint32_t index;
+} DrillSelection;
 
 typedef struct DrillScreenZone {
     char name[24];
@@ -26,33 +32,27 @@ typedef struct DrillScreenZone {
 typedef struct DrillScreen {
     SweepPlan plan;
     SweepResults results;
-    size_t read_size; /* the size of the results file when it was read; maintained by the caller */
     DrillCluster cluster;
     Drill drill, repaired; /* the results before and after the weaknesses were repaired */
     DrillCluster better;   /* the cluster with its weaknesses repaired */
     /* Whether the cluster with its weaknesses repaired has drill results, and whether that drill is still running. */
     bool has_repaired, is_repairing;
+    DrillSelection selection;
 
-    uint32_t repaired_runs; /* runs of the repaired cluster's drill that have finished */
-
-    float width, height;
-    bool projector; /* large text; only the cluster and its weaknesses are shown */
-    ThemeName theme;
+    /* The layout of the last frame's map. */
     ARRAY_OF(DrillScreenZone) zones;
     ARRAY_OF(Point) nodes; /* the position of each node */
     float radius, pitch;   /* the radius of a node, and the distance between columns */
-    Rect stage, cards, tried, pairs;
-    Rect cells; /* the area of the triangular matrix of node pairs */
+    Rect map, cells;       /* `cells` is the triangular matrix of node pairs, or empty */
     float cell;
-
-    uint32_t place; /* the index of the selected weakness, or DRILL_NONE */
-    /* The index of the simulated failure that the user has highlighted with the mouse or keyboard, or DRILL_NONE. */
-    uint32_t fault;
-    int kind; /* the kind of failure whose table row is under the mouse, or -1 */
-    DrawList list;
-    HitList hits;
-    bool dirty;
 } DrillScreen;
+
+/* The selected run of a drill during an operation, which the caller simulates. */
+typedef struct DrillStage {
+    const Model *model; /* at the moment to show; NULL until the run has got there */
+    const RunIndex *index;
+    bool is_loading; /* if neither this nor `model` is set, the map is shown instead */
+} DrillStage;
 
 /* Opens the screen, and takes ownership of plan, results and cluster. */
 void drill_screen_open(DrillScreen *board, SweepPlan *plan, SweepResults *results,
@@ -61,34 +61,36 @@ void drill_screen_open(DrillScreen *board, SweepPlan *plan, SweepResults *result
 void drill_screen_add_repaired(DrillScreen *board, const SweepPlan *plan,
                                const SweepResults *results, DrillCluster *cluster);
 void drill_screen_close(DrillScreen *board);
-void drill_screen_resize(DrillScreen *board, float width, float height, bool projector);
-/* Moves the contents of `newer` into `board`, but keeps the theme, the size and the selected weakness. */
+/* Moves the contents of `newer` into `board`, but keeps the selection. */
 void drill_screen_replace(DrillScreen *board, DrillScreen *newer);
-void drill_screen_frame(DrillScreen *board, const TextMetrics *metrics);
+/* Fills a page that has begun. */
+void drill_screen_frame(DrillScreen *board, DrillStage stage, ResultsPage *page);
 
-/* Handles a move of the mouse: marks what lies under it. */
-void drill_screen_point(DrillScreen *board, Point at);
-void drill_screen_step(DrillScreen *board, int direction); /* selects another weakness */
-/* Returns the selected failure, whose run the user can open; DRILL_NONE if the cluster has survived all failures. */
+bool drill_screen_selects(const DrillScreen *board, DrillAction action, uint32_t index);
+/* Selects the next or the previous row of the table or weak place. */
+void drill_screen_step(DrillScreen *board, int direction);
+/* Returns the failure whose cell in the matrix of node pairs lies under a point of the figure, or DRILL_NONE. */
+uint32_t drill_screen_pair_at(const DrillScreen *board, Point at);
+/* Returns the selected failure, whose run the user can open, or DRILL_NONE. */
 uint32_t drill_screen_chosen(const DrillScreen *board);
 const DrillExample *drill_screen_example(const DrillScreen *board); /* the run of that failure */
 /* Appends the command that repeats the chosen run, such as "slotscope run x.lua --seed 3 --set 'fault=n6'". */
 void drill_screen_command(const DrillScreen *board, Text *out);
+bool drill_screen_can_repair(const DrillScreen *board);
 
 /* --- for the files of viz/screens/drill --- */
 
-/* Returns true if `node` is one of the nodes that fail in the simulated failure which the user has highlighted. */
+#define DRILL_ZONE_NAMES 96.0F /* the room at the left of the map */
+
+/* Lays out the map and the matrix of node pairs. */
+void drill_screen_place(DrillScreen *board, Rect area);
+/* Returns true if `node` is one of the nodes that crash in the selected pair. */
 bool drill_screen_is_marked(const DrillScreen *board, uint32_t node);
-/* Returns the failure whose cell in the matrix of node pairs lies under a point, or DRILL_NONE. */
-uint32_t drill_screen_pair_at(const DrillScreen *board, Point at);
 uint32_t drill_screen_find_pair(const DrillScreen *board, uint32_t a, uint32_t b);
-/* Draws a disc with the number of a weakness that the drill found. */
-void drill_screen_number(const Ui *ui, Point center, float radius, uint32_t place);
-void drill_screen_draw_stage(const DrillScreen *board, const Ui *ui);
-/* Returns how many of the drill's weaknesses are described on cards; for the others, only a count is shown. */
-uint32_t drill_screen_card_count(const DrillScreen *board);
-void drill_screen_draw_cards(const DrillScreen *board, const Ui *ui);
-void drill_screen_draw_tried(const DrillScreen *board, const Ui *ui);
-void drill_screen_draw_pairs(const DrillScreen *board, const Ui *ui);
+bool drill_screen_has_weak_place(const DrillScreen *board, const DrillFault *fault);
+/* Returns what a failure has led to, such as "recovers in 2.5 s". */
+FigureText drill_screen_outcome(const DrillFault *fault);
+void drill_screen_draw_map(const DrillScreen *board, ResultsPage *page);
+void drill_screen_add_content(const DrillScreen *board, ResultsPage *page);
 
 #endif

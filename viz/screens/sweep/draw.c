@@ -1,17 +1,15 @@
-/* draw.c -- the picture of a sweep: dots, medians, the chosen run, the table. */
+/* draw.c -- the frame of a sweep: the dots with their medians, and the texts about the chosen run and each group. */
 #include "viz/screens/sweep/screen.h"
 
-#include "viz/ui/control.h"
-#include "viz/ui/icon.h"
-#include "viz/ui/label.h"
+#include "viz/scene/markup.h"
+#include "viz/ui/rect.h"
 
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
 
-#define SHOWN_TABLE 6u /* rows of it */
-#define TABLE_WIDTH 460.0f
+#define LABEL_HEIGHT 20.0f
 
 static const Series *measure_of(const SweepScreen *cloud)
 {
@@ -32,239 +30,204 @@ static bool is_seconds(const SweepScreen *cloud)
     return false;
 }
 
-static void write_value(const SweepScreen *cloud, double value, bool has_unit, char *out,
-                        size_t size)
+static FigureText value_text(const SweepScreen *cloud, double value)
 {
+    FigureText text;
     int decimals = fabs(value) < 10 ? 2 : fabs(value) < 100 ? 1 : 0;
-    snprintf(out, size, "%.*f%s", decimals, value, has_unit && is_seconds(cloud) ? " s" : "");
+    snprintf(text.chars, sizeof(text.chars), "%.*f%s", decimals, value,
+             is_seconds(cloud) ? " s" : "");
+    return text;
 }
 
-/* --- header --- */
+/* --- the figure --- */
 
-static void draw_header(const SweepScreen *cloud, const Ui *ui)
+static void draw_scale(const SweepScreen *cloud, Diagram *figure)
 {
-    char runs[64], seeds[64];
-    bool is_mixed = results_are_mixed(&cloud->results);
-    snprintf(runs, sizeof(runs), "%u", cloud->runs.count);
-    snprintf(seeds, sizeof(seeds), "%" PRIu64 "\xE2\x80\x93%" PRIu64, cloud->plan.first,
-             cloud->plan.last);
-    const HeaderField fields[] = {
-        {is_mixed ? "Mixed releases in the sweep of" : "Sweep of", cloud->plan.scenario, 0.36f},
-        {"Runs", runs, 0.16f},
-        {"Seeds", seeds, 0.2f},
-        {"Metric", measure_of(cloud)->name, 0.28f}};
-    label_header(ui, (Rect){24, 0, cloud->width - 48, 56}, fields, ARRAY_LENGTH(fields));
+    const Axis *axis = &cloud->axis;
+    TextStyle style = {TEXT_SIZE_DENSE, .align = ALIGN_CENTER, .color = figure->colors.text2};
+    float bottom = rect_bottom(cloud->plot), taken = -INFINITY;
+    for (int64_t i = 0; i <= llround((axis->to - axis->from) / axis->step); i++) {
+        char text[48];
+        double value = (round(axis->from / axis->step) + (double)i) * axis->step;
+        snprintf(text, sizeof(text), "%.10g%s", value, i == 0 && is_seconds(cloud) ? " s" : "");
+        float x = sweep_screen_x(cloud, value), half = diagram_text_width(figure, style, text) / 2;
+        diagram_object(figure, OBJECT_SHAPE, HOST_NONE, "tick");
+        draw_line(&figure->list, (Point){x, cloud->plot.y}, (Point){x, bottom},
+                  stroke_solid(figure->colors.line, 1));
+        if (x - half < taken || x + half > rect_right(cloud->area)) continue;
+        diagram_text(figure, (Point){x, bottom + 18}, style, text);
+        taken = x + half + 12;
+    }
+    style.width = cloud->area.w;
+    diagram_label(figure, (Point){rect_center(cloud->area).x, bottom + 44}, style,
+                  "%s; 1 dot = %u run%s; highlighted: p10 to p90", measure_of(cloud)->name,
+                  cloud->runs_a_dot, cloud->runs_a_dot == 1 ? "" : "s");
+    description_add_text(&figure->description, TOPIC_OVERVIEW,
+                         "A plot of %s, with a dot for each run", measure_of(cloud)->name);
 }
 
-/* --- the dots --- */
-
-static void draw_dots(const SweepScreen *cloud, const Ui *ui)
+static void draw_dots(const SweepScreen *cloud, Diagram *figure)
 {
+    const Theme *colors = &figure->colors;
+    diagram_object(figure, OBJECT_SHAPE, HOST_NONE, "dots");
     for (uint32_t i = 0; i < cloud->runs.count; i++) {
         const SweepScreenRun *run = &cloud->runs.items[i];
         const SweepScreenRow *row = &cloud->rows.items[run->group];
         if (!run->has_value) continue;
         bool usual = run->value >= row->low && run->value <= row->high;
-        Color color = !run->held ? ui->theme->danger_text
-                      : usual    ? ui->theme->text
-                                 : ui->theme->text3;
-        draw_disc(ui->list, run->dot, cloud->pitch * 0.4f, color, STROKE_NONE);
+        Color color = !run->held ? colors->danger_text : usual ? colors->text : colors->text3;
+        draw_disc(&figure->list, run->dot, SWEEP_SCREEN_PITCH * 0.4f, color, STROKE_NONE);
     }
 }
 
-static void draw_row(const SweepScreen *cloud, const Ui *ui, uint32_t index)
+/* What does not count in the statistics is under a veil. */
+static void draw_range(const SweepScreen *cloud, Diagram *figure)
+{
+    if (!cloud->has_range) return;
+    Rect rest = cloud->plot;
+    Color veil = color_alpha(figure->colors.stage, 0.6f);
+    Rect below = rect_take_left(&rest, sweep_screen_x(cloud, cloud->range_from) - rest.x);
+    rect_take_left(&rest, sweep_screen_x(cloud, cloud->range_to) - rest.x);
+    draw_rect(&figure->list, below, 0, veil, STROKE_NONE);
+    draw_rect(&figure->list, rest, 0, veil, STROKE_NONE);
+}
+
+/* Where rows are too close for their labels, only the row of the chosen run has them. */
+static void draw_row(const SweepScreen *cloud, Diagram *figure, uint32_t index)
 {
     const SweepScreenRow *row = &cloud->rows.items[index];
-    const Rect plot = cloud->plot;
+    const Theme *colors = &figure->colors;
+    Rect plot = cloud->plot;
     Text name = {0};
-    char words[48];
-    draw_line(ui->list, (Point){plot.x, row->base}, (Point){plot.x + plot.w, row->base},
-              stroke_solid(ui->theme->line2, 1));
-    sweep_group_text(&cloud->plan.groups.items[index], &name);
-    if (name.size > 0)
-        label_cut(ui, (Point){24, row->base - 8}, fmaxf(row->left, plot.x) - 32, TYPE_VALUE,
-                  ui->theme->text, text_chars(&name));
-    text_deinit(&name);
-    if (row->missing > 0) { /* no dots: they have no place on the scale */
-        snprintf(words, sizeof(words), "%u no value", row->missing);
-        Point at = {plot.x + plot.w + 28, row->base + 4};
-        icon_draw(ui->list, ICON_CROSS, (Point){at.x - 12, at.y - 5}, 10, ui->theme->danger_text);
-        label_draw(ui, at, ALIGN_LEFT, TYPE_BODY_STRONG, ui->theme->danger_text, words);
-    }
-    if (row->count == 0) return;
-    Stroke stroke = stroke_solid(ui->theme->text, 1.75f);
-    write_value(cloud, row->median, true, words, sizeof(words));
-    if (cloud->projector) { /* a low row has room only for a small number */
-        Point top = {row->median_x, row->top - 6};
-        draw_line(ui->list, (Point){row->median_x, row->base}, top, stroke);
-        label_draw(ui, (Point){top.x, top.y - 5}, ALIGN_CENTER, TYPE_VALUE, ui->theme->text, words);
+    float x = sweep_screen_x(cloud, row->median), y = row->base - LABEL_HEIGHT / 2;
+    diagram_object(figure, OBJECT_SHAPE, HOST_NONE, "row");
+    draw_line(&figure->list, (Point){plot.x, row->base}, (Point){rect_right(plot), row->base},
+              stroke_solid(colors->line2, 1));
+    if (row->count > 0)
+        draw_line(&figure->list, (Point){x, row->base}, (Point){x, row->top - 8},
+                  stroke_solid(colors->text, 1.75f));
+    if (plot.h < LABEL_HEIGHT * (float)cloud->rows.count &&
+        index != cloud->runs.items[cloud->chosen].group)
         return;
-    }
-    float top = row->top - 38; /* words stand above the dots */
-    draw_line(ui->list, (Point){row->median_x, row->base}, (Point){row->median_x, top}, stroke);
-    draw_line(ui->list, (Point){row->median_x, top}, (Point){row->median_x + 34, top}, stroke);
-    label_draw(ui, (Point){row->median_x + 42, top + 10}, ALIGN_LEFT, TYPE_METRIC, ui->theme->text,
-               words);
-    label_draw(ui, (Point){row->median_x + 42, top + 30}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3,
-               "median");
+    TextStyle style = {TEXT_SIZE_DENSE, WEIGHT_SEMIBOLD, .width = plot.x - cloud->area.x - 8};
+    sweep_group_text(&cloud->plan.groups.items[index], &name);
+    diagram_label(figure, (Point){cloud->area.x, y}, style, "%s", text_chars(&name));
+    text_deinit(&name);
+    if (row->missing > 0)
+        diagram_label(figure, (Point){rect_right(cloud->area), y},
+                      (TextStyle){style.size, .align = ALIGN_RIGHT, .color = colors->danger_text},
+                      "%u no value", row->missing);
+    style = (TextStyle){18, WEIGHT_SEMIBOLD, .align = ALIGN_CENTER};
+    FigureText median = value_text(cloud, row->median);
+    float half = (diagram_text_width(figure, style, "median ") +
+                  diagram_text_width(figure, style, median.chars)) /
+                 2;
+    x = fminf(fmaxf(x, plot.x + half), rect_right(plot) - half);
+    if (row->count > 0)
+        diagram_label(figure, (Point){x, row->top - 20}, style, "median %s", median.chars);
 }
 
-static void draw_chosen(const SweepScreen *cloud, const Ui *ui)
+static void draw_chosen(const SweepScreen *cloud, Diagram *figure)
 {
     const SweepScreenRun *chosen = &cloud->runs.items[cloud->chosen];
+    diagram_object(figure, OBJECT_SHAPE, HOST_NONE, "chosen");
     for (uint32_t i = 0; i < cloud->runs.count; i++) { /* the same seed in the other rows */
         const SweepScreenRun *run = &cloud->runs.items[i];
         if (run->seed != chosen->seed || !run->has_value) continue;
-        Stroke ring = run == chosen ? stroke_solid(ui->theme->text, 2)
-                                    : stroke_dashed(ui->theme->text2, 1.5f, 3, 3);
-        draw_disc(ui->list, run->dot, 8, COLOR_NONE, ring);
+        Stroke ring = run == chosen ? stroke_solid(figure->colors.text, 2)
+                                    : stroke_dashed(figure->colors.text2, 1.5f, 3, 3);
+        draw_disc(&figure->list, run->dot, 8, COLOR_NONE, ring);
     }
 }
 
-/* --- the card --- */
+/* --- the texts --- */
 
-static float draw_run(const SweepScreen *cloud, const Ui *ui, Rect card)
+static void add_header(const SweepScreen *cloud, ResultsPage *page)
+{
+    FigureText *state = &page->content.state;
+    bool has_failure = false;
+    text_append(&page->title, "Sweep of %s", text_file_name(cloud->plan.scenario));
+    snprintf(state->chars, sizeof(state->chars), "%u runs, seeds %" PRIu64 "–%" PRIu64,
+             cloud->runs.count, cloud->plan.first, cloud->plan.last);
+    for (uint32_t i = 0; i < cloud->rows.count; i++) has_failure |= cloud->rows.items[i].failed > 0;
+    if (has_failure)
+        content_add_button(&page->buttons, "Next failed run", SWEEP_SCREEN_NEXT_FAILED, 0);
+    content_add_button(&page->buttons, "Open the run", RESULTS_OPEN, 0)->mark = CONTENT_PRIMARY;
+    if (results_are_mixed(&cloud->results))
+        results_page_add(page, CONTENT_WARNING, "Mixed releases of Slotscope made these runs.");
+}
+
+static void add_run(const SweepScreen *cloud, ResultsPage *page)
 {
     const SweepScreenRun *run = &cloud->runs.items[cloud->chosen];
+    Text text = {0};
+    sweep_group_text(&cloud->plan.groups.items[run->group], &text);
+    results_page_add(page, CONTENT_TITLE, "Seed %" PRIu64 "%s%s", run->seed, text.size ? ", " : "",
+                     text_chars(&text));
+    results_page_add(page, CONTENT_TEXT, "%s: %s", measure_of(cloud)->name,
+                     run->has_value ? value_text(cloud, run->value).chars : "no value");
+    if (!run->held) results_page_add(page, CONTENT_WARNING, "Failed: %s", cloud->why);
+    text_clear(&text);
+    sweep_screen_command(cloud, &text);
+    ContentItem *command = content_add(&page->content, CONTENT_NOTE, trace_text("`"));
+    markup_escape(text_chars(&text), &command->text);
+    text_append(&command->text, "`");
+    text_deinit(&text);
+}
+
+static void add_measures(const SweepScreen *cloud, ResultsPage *page)
+{
+    if (page->surface.is_export || cloud->measure_count < 2) return;
+    results_page_add(page, CONTENT_HEADING, "Metric");
+    for (uint32_t i = 0; i < cloud->measure_count; i++)
+        content_add_switch(&page->content, cloud->series.items.items[cloud->measures[i]].name,
+                           SWEEP_SCREEN_MEASURE, i, i == cloud->measure);
+}
+
+static void add_group(const SweepScreen *cloud, ResultsPage *page, uint32_t index)
+{
+    uint32_t count, failed = cloud->rows.items[index].failed;
+    const double *values = sweep_screen_values(cloud, index, &count);
     Text name = {0};
-    char words[80];
-    float x = card.x + 24, y = card.y + 30;
-    sweep_group_text(&cloud->plan.groups.items[run->group], &name);
-    snprintf(words, sizeof(words), "Seed %" PRIu64 "%s%s", run->seed, name.size ? ", " : "",
-             text_chars(&name));
+    sweep_group_text(&cloud->plan.groups.items[index], &name);
+    ContentItem *row =
+        results_page_add(page, CONTENT_ROW, "%s", name.size ? name.chars : "All runs");
     text_deinit(&name);
-    label_cut(ui, (Point){x, y}, card.w - 48, TYPE_TITLE, ui->theme->text, words);
-    if (run->has_value) write_value(cloud, run->value, true, words, sizeof(words));
-    else snprintf(words, sizeof(words), "no value");
-    float wide =
-        label_draw(ui, (Point){x, y + 42}, ALIGN_LEFT, TYPE_METRIC, ui->theme->text, words);
-    label_cut(ui, (Point){x + wide + 14, y + 42}, card.w - wide - 62, TYPE_BODY, ui->theme->text2,
-              measure_of(cloud)->name);
-    y += 70;
-    if (!run->held) {
-        icon_draw(ui->list, ICON_WARNING, (Point){x + 8, y - 5}, 15, ui->theme->danger_text);
-        label_cut(ui, (Point){x + 24, y}, card.w - 72, TYPE_BODY_STRONG, ui->theme->danger_text,
-                  cloud->why);
-        y += 26;
-    }
-    if (cloud->projector) return y;
-    label_cut(ui, (Point){x, y}, card.w - 48, TYPE_BODY, ui->theme->text3,
-              "Enter or a click opens this run. F selects the next failed run.");
-    return y + 20;
+    text_append(&row->value, "%u failed", failed);
+    if (failed > 0) row->mark = CONTENT_WRONG;
+    if (count == 0) return;
+    results_page_add(page, CONTENT_NOTE, "median %s, p90 %s, max %s",
+                     value_text(cloud, series_quantile(values, count, 0.5)).chars,
+                     value_text(cloud, series_quantile(values, count, 0.9)).chars,
+                     value_text(cloud, values[count - 1]).chars);
 }
 
-static void draw_cell(const Ui *ui, float x, float y, const char *words, bool is_bad)
+static void add_statistics(const SweepScreen *cloud, ResultsPage *page)
 {
-    label_draw(ui, (Point){x, y}, ALIGN_RIGHT, TYPE_VALUE_MONO,
-               is_bad ? ui->theme->danger_text : ui->theme->text, words);
+    if (cloud->has_range)
+        results_page_add(page, CONTENT_HEADING, "Statistics from %s to %s",
+                         value_text(cloud, cloud->range_from).chars,
+                         value_text(cloud, cloud->range_to).chars);
+    else results_page_add(page, CONTENT_HEADING, "Statistics");
+    for (uint32_t i = 0; i < cloud->rows.count; i++) add_group(cloud, page, i);
+    if (!page->surface.is_export)
+        results_page_add(page, CONTENT_NOTE, "Drag across the plot to limit these to a range.");
 }
 
-static void draw_table(const SweepScreen *cloud, const Ui *ui, Rect card, float y)
+void sweep_screen_frame(SweepScreen *cloud, ResultsPage *page)
 {
-    static const char *const heads[] = {"median", "p90", "max", "failed"};
-    float step = (card.w - 200) / 4;
-    ui_divider_h(ui, card.x + 24, y - 6, card.w - 48);
-    for (size_t i = 0; i < ARRAY_LENGTH(heads); i++)
-        label_draw(ui, (Point){card.x + 176 + step * (float)(i + 1), y + 16}, ALIGN_RIGHT,
-                   TYPE_LABEL, ui->theme->text3, heads[i]);
-    for (uint32_t i = 0; i < cloud->rows.count && i < SHOWN_TABLE; i++) {
-        const SweepScreenRow *row = &cloud->rows.items[i];
-        uint32_t count;
-        const double *values = sweep_screen_values(cloud, i, &count);
-        double figures[3] = {0};
-        if (count > 0) {
-            figures[0] = series_quantile(values, count, 0.5);
-            figures[1] = series_quantile(values, count, 0.9);
-            figures[2] = values[count - 1];
-        }
-        Text name = {0};
-        char words[48];
-        float line = y + 44 + 28 * (float)i;
-        sweep_group_text(&cloud->plan.groups.items[i], &name);
-        label_cut(ui, (Point){card.x + 24, line}, 150, TYPE_VALUE, ui->theme->text,
-                  name.size ? text_chars(&name) : "all runs");
-        text_deinit(&name);
-        for (int k = 0; k < 3 && count > 0; k++) {
-            write_value(cloud, figures[k], false, words, sizeof(words));
-            draw_cell(ui, card.x + 176 + step * (float)(k + 1), line, words, false);
-        }
-        snprintf(words, sizeof(words), "%u", row->failed);
-        draw_cell(ui, card.x + 176 + step * 4, line, words, row->failed > 0);
-    }
-}
-
-static void draw_card(const SweepScreen *cloud, const Ui *ui)
-{
-    Rect card = sweep_screen_card(cloud);
-    bool covers_plot = cloud->projector && cloud->has_range; /* with the table of that range */
-    if (covers_plot) {
-        card.x -= TABLE_WIDTH - card.w;
-        card.w = TABLE_WIDTH;
-        card.h += 44 + 28 * fminf((float)cloud->rows.count, SHOWN_TABLE);
-    }
-    ui_card(ui, card);
-    float y = draw_run(cloud, ui, card);
-    if (!cloud->projector || covers_plot) draw_table(cloud, ui, card, y);
-}
-
-/* --- foot --- */
-
-static void draw_foot(const SweepScreen *cloud, const Ui *ui)
-{
-    Text command = {0};
-    char words[160];
-    float top = cloud->height - (cloud->projector ? 40.0f : 112.0f);
-    sweep_screen_command(cloud, &command);
-    ui_divider_h(ui, 0, top, cloud->width);
-    label_cut(ui, (Point){24, top + 26}, cloud->width - 48, TYPE_TABLE, ui->theme->text,
-              text_chars(&command));
-    text_deinit(&command);
-    if (cloud->projector) return;
-    float x = 24;
-    for (uint32_t i = 0; i < cloud->measure_count; i++) {
-        const char *name = cloud->series.items.items[cloud->measures[i]].name;
-        ControlState state = i == cloud->measure ? CONTROL_CHOSEN : CONTROL_NORMAL;
-        Action action = {SWEEP_SCREEN_MEASURE, i};
-        x += control_filter(ui, (Point){x, top + 58}, name, "", state, action) + 8;
-    }
-    snprintf(words, sizeof(words),
-             "1 dot = %u run%s; highlighted: p10 to p90   Left, Right: select a run   C: copy the "
-             "command   Drag: limit the table to a range   F10: theme",
-             cloud->runs_a_dot, cloud->runs_a_dot == 1 ? "" : "s");
-    label_cut(ui, (Point){24, top + 96}, cloud->width - 48, TYPE_LABEL, ui->theme->text3, words);
-}
-
-/* What does not count in the table is under a veil. */
-static void draw_range(const SweepScreen *cloud, const Ui *ui)
-{
-    if (!cloud->has_range) return;
-    const Rect plot = cloud->plot;
-    float left = fmaxf(plot.x, sweep_screen_x(cloud, cloud->range_from));
-    float right = fminf(plot.x + plot.w, sweep_screen_x(cloud, cloud->range_to));
-    Color veil = color_alpha(ui->theme->stage, 0.6f);
-    draw_rect(ui->list, (Rect){plot.x, plot.y, left - plot.x, plot.h}, 0, veil, STROKE_NONE);
-    draw_rect(ui->list, (Rect){right, plot.y, plot.x + plot.w - right, plot.h}, 0, veil,
-              STROKE_NONE);
-}
-
-void sweep_screen_frame(SweepScreen *cloud, const TextMetrics *metrics)
-{
-
-    Ui ui = {.list = &cloud->list,
-             .hits = &cloud->hits,
-             .metrics = metrics,
-             .theme = theme_get(cloud->theme),
-             .projector = cloud->projector,
-             .mouse = {-1000, -1000}};
-    ui_begin_frame(&ui, cloud->width, cloud->height);
-    cloud->axis.unit = is_seconds(cloud) ? " s" : NULL;
-    axis_draw(&ui, &cloud->axis);
-    draw_dots(cloud, &ui);
-    draw_range(cloud, &ui);
-    for (uint32_t i = 0; i < cloud->rows.count; i++) draw_row(cloud, &ui, i);
-    draw_chosen(cloud, &ui);
-    draw_card(cloud, &ui);
-    draw_header(cloud, &ui);
-    draw_foot(cloud, &ui);
-    cloud->dirty = false;
+    Diagram *figure = &page->figure;
+    Rect area = page->area, old = cloud->area;
+    if (area.x != old.x || area.y != old.y || area.w != old.w || area.h != old.h)
+        sweep_screen_resize(cloud, area);
+    draw_scale(cloud, figure);
+    draw_dots(cloud, figure);
+    draw_range(cloud, figure);
+    for (uint32_t i = 0; i < cloud->rows.count; i++) draw_row(cloud, figure, i);
+    draw_chosen(cloud, figure);
+    diagram_finish(figure);
+    add_header(cloud, page);
+    add_run(cloud, page);
+    add_measures(cloud, page);
+    add_statistics(cloud, page);
 }

@@ -11,21 +11,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define HEADER    56.0f
-#define FOOT      118.0f
-#define FOOT_LOW  44.0f
-#define LEFT      120.0f
-#define LEFT_LOW  84.0f
-#define PITCH     5.0f
-#define PITCH_LOW 4.0f
-#define AXIS      34.0f
-#define NEAR      14.0f
-#define ROW_MOST  120.0f
-#define CARD      620.0f
-#define CARD_LOW  300.0f
-#define TABLE     6u /* its rows, at most */
-#define MISSING   130.0f
-#define MEDIAN    44.0f /* for the number over a hill */
+#define AXIS        56.0f /* for the labels of the scale, and the legend below them */
+#define NEAR        14.0f
+#define ROW_MOST    200.0f
+#define MISSING     110.0f
+#define MEDIAN      32.0f /* for the number over a hill */
+#define NAME_LETTER 9.5f
+#define NAME_SHARE  0.3f
 
 /* --- the runs --- */
 
@@ -86,8 +78,7 @@ static void find_scale(SweepScreen *cloud)
     cloud->axis = (Axis){.from = floor(low / step) * step,
                          .to = ceil(high / step) * step,
                          .step = step,
-                         .area = cloud->plot,
-                         .label_at = rect_bottom(cloud->plot) + 22};
+                         .area = cloud->plot};
 }
 
 float sweep_screen_x(const SweepScreen *cloud, double value)
@@ -95,47 +86,29 @@ float sweep_screen_x(const SweepScreen *cloud, double value)
     return axis_position(&cloud->axis, value);
 }
 
-Rect sweep_screen_card(const SweepScreen *cloud)
-{
-    uint32_t rows = cloud->plan.groups.count < TABLE ? cloud->plan.groups.count : TABLE;
-    float width = cloud->projector ? CARD_LOW : CARD;
-    bool has_failure = false;
-    for (uint32_t i = 0; i < cloud->runs.count; i++) has_failure |= !cloud->runs.items[i].held;
-    float height = cloud->projector ? (has_failure ? 112.0f : 88.0f) : 190 + 28 * (float)rows;
-    return (Rect){cloud->width - width - 16, HEADER + 8, width, height};
-}
-
 /* --- the hills --- */
-
-/* How high a hill may rise at this place. */
-static float ceiling_at(const SweepScreen *cloud, Rect card, uint32_t bin)
-{
-    float x = cloud->plot.x + (float)bin * cloud->pitch;
-    return x > card.x - 120 ? rect_bottom(card) + MEDIAN : cloud->plot.y;
-}
 
 static uint32_t bins_of(const SweepScreen *cloud)
 {
-    return (uint32_t)(cloud->plot.w / cloud->pitch) + 1;
+    return (uint32_t)(cloud->plot.w / SWEEP_SCREEN_PITCH) + 1;
 }
 
 static uint32_t bin_of(const SweepScreen *cloud, double value)
 {
-    return (uint32_t)((sweep_screen_x(cloud, value) - cloud->plot.x) / cloud->pitch);
+    return (uint32_t)((sweep_screen_x(cloud, value) - cloud->plot.x) / SWEEP_SCREEN_PITCH);
 }
 
 /* Does every hill stay below the next row's dots and the top, with so many runs a dot? */
 static bool has_room(const SweepScreen *cloud, const uint32_t *heights, uint32_t runs_a_dot)
 {
     uint32_t bins = bins_of(cloud), rows = cloud->rows.count;
-    Rect card = sweep_screen_card(cloud);
     for (uint32_t row = 0; row < rows; row++) {
         for (uint32_t bin = 0; bin < bins; bin++) {
             uint32_t count = heights[row * bins + bin];
             if (count == 0) continue;
             uint32_t dots = (count + runs_a_dot - 1) / runs_a_dot;
-            float top = cloud->rows.items[row].base - (float)dots * cloud->pitch;
-            if (top < ceiling_at(cloud, card, bin)) return false;
+            float top = cloud->rows.items[row].base - (float)dots * SWEEP_SCREEN_PITCH;
+            if (top < cloud->plot.y) return false;
             for (uint32_t above = row + 1; above < rows; above++) {
                 for (uint32_t near = bin > 2 ? bin - 2 : 0; near < bins && near <= bin + 2; near++)
                     if (heights[above * bins + near] > 0 && top < cloud->rows.items[above].base + 8)
@@ -156,8 +129,6 @@ static void sum_up_rows(SweepScreen *cloud)
         row->median = series_quantile(values, row->count, 0.5);
         row->low = series_quantile(values, row->count, 0.1);
         row->high = series_quantile(values, row->count, 0.9);
-        row->median_x = sweep_screen_x(cloud, row->median);
-        row->left = sweep_screen_x(cloud, values[0]);
     }
     for (uint32_t i = 0; i < cloud->runs.count; i++) {
         const SweepScreenRun *run = &cloud->runs.items[i];
@@ -169,9 +140,7 @@ static void sum_up_rows(SweepScreen *cloud)
 static void place(SweepScreen *cloud)
 {
     uint32_t rows = cloud->plan.groups.count, bins = bins_of(cloud);
-    Rect card = sweep_screen_card(cloud); /* the highest row has room below it */
-    float high = rect_bottom(cloud->plot) - rect_bottom(card) - MEDIAN;
-    float step = fminf(ROW_MOST, high / ((float)rows + (cloud->projector ? -0.4f : 0.5f)));
+    float step = fminf(ROW_MOST, cloud->plot.h / (float)rows);
     uint32_t *heights = mem_alloc(NULL, rows * bins * sizeof(*heights));
     array_clear(&cloud->rows);
     for (uint32_t i = 0; i < rows; i++) {
@@ -192,14 +161,14 @@ static void place(SweepScreen *cloud)
         if (!run->has_value) continue;
         uint32_t bin = bin_of(cloud, run->value), *height = &heights[run->group * bins + bin];
         SweepScreenRow *row = &cloud->rows.items[run->group];
-        float up = ((float)(*height / cloud->runs_a_dot) + 0.5f) * cloud->pitch;
-        run->dot = (Point){cloud->plot.x + ((float)bin + 0.5f) * cloud->pitch, row->base - up};
+        float up = ((float)(*height / cloud->runs_a_dot) + 0.5f) * SWEEP_SCREEN_PITCH;
+        run->dot =
+            (Point){cloud->plot.x + ((float)bin + 0.5f) * SWEEP_SCREEN_PITCH, row->base - up};
         row->top = fminf(row->top, run->dot.y);
         ++*height;
     }
     mem_free(NULL, heights, rows * bins * sizeof(*heights));
     sum_up_rows(cloud);
-    cloud->dirty = true;
 }
 
 /* --- life --- */
@@ -244,23 +213,27 @@ void sweep_screen_close(SweepScreen *cloud)
     series_deinit(&cloud->series);
     array_deinit(NULL, &cloud->runs);
     array_deinit(NULL, &cloud->rows);
-    draw_deinit(&cloud->list);
-    hit_deinit(&cloud->hits);
 }
 
-void sweep_screen_resize(SweepScreen *cloud, float width, float height, bool projector)
+/* The names of the rows stand left of the scale, and the counts of runs without a value right of it. */
+void sweep_screen_resize(SweepScreen *cloud, Rect area)
 {
-    cloud->width = width;
-    cloud->height = height;
-    cloud->projector = projector;
-    cloud->pitch = projector ? PITCH_LOW : PITCH;
-    float left = projector ? LEFT_LOW : LEFT, foot = projector ? FOOT_LOW : FOOT;
-    float right = 32; /* runs without the number stand beside the scale */
+    float left = 0, right = 24;
+    for (uint32_t i = 0; i < cloud->plan.groups.count; i++) {
+        Text name = {0};
+        sweep_group_text(&cloud->plan.groups.items[i], &name);
+        left = fmaxf(left, (float)name.size * NAME_LETTER);
+        text_deinit(&name);
+    }
     for (uint32_t i = 0; i < cloud->runs.count; i++) {
         if (!cloud->runs.items[i].has_value) right = MISSING;
     }
-    cloud->plot =
-        (Rect){left, HEADER + 44, width - left - right, height - HEADER - 44 - foot - AXIS};
+    cloud->area = area;
+    rect_take_left(&area, fminf(left, area.w * NAME_SHARE) + 24);
+    rect_take_right(&area, right);
+    rect_take_top(&area, MEDIAN);
+    rect_take_bottom(&area, AXIS);
+    cloud->plot = area;
     find_scale(cloud);
     place(cloud);
 }
@@ -272,7 +245,6 @@ static void choose(SweepScreen *cloud, uint32_t run)
     if (run == cloud->chosen) return;
     cloud->chosen = run;
     read_why(cloud);
-    cloud->dirty = true;
 }
 
 bool sweep_screen_point(SweepScreen *cloud, Point at)
@@ -297,7 +269,6 @@ void sweep_screen_choose_range(SweepScreen *cloud, Point a, Point b)
     cloud->range_from = cloud->axis.from + (double)((left - cloud->plot.x) / cloud->plot.w) * span;
     cloud->range_to = cloud->axis.from + (double)((right - cloud->plot.x) / cloud->plot.w) * span;
     cloud->has_range = right - left > NEAR;
-    cloud->dirty = true;
 }
 
 const double *sweep_screen_values(const SweepScreen *cloud, uint32_t row, uint32_t *count)
@@ -314,7 +285,6 @@ void sweep_screen_follow(SweepScreen *cloud, const SweepScreen *before)
 {
     const SweepScreenRun *chosen = &before->runs.items[before->chosen];
     const char *name = measure_of(before)->name;
-    cloud->theme = before->theme;
     for (uint32_t i = 0; i < cloud->measure_count; i++) {
         if (strcmp(cloud->series.items.items[cloud->measures[i]].name, name) == 0)
             cloud->measure = i;
@@ -328,7 +298,7 @@ void sweep_screen_follow(SweepScreen *cloud, const SweepScreen *before)
     cloud->has_range = before->has_range;
     cloud->range_from = before->range_from;
     cloud->range_to = before->range_to;
-    sweep_screen_resize(cloud, before->width, before->height, before->projector);
+    sweep_screen_resize(cloud, before->area);
 }
 
 /* By value, then by number: an order of all runs. */
@@ -370,7 +340,7 @@ void sweep_screen_choose_measure(SweepScreen *cloud, uint32_t measure)
     cloud->measure = measure;
     cloud->has_range = false;
     read_runs(cloud);
-    sweep_screen_resize(cloud, cloud->width, cloud->height, cloud->projector);
+    sweep_screen_resize(cloud, cloud->area);
 }
 
 void sweep_screen_command(const SweepScreen *cloud, Text *out)

@@ -84,10 +84,9 @@ static bool input(void *self, Shell *shell, const Input *event)
 
 const ScreenKind odds_screen_kind = {.title = "An odds curve",
                                      .keys = {keys, quit_keys},
-                                     .frame = overview_frame,
+                                     .frame = overview_curve_frame,
                                      .input = input,
                                      .act = act,
-                                     .work = overview_work,
                                      .resume = overview_resume,
                                      .close = overview_close_run};
 

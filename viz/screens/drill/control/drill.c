@@ -4,6 +4,7 @@
 
 #include "viz/app/overview.h"
 #include "viz/os/program.h"
+#include "viz/ui/rect.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -15,13 +16,14 @@
 #define REPAIRED "repaired" /* the folder of the repaired twin, inside the first */
 
 static bool read_folder(const char *folder, SweepPlan *plan, SweepResults *results,
-                        DrillCluster *cluster, size_t *size, Error *err)
+                        DrillCluster *cluster, Error *err)
 {
+    size_t size;
     char *text = overview_read_text(folder, "cluster.json", err);
     bool fine = text && cluster_read(cluster, text, err);
     free(text);
     if (!fine) return false;
-    if (overview_read(folder, plan, results, size, err)) return true;
+    if (overview_read(folder, plan, results, &size, err)) return true;
     cluster_deinit(cluster);
     return false;
 }
@@ -34,9 +36,8 @@ static void read_repaired(DrillScreen *board, const char *folder)
     SweepResults results = {0};
     DrillCluster cluster;
     Error err = {{0}};
-    size_t size;
     text_append(&path, "%s/" REPAIRED, folder);
-    if (read_folder(text_chars(&path), &plan, &results, &cluster, &size, &err)) {
+    if (read_folder(text_chars(&path), &plan, &results, &cluster, &err)) {
         results_sort(&results);
         drill_screen_add_repaired(board, &plan, &results, &cluster);
         plan_deinit(&plan);
@@ -50,21 +51,75 @@ bool drill_open(DrillScreen *board, const char *folder, Error *err)
     SweepPlan plan;
     SweepResults results = {0};
     DrillCluster cluster;
-    size_t size;
-    if (!read_folder(folder, &plan, &results, &cluster, &size, err)) return false;
+    if (!read_folder(folder, &plan, &results, &cluster, err)) return false;
     drill_screen_open(board, &plan, &results, &cluster);
-    board->read_size = size;
     read_repaired(board, folder);
     return true;
 }
 
-void drill_reload(DrillScreen *board, const char *folder)
+static void reload(Overview *overview)
 {
-    DrillScreen fresh;
+    DrillScreen fresh, *board = &overview->board;
     Error err = {{0}};
-    if ((board->drill.is_finished && !board->is_repairing) || !drill_open(&fresh, folder, &err))
+    if ((board->drill.is_finished && !board->is_repairing) ||
+        !drill_open(&fresh, overview->folder, &err))
         return;
     drill_screen_replace(board, &fresh);
+    overview->page.dirty = true;
+}
+
+/* --- the stage of a drill during an operation --- */
+
+/* Returns a moment within the operation: just after the run's failure, or else when another run has its failure.
+ * Without any, it is the end of the script. */
+static SimTime stage_time(const DrillScreen *board)
+{
+    double at = drill_screen_example(board)->at;
+    for (uint32_t i = 0; i < board->drill.faults.count && at <= 0; i++)
+        at = board->drill.faults.items[i].example.at;
+    return at > 0 ? (SimTime)(at * 1e9) + SIM_MS : SIM_TIME_MAX;
+}
+
+/* Opens the selected run, unless the stage has it already. */
+static void follow_selection(Overview *overview)
+{
+    const DrillScreen *board = &overview->board;
+    StageRun *stage = &overview->stage;
+    uint32_t fault = board->cluster.is_during ? drill_screen_chosen(board) : DRILL_NONE;
+    if (fault == DRILL_NONE || board->cluster.rdb.count > 0) {
+        app_destroy(&stage->app);
+        *stage = (StageRun){0};
+        return;
+    }
+    const DrillExample *example = drill_screen_example(board);
+    if (stage->time == stage_time(board) && stage->example.seed == example->seed &&
+        strcmp(stage->example.fault, example->fault) == 0)
+        return;
+    Error err = {{0}};
+    app_destroy(&stage->app);
+    *stage = (StageRun){.example = *example, .time = stage_time(board)};
+    stage->app = overview_create_run(overview, &stage->example, NULL, &err);
+    results_page_warn(&overview->page, stage->app ? "" : OVERVIEW_RUN_REFUSED, err.text);
+}
+
+bool drill_advance_stage(Overview *overview)
+{
+    StageRun *stage = &overview->stage;
+    follow_selection(overview);
+    if (!stage->app || stage->is_ready) return false;
+    Source *source = &stage->app->source;
+    source_run_slice(source, stage->time);
+    run_index_update(&stage->app->index, source->trace);
+    bool has_arrived = source_end(source) >= stage->time && !source_is_suspended(source);
+    if (!has_arrived && source->status == SCRIPT_RUNNING && !source->limit.text[0]) return true;
+    if (source->status == SCRIPT_FAILED && stage->time != SIM_TIME_MAX) {
+        results_page_warn(&overview->page, OVERVIEW_RUN_REFUSED, source->failure.text);
+        app_destroy(&stage->app);
+        return false;
+    }
+    play_jump(stage->app, stage->time);
+    stage->is_ready = overview->page.dirty = true;
+    return false;
 }
 
 /* --- the repaired twin --- */
@@ -125,7 +180,7 @@ static bool drill_repair(DrillScreen *board, const char *folder, Error *err)
     if (process > 0) waitpid(process, NULL, 0);
     if (process < 0)
         error_set(err, "the drill of the repaired twin cannot be started: %s", strerror(errno));
-    else board->is_repairing = board->dirty = true;
+    else board->is_repairing = true;
     for (uint32_t i = 0; i < arguments.count; i++) text_deinit(&arguments.items[i]);
     array_deinit(NULL, &arguments);
     array_deinit(NULL, &words);
@@ -134,40 +189,99 @@ static bool drill_repair(DrillScreen *board, const char *folder, Error *err)
 
 /* --- keys and clicks --- */
 
-enum { STEP = DRILL_SCREEN_REPAIR + 1, COPY };
-
 static const Binding keys[] = {
-    {{KEY_RETURN, 'o'}, DRILL_SCREEN_OPEN, 0, "Open the selected failure's run"},
-    {{KEY_RIGHT}, STEP, 1, "Next failure"},
-    {{KEY_LEFT}, STEP, -1, "Previous failure"},
+    {{KEY_RETURN, 'o'}, RESULTS_OPEN, 0, "Open the selected failure's run"},
+    {{KEY_RIGHT}, RESULTS_STEP, 1, "Next failure"},
+    {{KEY_LEFT}, RESULTS_STEP, -1, "Previous failure"},
     {{'r'}, DRILL_SCREEN_REPAIR, 0, "Repair the twin, and repeat the drill"},
-    {{'c'}, COPY, 0, "Copy the run's command"},
+    {{'c'}, RESULTS_COPY, 0, "Copy the run's command"},
     {{0}, 0, 0, NULL}};
 
 static void act(void *self, Shell *shell, Hit hit)
 {
     Overview *overview = self;
     DrillScreen *board = &overview->board;
-    if (hit.action == STEP) drill_screen_step(board, (int)hit.argument);
-    else if (hit.action == COPY) drill_screen_command(board, &shell->copied);
-    else if (hit.action != DRILL_SCREEN_REPAIR) overview_push_run(overview, false);
-    else if (hit_find(&board->hits, DRILL_SCREEN_REPAIR, 0))
-        drill_repair(board, overview->folder, &shell->problem);
+    switch (hit.action) {
+    case RESULTS_OPEN: overview_push_run(overview, false); break;
+    case RESULTS_COPY: drill_screen_command(board, &shell->copied); break;
+    case RESULTS_STEP:
+        drill_screen_step(board, (int)hit.argument);
+        overview->page.reveals_chosen = true;
+        break;
+    case DRILL_SCREEN_PLACE:
+    case DRILL_SCREEN_ROW:
+    case DRILL_SCREEN_FAULT:
+        if (drill_screen_selects(board, (DrillAction)hit.action, (uint32_t)hit.argument))
+            overview_push_run(overview, false);
+        board->selection = (DrillSelection){(DrillAction)hit.action, (uint32_t)hit.argument};
+        break;
+    case DRILL_SCREEN_REPAIR:
+        if (drill_screen_can_repair(board) &&
+            !drill_repair(board, overview->folder, &shell->problem))
+            results_page_warn(&overview->page, "The twin cannot be retested", shell->problem.text);
+        break;
+    default: results_page_act(&overview->page, hit); break;
+    }
 }
 
+/* In the figure, the pointer selects, so that one click opens a run. */
 static bool input(void *self, Shell *shell, const Input *event)
 {
+    Overview *overview = self;
+    DrillScreen *board = &overview->board;
+    ResultsPage *page = &overview->page;
+    bool is_click =
+        event->kind == INPUT_MOUSE_UP && event->button == BUTTON_LEFT && !event->is_drag;
+    if (!shell->drawn.hits || (event->kind != INPUT_MOUSE_MOVE && !is_click))
+        return overview_turn_wheel(overview, event);
+    const Hit *hit = hit_at(shell->drawn.hits, event->at);
+    Point at = transform_invert(page->to_window, event->at);
+    if (!hit || !rect_contains(page->area, at)) return false;
+    DrillSelection pointed = {(DrillAction)hit->action, (uint32_t)hit->argument};
+    if (hit->action == DRILL_SCREEN_PAIRS)
+        pointed = (DrillSelection){DRILL_SCREEN_FAULT, drill_screen_pair_at(board, at)};
+    if (pointed.index == DRILL_NONE) return true;
+    if (!drill_screen_selects(board, pointed.action, pointed.index)) {
+        board->selection = pointed;
+        page->reveals_chosen = pointed.action == DRILL_SCREEN_PLACE;
+        page->dirty = true;
+    }
+    if (is_click) overview_push_run(overview, false);
+    return true;
+}
+
+static void frame(void *self, Shell *shell)
+{
+    Overview *overview = self;
+    const StageRun *run = &overview->stage;
     (void)shell;
-    if (event->kind == INPUT_MOUSE_MOVE || event->kind == INPUT_MOUSE_UP)
-        drill_screen_point(&((Overview *)self)->board, event->at);
-    return false;
+    follow_selection(overview);
+    DrillStage stage = {.is_loading = run->app && !run->is_ready};
+    if (run->app && run->is_ready) stage = (DrillStage){&run->app->model, &run->app->index, false};
+    overview_begin_page(overview);
+    drill_screen_frame(&overview->board, stage, &overview->page);
+    overview_finish_page(overview);
+}
+
+static int work(void *self, Shell *shell)
+{
+    Overview *overview = self;
+    if (overview->run) return SHELL_IDLE;
+    if (overview_is_reload_due(overview)) reload(overview);
+    uint64_t until = shell->wall.milliseconds(shell->wall.state) + FRAME_MS;
+    while (drill_advance_stage(overview)) {
+        if (shell->wall.milliseconds(shell->wall.state) >= until) return 0;
+    }
+    return OVERVIEW_RELOAD_MS;
 }
 
 const ScreenKind drill_screen_kind = {.title = "A drill",
-                                      .keys = {keys, quit_keys},
-                                      .frame = overview_frame,
+                                      .keys = {keys, overview_scroll_keys, quit_keys},
+                                      .unfocused = {RUN_NOTHING, DRILL_SCREEN_PAIRS},
+                                      .frame = frame,
                                       .input = input,
                                       .act = act,
-                                      .work = overview_work,
+                                      .back = overview_close_banner,
+                                      .work = work,
                                       .resume = overview_resume,
                                       .close = overview_close_run};
