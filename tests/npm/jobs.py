@@ -281,6 +281,16 @@ class Package(unittest.TestCase):
         rows = (self.folder / "sweep/results.csv").read_text().splitlines()[1:]
         self.assertEqual(["crashed" in row for row in rows], [False, True, False], rows)
 
+    def test_view_shows_a_result_folder(self) -> None:
+        shutil.copytree(ROOT / "tests/viz/folders/sweep", self.folder / "sweep")
+        with self.running("view", "sweep", BROWSER="no-such-browser") as process:
+            self.await_from(process, "the page", lambda: "in a browser" in self.output())
+            (name,) = re.findall(r"open (.*) in a browser", self.output())
+            page = Path(subprocess.check_output(["winepath", name], text=True).strip() if OPTIONS.wine else name)
+            self.assertIn(b'"folder":{"sweep.json":', page.read_bytes())
+            if os.name != "nt" and not OPTIONS.wine:
+                self.interrupt(process)
+
     def test_view_follows_the_file(self) -> None:
         self.assertIn("browser", self.slotscope("new", "my.lua"))
         scenario = self.folder / "my.lua"

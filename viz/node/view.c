@@ -6,7 +6,6 @@
 #include "viz/os/course_file.h"
 
 #include <string.h>
-#include <sys/stat.h>
 
 ViewKind cli_view_kind(void)
 {
@@ -53,16 +52,11 @@ static const Option *find_unknown_option(const CommandLine *line, const char *ot
 
 static int show(const CommandLine *line, const char *command, const char *path)
 {
-    struct stat about;
     const Option *unknown = find_unknown_option(line, command);
     if (unknown)
         return cli_refuse("view: %s needs the window, which the npm package lacks; omit it%s",
                           unknown->name,
                           unknown->id == OPTION_SCALE ? ", and use the browser's zoom" : "");
-    if (stat(path, &about) == 0 && S_ISDIR(about.st_mode))
-        return cli_refuse("view: %s is a folder, which needs the window; read its results.csv, or "
-                          "view one of its runs",
-                          path);
     ARRAY_OF(const char *) words = {0};
     array_push(NULL, &words, command);
     array_push(NULL, &words, "--allow-secrets"); /* the page stays in a private temporary folder */

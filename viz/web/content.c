@@ -79,7 +79,7 @@ static const char *place_of(const ContentItem *item)
     if (item->action == RUN_MENU && item->argument == MENU_SETUP) return "setup";
     if (item->action == RUN_TOGGLE_SCRIPT || item->action == RUN_TOGGLE_TERMINAL) return "editor";
     if (item->action == RUN_TOGGLE_DETAILS) return "details";
-    if (item->action == LESSON_SKIP) return "skip";
+    if (item->action == LESSON_SKIP || item->action == WEB_TO_FOLDER) return "skip";
     return item->action == LESSON_WORK ? "work" : "";
 }
 

@@ -67,7 +67,8 @@ EXPORT void page_activate(int action, int argument)
     App *app = web_app();
     bool closes = action == 0 || (action == RUN_MENU && argument == (int)app->menu.kind);
     if (closes && menu_is_open(app)) action = SHELL_BACK;
-    if (action != 0 && app->shell->stack.count > 0)
+    if (action == WEB_TO_FOLDER) web_return_to_folder();
+    else if (action != 0 && app->shell->stack.count > 0)
         shell_act(app->shell, (Hit){.action = (uint32_t)action, .argument = argument});
 }
 

@@ -56,17 +56,17 @@ EXPORT void page_choose_beat(uint32_t beat)
 
 EXPORT bool page_hides_messages(void)
 {
-    return web_app()->own_shell.hides_messages;
+    return web_shell()->hides_messages;
 }
 
 EXPORT void page_hide_messages(void)
 {
-    web_app()->own_shell.hides_messages = true;
+    web_shell()->hides_messages = true;
 }
 
 EXPORT void page_set_still(bool is_still)
 {
-    web_app()->own_shell.is_still = is_still;
+    web_shell()->is_still = is_still;
 }
 
 EXPORT LessonRequest page_take_request(void)
@@ -157,7 +157,7 @@ bool web_draws_screen(void)
 {
     const ScreenKind *kind = shell_top(web_app()->shell).kind;
     return kind && kind != &lesson_screen_kind && kind != &run_screen_kind &&
-           kind != &lab_screen_kind && kind != &menu_screen_kind;
+           kind != &lab_screen_kind && kind != &menu_screen_kind && !web_results();
 }
 
 static void add_menu(cJSON *json, const App *app)
@@ -183,9 +183,43 @@ static void add_hands(cJSON *json, LessonScreen *screen)
         cJSON_AddItemToArray(counts, cJSON_CreateNumber(prediction.hands[i]));
 }
 
+/* Lends `content` the items of a sweep or drill. The caller frees only its array. */
+static void borrow_results(const ResultsPage *page, Content *content)
+{
+    for (uint32_t i = 0; i < page->content.items.count; i++)
+        array_push(NULL, &content->items, page->content.items.items[i]);
+    for (uint32_t i = 0; i < page->buttons.items.count; i++)
+        array_push(NULL, &content->items, page->buttons.items.items[i]);
+}
+
+static const char *describe_results(const ResultsPage *page)
+{
+    App *app = web_app();
+    Content content = {0};
+    cJSON *json = cJSON_CreateObject(), *figure = cJSON_AddObjectToObject(json, "figure");
+    add_header(json, &app->lesson.screen, false, false);
+    cJSON_AddStringToObject(json, "title", text_chars(&page->title));
+    cJSON_AddStringToObject(json, "state", "");
+    cJSON_AddStringToObject(json, "clock", page->content.state.chars);
+    cJSON_AddNumberToObject(json, "beats", 0);
+    cJSON_AddNumberToObject(json, "firstBeat", 1);
+    cJSON_AddNumberToObject(json, "lastBeat", 0);
+    cJSON_AddTrueToObject(json, "isResults");
+    cJSON_AddTrueToObject(json, "isLong");
+    static const char *const absent[] = {"isDrawn",       "isLab",  "hasTerminal",
+                                         "opensTerminal", "isDone", "canSelect"};
+    for (size_t i = 0; i < ARRAY_LENGTH(absent); i++) cJSON_AddFalseToObject(json, absent[i]);
+    borrow_results(page, &content);
+    web_add_items(json, "items", &content, &app->model, &page->surface.page.palette);
+    array_deinit(NULL, &content.items);
+    web_add_figure(figure, &page->figure, &app->model, page->surface.to_room);
+    return web_json(json);
+}
+
 /* Returns, as JSON, the texts and controls that accompany the figure of the last frame. */
 EXPORT const char *page_lesson(void)
 {
+    if (web_results()) return describe_results(web_results());
     App *app = web_app();
     LessonScreen *screen = &app->lesson.screen;
     bool is_drawn = web_draws_screen(), is_run = run_is_shown(app) && !is_drawn;
@@ -194,9 +228,10 @@ EXPORT const char *page_lesson(void)
     Content content = {0};
     cJSON *json = cJSON_CreateObject();
     if (is_run && !is_drawn) work_notice_content(screen, &content);
-    if (is_drawn) content_add_button(&content, "Back", SHELL_BACK, 0);
-    else if (is_run) run_screen_content(&app->run.screen, &content);
-    else lesson_screen_content(screen, &content);
+    if (is_run && web_folder_run()) content_add_button(&content, "Results", WEB_TO_FOLDER, 0);
+    if (is_run) run_screen_content(&app->run.screen, &content);
+    else if (!is_drawn) lesson_screen_content(screen, &content);
+    else if (!web_shows_folder()) content_add_button(&content, "Back", SHELL_BACK, 0);
     if (is_run) web_add_run(json);
     if (menu_is_open(app)) add_menu(json, app);
     web_add_work(json);

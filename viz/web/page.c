@@ -34,7 +34,7 @@ static_assert(sizeof(DrawItem) == 4 * 26, "painter.ts knows the size of an item"
 
 #define BUSY_MS_MAX 8000 /* for which a script with a watchdog may block the page */
 
-static App app;
+static App own;
 static bool is_open, has_watchdog;
 static Error problem;
 static AppOptions options;
@@ -80,17 +80,22 @@ static const char *watchdog(void)
 
 App *web_app(void)
 {
-    return &app;
+    return web_folder_run() ? web_folder_run() : &own;
+}
+
+Shell *web_shell(void)
+{
+    return &own.own_shell;
 }
 
 TextMetrics web_metrics(void)
 {
-    return (TextMetrics){.state = &app, .width = text_width_of}; /* `state` identifies them */
+    return (TextMetrics){.state = &own, .width = text_width_of}; /* `state` identifies them */
 }
 
 void web_restart_clock(void)
 {
-    wall_start(&app.shell->wall, &app);
+    wall_start(&web_shell()->wall, web_app());
 }
 
 /* --- opening --- */
@@ -138,17 +143,17 @@ EXPORT bool page_open(const char *name, const char *bytes, uint32_t size)
         source_close(&next.source);
         return false;
     }
-    Shell shell = app.own_shell;
-    next.lesson.screen.surface.bare_area = app.lesson.screen.surface.bare_area;
-    if (is_open) app_close(&app);
-    memcpy(&app, &next, sizeof(app));
+    Shell shell = own.own_shell;
+    next.lesson.screen.surface.bare_area = own.lesson.screen.surface.bare_area;
+    if (is_open) app_close(&own);
+    memcpy(&own, &next, sizeof(own));
     options.theme = shell.theme;
-    app_start(&app, &options);
-    app.shell->is_still = shell.is_still;
-    app.shell->hides_messages = shell.hides_messages;
-    app.shell->window = shell.window;
-    app.shell->metrics = app.metrics = web_metrics();
-    app.shell->wall = (Wall){.milliseconds = milliseconds, .spare_ms = 10};
+    app_start(&own, &options);
+    own.shell->is_still = shell.is_still;
+    own.shell->hides_messages = shell.hides_messages;
+    own.shell->window = shell.window;
+    own.shell->metrics = own.metrics = web_metrics();
+    own.shell->wall = (Wall){.milliseconds = milliseconds, .spare_ms = 10};
     web_restart_clock();
     linked.is_set = false;
     is_open = true;
@@ -165,13 +170,14 @@ EXPORT const char *page_problem(void)
  * of its lines, its running `line`, the number of interactive `changes`, and its `failure` with the time `failedAt`. */
 EXPORT const char *page_script(void)
 {
-    const Source *source = &app.source;
-    const ScriptPanel *panel = &app.run.screen.script;
+    App *app = web_app();
+    const Source *source = &app->source;
+    const ScriptPanel *panel = &app->run.screen.script;
     bool has_failed = source->status == SCRIPT_FAILED;
-    bool has_times = app_shows(&app, &run_screen_kind) && app.run.screen.hidden_after == 0;
+    bool has_times = app_shows(app, &run_screen_kind) && app->run.screen.hidden_after == 0;
     cJSON *json = cJSON_CreateObject(), *times = cJSON_AddArrayToObject(json, "times");
     SimTime failed_at = has_failed ? script_failed_at(source->script) : 0;
-    if (!app.run.pending.action) listing_write(&app);
+    if (!app->run.pending.action) listing_write(app);
     for (uint32_t i = 0; has_times && i < panel->lines.count; i++) {
         SimTime time = panel->lines.items[i].time;
         cJSON_AddItemToArray(times, time == SIM_TIME_NEVER
@@ -180,7 +186,8 @@ EXPORT const char *page_script(void)
     }
     if (panel->has_actions) cJSON_AddStringToObject(json, "text", text_chars(&panel->text));
     cJSON_AddBoolToObject(json, "isFreePlay", free_play_is_source(source));
-    cJSON_AddNumberToObject(json, "line", has_failed && app.time >= failed_at ? 0 : panel->running);
+    cJSON_AddNumberToObject(json, "line",
+                            has_failed && app->time >= failed_at ? 0 : panel->running);
     cJSON_AddNumberToObject(json, "changes", source->by_hand.count);
     cJSON_AddStringToObject(json, "failure", has_failed ? source->failure.text : "");
     cJSON_AddNumberToObject(json, "failedAt", (double)failed_at / 1e9);
@@ -192,21 +199,23 @@ EXPORT const char *page_script(void)
 /* Free play must first have begun, and have restored the saved actions. */
 static void seek_linked_moment(void)
 {
-    if (!linked.is_set || app.run.opens_free_play || learner_is_replaying(&app)) return;
+    App *app = web_app();
+    if (!linked.is_set || app->run.opens_free_play || learner_is_replaying(app)) return;
     linked.is_set = false;
-    if (!app_shows(&app, &run_screen_kind)) return;
-    app.ui.paused = linked.is_paused;
-    run_reach(&app, linked.time);
+    if (!app_shows(app, &run_screen_kind)) return;
+    app->ui.paused = linked.is_paused;
+    run_reach(app, linked.time);
 }
 
 static void try_linked_request(void)
 {
-    const RunPlayer *run = &app.run;
+    App *app = web_app();
+    const RunPlayer *run = &app->run;
     if (linked.request.size == 0 || linked.is_set || run->wants_time || run->target.is_set ||
         run->screen.is_loading)
         return;
-    if (app_shows(&app, &run_screen_kind))
-        request_input_set(&app, linked.request.chars[0] == 'S',
+    if (app_shows(app, &run_screen_kind))
+        request_input_set(app, linked.request.chars[0] == 'S',
                           linked.request.chars + strlen("GET:"));
     text_clear(&linked.request);
 }
@@ -215,7 +224,7 @@ static void try_linked_request(void)
 EXPORT const char *page_request(void)
 {
     static Text text;
-    const ShownRequest *request = &app.run.screen.request;
+    const ShownRequest *request = &web_app()->run.screen.request;
     text_clear(&text);
     if (request->is_open && request->key.size > 0)
         text_append(&text, "%s:%s", request->is_write ? "SET" : "GET", request->key.chars);
@@ -232,10 +241,11 @@ EXPORT void page_link_request(const char *request)
 /* Shows a moment, in seconds, on the run screen. The run gets there over the next frames. */
 EXPORT void page_reach(double seconds, bool is_paused)
 {
-    if (app.lab) return; /* a lab that has begun cannot move in time */
-    lesson_pause_end(&app);
-    if (lesson_is_available(&app)) run_open(&app);
-    else if (!run_is_shown(&app)) app_present(&app, 0);
+    App *app = web_app();
+    if (app->lab) return; /* a lab that has begun cannot move in time */
+    lesson_pause_end(app);
+    if (lesson_is_available(app)) run_open(app);
+    else if (!run_is_shown(app)) app_present(app, 0);
     linked.is_set = true;
     linked.is_paused = is_paused;
     linked.time = (SimTime)(seconds * 1e9 + 0.5);
@@ -247,50 +257,54 @@ EXPORT void page_reach(double seconds, bool is_paused)
 EXPORT void page_turn(void)
 {
     seek_linked_moment();
-    shell_work(app.shell);
+    shell_work(web_shell());
     try_linked_request();
 }
 
 EXPORT void page_set_paused(bool is_paused)
 {
-    if (app.ui.paused != is_paused) play_pause(&app);
+    App *app = web_app();
+    if (app->ui.paused != is_paused) play_pause(app);
 }
 
 EXPORT double page_time(void)
 {
-    return (double)app.time / 1e9;
+    return (double)web_app()->time / 1e9;
 }
 
 /* How far the run can be shown. */
 EXPORT double page_end(void)
 {
-    return (double)(run_is_shown(&app) ? app.run.read.time : source_end(&app.source)) / 1e9;
+    App *app = web_app();
+    return (double)(run_is_shown(app) ? app->run.read.time : source_end(&app->source)) / 1e9;
 }
 
 EXPORT bool page_stands(void)
 {
-    return !run_is_shown(&app) || app.ui.paused || app.ui.question_open;
+    App *app = web_app();
+    return !run_is_shown(app) || app->ui.paused || app->ui.question_open;
 }
 
 EXPORT bool page_is_dirty(void)
 {
-    return shell_is_dirty(app.shell);
+    return shell_is_dirty(web_shell());
 }
 
 EXPORT bool page_has_screen(void)
 {
-    return app.own_shell.stack.count > 0;
+    return web_shell()->stack.count > 0;
 }
 
 /* Runs a script to its end, and gives the trace as `slotscope run --trace` writes it: *size bytes, until the next
  * call. */
 EXPORT const uint8_t *page_trace(uint32_t *size)
 {
+    App *app = web_app();
     static ByteWriter trace;
     Error failure;
-    if (app.source.script) runner_advance_to(app.source.script, SIM_TIME_MAX, &failure);
+    if (app->source.script) runner_advance_to(app->source.script, SIM_TIME_MAX, &failure);
     trace.size = 0;
-    trace_write(app.source.trace, &trace);
+    trace_write(app->source.trace, &trace);
     *size = (uint32_t)trace.size;
     return trace.bytes;
 }
@@ -299,7 +313,8 @@ EXPORT const uint8_t *page_trace(uint32_t *size)
 
 EXPORT void page_resize(int width, int height, float scale)
 {
-    app_resize(&app, width, height, scale);
+    app_resize(web_app(), width, height, scale);
+    web_shell()->is_dirty = true;
 }
 
 EXPORT float page_natural_scale(int width, int height)
@@ -311,27 +326,28 @@ EXPORT float page_natural_scale(int width, int height)
 EXPORT const DrawList *page_frame(void)
 {
     TextMetrics metrics = web_metrics();
-    app_frame(&app, &metrics);
-    return app.shell->drawn.list;
+    web_folder_set_bare(own.lesson.screen.surface.bare_area);
+    app_frame(web_app(), &metrics);
+    return web_shell()->drawn.list;
 }
 
 EXPORT uint32_t page_stage_color(void)
 {
-    return theme_get(app.own_shell.theme)->stage;
+    return theme_get(web_shell()->theme)->stage;
 }
 
 EXPORT uint32_t page_panel_color(void)
 {
-    return theme_get(app.own_shell.theme)->panel;
+    return theme_get(web_shell()->theme)->panel;
 }
 
 EXPORT ThemeName page_theme(void)
 {
-    return app.own_shell.theme;
+    return web_shell()->theme;
 }
 
 EXPORT void page_set_theme(ThemeName theme)
 {
-    app.own_shell.theme = theme;
-    app.dirty = true;
+    web_shell()->theme = theme;
+    web_shell()->is_dirty = true;
 }

@@ -7,12 +7,14 @@
 
 #include "sim/analysis/export/json.h"
 #include "viz/app/app.h"
+#include "viz/screens/results/page.h"
 
 #include <emscripten.h>
 
 #define EXPORT EMSCRIPTEN_KEEPALIVE
 
-App *web_app(void);
+App *web_app(void); /* the page's run, or the one that is open above its folder */
+Shell *web_shell(void);
 TextMetrics web_metrics(void);
 /* Call this after work whose duration must not count as playback time. */
 void web_restart_clock(void);
@@ -26,6 +28,14 @@ void web_add_work(cJSON *object);
 void web_add_run(cJSON *object);
 /* Whether the top screen has no Content, as two branches have none. The page then shows it as the window draws it. */
 bool web_draws_screen(void);
+
+/* The page of a result folder, in folder.c. */
+#define WEB_TO_FOLDER (SHELL_QUIT + 1) /* the action that leads from a run back to it */
+void web_return_to_folder(void);
+App *web_folder_run(void);            /* NULL unless one of its runs is open */
+bool web_shows_folder(void);          /* its own screen is the top one */
+const ResultsPage *web_results(void); /* NULL unless that screen is a sweep or a drill */
+void web_folder_set_bare(Rect area);  /* call it before each frame */
 
 const char *web_json(cJSON *json); /* returns the JSON as text, and frees `json` */
 /* Adds the colours of a node's symbol to `run`, the JSON object for a piece of text that names the node. */

@@ -76,6 +76,9 @@ END
 "$out/slotscope" page "$work/run.trace" -o "$work/trace.html" >/dev/null
 "$out/slotscope" page free-play -o "$work/free-play.html" >/dev/null
 "$out/slotscope" page free-play --set primaries=5 -o "$work/five-shards.html" >/dev/null
+for name in sweep drill during; do
+    "$out/slotscope" page "tests/viz/folders/$name" --allow-secrets -o "$work/$name.html" >/dev/null
+done
 cp scenarios/examples/nodes.txt "$work"
 lessons="09-anatomy-of-a-failover 13-a-slot-moves"
 [ -z "${THOROUGH:-}" ] || lessons=$(basename -s .lua scenarios/lessons/*.lua scenarios/incidents/*.lua)

@@ -6,6 +6,7 @@ import { launch } from "./chromium";
 import { testCourse } from "./course_test";
 import { testDiagnosis } from "./diagnosis_test";
 import { testExam } from "./exam_test";
+import { testFolders } from "./folder_test";
 import { testHomework } from "./homework_test";
 import { testLabs } from "./lab_test";
 import { testFrames, testKeyboard, testOldPages, testTouch, testTurns } from "./lesson_test";
@@ -31,6 +32,7 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   diagnosis: testDiagnosis,
   walkthrough: testWalkthrough,
   request: testRequest,
+  folders: testFolders,
   keyboard: testKeyboard,
   turns: testTurns,
   touch: testTouch,

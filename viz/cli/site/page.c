@@ -1,4 +1,4 @@
-/* page.c -- `slotscope page`: write a scenario or a trace as one HTML file, which plays in any browser.
+/* page.c -- `slotscope page`: write a scenario, a trace or a result folder as one HTML file, which plays in any browser.
  *
  * The page holds the run as JSON and the player (viz/web), which `make web` builds. Texts of the
  * scenario stand in JSON or are escaped, so that they stay texts. */
@@ -20,6 +20,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define PLAYER_SIZE_MAX ((size_t)64 << 20)
@@ -257,6 +258,85 @@ cJSON *page_create_run(const char *path, const ByteWriter *source, SecretSearch 
     return ok ? page.run : NULL;
 }
 
+/* --- a result folder --- */
+
+static bool has_file(const char *folder, const char *name, Text *path)
+{
+    text_clear(path);
+    text_append(path, "%s/%s", folder, name);
+    return access(text_chars(path), F_OK) == 0;
+}
+
+/* Adds a file if the folder has it. *room is the number of bytes that the page can still take. */
+static bool add_folder_file(const char *folder, const char *name, cJSON *files, size_t *room,
+                            Error *err)
+{
+    Text path = {0}, base64 = {0};
+    ByteWriter bytes = {0};
+    bool is_there = has_file(folder, name, &path);
+    bool ok = !is_there || file_read(path.chars, TRACE_SIZE_MAX, &bytes, err);
+    if (is_there && ok && file_is_trace(&bytes)) {
+        Trace *trace = trace_read(bytes.bytes, bytes.size, err);
+        ok = trace != NULL;
+        bytes.size = 0;
+        if (trace) trace_write_as(trace, TRACE_STORED, &bytes);
+        trace_destroy(trace);
+    }
+    if (ok && bytes.size > *room)
+        ok = error_set(err, "%s is too large for a page, whose limit is %zu bytes", folder,
+                       TRACE_PAGE_MAX);
+    if (is_there && ok) {
+        *room -= bytes.size;
+        append_base64(&base64, bytes.bytes, bytes.size);
+        cJSON_AddStringToObject(files, name, text_chars(&base64));
+    }
+    bytes_deinit(&bytes);
+    text_deinit(&base64);
+    text_deinit(&path);
+    return ok;
+}
+
+static bool add_folder(Page *page, const CommandLine *line, Error *err)
+{
+    static const char *const names[] = {
+        "sweep.json", "results.jsonl",       "cluster.json",           "scenario.lua",
+        "odds.json",  "repaired/sweep.json", "repaired/results.jsonl", "repaired/cluster.json",
+        "run.trace"};
+    Text path = {0};
+    size_t room = TRACE_PAGE_MAX;
+    bool ok = has_file(page->path, "sweep.json", &path) || has_file(page->path, "odds.json", &path);
+    text_deinit(&path);
+    if (!ok)
+        return error_set(err, "%s is a folder, but not one that sweep, drill or odds has written",
+                         page->path);
+    if (page->search != SEARCH_NOTHING)
+        return error_set(err,
+                         "%s is a result folder, which is not searched for passwords and "
+                         "addresses; add --allow-secrets to write the page anyway",
+                         page->path);
+    unused_options_warn(line, UNUSED_FOLDER, page->path);
+    text_append(&page->title, "Results");
+    page->run = cJSON_CreateObject();
+    cJSON_AddStringToObject(page->run, "name", "Results");
+    cJSON_AddStringToObject(page->run, "title", text_chars(&page->title));
+    cJSON_AddStringToObject(page->run, "seed", "1");
+    cJSON_AddNumberToObject(page->run, "from", 0);
+    cJSON_AddObjectToObject(page->run, "settings");
+    cJSON *files = cJSON_AddObjectToObject(page->run, "folder");
+    for (size_t i = 0; ok && i < ARRAY_LENGTH(names); i++)
+        ok = add_folder_file(page->path, names[i], files, &room, err);
+    return ok;
+}
+
+static bool add_source(Page *page, const CommandLine *line, Error *err)
+{
+    struct stat about;
+    if (stat(page->path, &about) == 0 && S_ISDIR(about.st_mode)) return add_folder(page, line, err);
+    if (!file_read(page->path, TRACE_SIZE_MAX, &page->file, err)) return false;
+    page->is_trace = file_is_trace(&page->file);
+    return add_run(page, line, err);
+}
+
 /* --- the page --- */
 
 static bool embed(Text *html, const char *tag, const char *asset, Error *err)
@@ -305,9 +385,8 @@ static int make_page(Page *page, const CommandLine *line)
     if (is_named) text_append(&output, "%s", line->values[OPTION_OUTPUT].text);
     else name_output(page->path, &output);
     bool fine = syllabus_check_language(line->values[OPTION_LANGUAGE].text, &err) &&
-                file_read(page->path, TRACE_SIZE_MAX, &page->file, &err);
-    page->is_trace = fine && file_is_trace(&page->file);
-    fine = fine && add_run(page, line, &err) && build_page(page, line, &html, &err) &&
+                add_source(page, line, &err);
+    fine = fine && build_page(page, line, &html, &err) &&
            (is_named || output_check_own(text_chars(&output), is_page, &err)) &&
            file_write(text_chars(&output), html.chars, html.size, &err);
     if (fine && strcmp(text_chars(&output), "-") != 0)

@@ -1,4 +1,5 @@
-// view.ts -- shows a page or a site in the browser, and writes it again whenever its file is saved.
+// view.ts -- shows a page or a site in the browser, and writes it again whenever its file is saved, or its
+// folder gets more results.
 import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,6 +9,7 @@ import { withSlashes } from "./files.ts";
 import { die, runCommandLine, SIGNALS } from "./run.ts";
 
 const POLL_MS = 250;
+const RESULTS_POLL_MS = 2000; // a sweep that still runs changes its results all the time
 
 function openInBrowser(page: string): void {
   const openers: Record<string, string> = { win32: "explorer", darwin: "open" };
@@ -34,17 +36,20 @@ export async function view([command = "", ...words]: string[], path: string): Pr
       die(signal);
     });
   const write = () => runCommandLine([command, "-o", withSlashes(command === "site" ? folder : page), ...words]);
-  let shown = versionOf(path);
+  const isResults = statSync(path, { throwIfNoEntry: false })?.isDirectory(),
+    watched = isResults ? join(path, "results.jsonl") : path;
+  let shown = versionOf(watched);
   const { status } = await write();
   if (status !== 0) {
     removeFolder();
     return status;
   }
   openInBrowser(page);
-  process.stdout.write(`After you save ${path}, reload the page in the browser. Ctrl-C ends this.\n`);
+  const when = isResults ? `If ${path} gets more results` : `After you save ${path}`;
+  process.stdout.write(`${when}, reload the page in the browser. Ctrl-C ends this.\n`);
   for (;;) {
-    await setTimeout(POLL_MS);
-    const saved = versionOf(path);
+    await setTimeout(isResults ? RESULTS_POLL_MS : POLL_MS);
+    const saved = versionOf(watched);
     if (saved === shown || saved === "") continue;
     shown = saved;
     await write(); // after an error, which the program prints, the previous page stays

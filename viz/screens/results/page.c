@@ -62,8 +62,8 @@ void results_page_begin(ResultsPage *page, const TextMetrics *metrics, ThemeName
         lay_out(page);
         return;
     }
-    page->area = figure_frame(surface->bare_area);
-    page->to_window = transform_fit(page->area, window);
+    page->area = surface->bare_area;
+    page->to_window = transform_fit(figure_frame(page->area), window);
     banner_content(surface, &page->content);
     if (surface->banner.title.text[0])
         results_page_add(page, CONTENT_TEXT, "%s", surface->banner.detail.text);

@@ -74,6 +74,7 @@ function buttonPart(activate: Activate): Part {
     root.replaceChildren(label, ...valueElements(item));
     root.dataset.menu = item.opensMenu ? String(item.argument) : "";
     root.ariaHasPopup = item.opensMenu ? "true" : null;
+    if (item.kind === "row") root.ariaCurrent = item.mark === "chosen" ? "true" : null;
     if (item.kind === "switch") root.ariaPressed = String(item.mark === "chosen");
     root.setAttribute("aria-disabled", String(item.action === 0));
     act = () => item.action !== 0 && activate(item.action, item.argument);

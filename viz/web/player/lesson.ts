@@ -27,6 +27,7 @@ import { currentZoom } from "./zoom";
 /** The texts and controls of a lesson, from the JSON of page_lesson. */
 export interface LessonFacts extends HeaderFacts {
   isDrawn: boolean; // the canvas shows the whole screen, such as two branches
+  isResults?: true; // the screen of a sweep or a drill
   isLab: boolean;
   hasTerminal: boolean;
   opensTerminal: boolean; // the terminal opens as soon as the lesson is paused
@@ -75,6 +76,7 @@ export class LessonView {
   private dock: HTMLElement | null = null;
   isLab = false;
   private advice = ""; // a lab's task, hints and feedback as last shown, to find new ones and scroll to them
+  private chosenRow: Element | null = null; // of a drill, as last shown
   private facts: LessonFacts | null = null; // of the last frame
   private shown = ""; // identifies the last screen shown, so that a new one starts scrolled to the top
 
@@ -123,7 +125,7 @@ export class LessonView {
       slotscope,
       this.root,
       () => this.header.closeMenu(),
-      (event) => this.takeKey(event) || this.scrollByKey(event),
+      (event) => this.takeKey(event) || this.scrollResults(event) || this.scrollByKey(event),
     );
     this.root.addEventListener("click", (event) => this.onClick(event));
     // A button must not take the focus: the keyboard would close, and the button would move away under the finger.
@@ -165,6 +167,28 @@ export class LessonView {
     return true;
   }
 
+  /** The texts of a sweep or drill scroll by the same keys as in the window. */
+  private scrollResults(event: KeyboardEvent): boolean {
+    const { root } = this.content,
+      scroller = root.scrollHeight > root.clientHeight + 1 ? root : this.root,
+      page = scroller.clientHeight - SCROLL_STEP,
+      by = { ArrowUp: -SCROLL_STEP, ArrowDown: SCROLL_STEP, PageUp: -page, PageDown: page }[event.key];
+    if (!by || !this.facts?.isResults || (event.target as Element).closest(".popup")) return false;
+    scroller.scrollBy(0, by);
+    event.preventDefault();
+    return true;
+  }
+
+  /** Scrolls a newly selected row into view, with its text. If another row has the focus, Enter would select that. */
+  private revealChosenRow(): void {
+    const row = this.content.root.querySelector<HTMLElement>(".row.chosen");
+    if (row && row !== this.chosenRow) {
+      if (document.activeElement?.matches(".row")) row.focus({ preventScroll: true });
+      if (this.chosenRow) for (const part of [row.nextElementSibling, row]) part?.scrollIntoView({ block: "nearest" });
+    }
+    this.chosenRow = row;
+  }
+
   private onClick(event: MouseEvent): void {
     const control = (event.target as Element).closest<HTMLButtonElement>(":is(.content, nav) button");
     if (control?.matches(".line")) this.terminal.prompt.setLine(control.value);
@@ -194,7 +218,7 @@ export class LessonView {
       facts.menu?.host ?? -1,
       !facts.isLab,
     );
-    this.figure.pointer.isEnabled = facts.run !== undefined || facts.isLab || facts.isDrawn;
+    this.figure.pointer.isEnabled = facts.run !== undefined || facts.isLab || facts.isDrawn || facts.isResults === true;
     this.figure.pointer.fingerDrags = facts.run?.isCutting ?? false;
     const anchor = facts.run?.anchor,
       { scale, root: stage } = this.figure;
@@ -332,6 +356,7 @@ export class LessonView {
     this.root.classList.toggle("run-screen", isRun);
     this.root.classList.toggle("cutting", facts.run?.isCutting ?? false);
     this.root.classList.toggle("drawn", facts.isDrawn);
+    this.root.classList.toggle("results", facts.isResults ?? false);
     const { beat, isEdited, nameInCourse, progress } = this.session,
       pinsButtons = this.pinsButtons(facts);
     const isNavigation = ({ kind }: Item): boolean =>
@@ -366,6 +391,7 @@ export class LessonView {
     this.shown = screen;
     this.root.style.setProperty("--goals", String(this.goals.root.childElementCount));
     if (facts.isLab) this.revealAdvice();
+    if (facts.isResults) this.revealChosenRow();
   }
 
   /** Shows the texts and controls. On a scrolling end card, the learner's work comes first, so Hand in is visible. */

@@ -16,6 +16,9 @@ export interface Slotscope {
   _free(pointer: number): void;
   _page_set_options(seedLow: number, seedHigh: number, settings: number, isSeedChosen: number): void;
   _page_open(name: number, bytes: number, size: number): number;
+  _page_add_file(name: number, bytes: number, size: number): number;
+  _page_open_folder(): number;
+  _page_take_copied(): number;
   _page_set_watchdog(isOn: number): void;
   _page_problem(): number;
   _page_script(): number;
@@ -227,9 +230,22 @@ export function openRun(slotscope: Slotscope, run: Run, isSeedChosen: boolean): 
     slotscope._page_set_options(Number(run.seed & 0xffffffffn), Number(run.seed >> 32n), pointer, Number(isSeedChosen)),
   );
   const bytes = run.trace ?? new TextEncoder().encode(run.text ?? "");
+  const isOpen = withFile(slotscope, run.name, bytes, slotscope._page_open);
+  return isOpen ? "" : slotscope.UTF8ToString(slotscope._page_problem());
+}
+
+/** Shows a result folder, whose files are in base64, over the run that is open. Returns an error message, or "". */
+export function openFolder(slotscope: Slotscope, files: Record<string, string>): string {
+  for (const [name, base64] of Object.entries(files))
+    if (!withFile(slotscope, name, bytesOf(base64), slotscope._page_add_file)) return `${name} cannot be loaded.`;
+  return slotscope.UTF8ToString(slotscope._page_open_folder());
+}
+
+/** Calls an entry point with temporary copies of a file's name and bytes. */
+function withFile(slotscope: Slotscope, name: string, bytes: Uint8Array, use: Slotscope["_page_open"]): number {
   const pointer = slotscope._malloc(bytes.length + 1);
   slotscope.HEAPU8.set(bytes, pointer);
-  const isOpen = withText(slotscope, run.name, (name) => slotscope._page_open(name, pointer, bytes.length));
+  const result = withText(slotscope, name, (text) => use(text, pointer, bytes.length));
   slotscope._free(pointer);
-  return isOpen ? "" : slotscope.UTF8ToString(slotscope._page_problem());
+  return result;
 }

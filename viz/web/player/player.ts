@@ -24,6 +24,7 @@ const PREVIOUS = 5;
 const MESSAGE_MS = 8000;
 const MESSAGE_KEY = "message"; // storage key of a message to show after a reload
 const NOT_SAVED = "Answers to an edited script are not saved, and cannot be handed in.";
+const NO_EDITOR = "To edit this run, go back to the results, press C, and replace run by view in that command.";
 const STOPPED = "The simulator has stopped, probably for lack of memory. Use fewer nodes or a shorter run.";
 
 const HIDES_MESSAGES_KEY = "hides messages";
@@ -47,10 +48,10 @@ export class Player {
   constructor(readonly session: Session) {
     const { slotscope } = session;
     const edit = session.data.text === undefined ? [] : [button("Edit the script", () => this.setEditing(true))],
-      copy = button("Copy link", () => void this.copyLink());
+      copy = session.data.folder ? [] : [button("Copy link", () => void this.copyLink())];
     this.lesson = new LessonView(session, [
       ...edit,
-      copy,
+      ...copy,
       button("Keyboard shortcuts", () => showKeys(slotscope)),
       ...this.tools(),
     ]);
@@ -68,6 +69,10 @@ export class Player {
     window.addEventListener("unhandledrejection", (event) => void this.recover(event, event.reason));
     // A page may have been saved with an error in its script, which the playground then shows.
     const problem = session.open(session.run);
+    if (problem !== "" && session.data.folder) {
+      this.message.textContent = problem;
+      return;
+    }
     if (problem !== "") session.openEmpty();
     this.announce(readStored(MESSAGE_KEY) ?? "");
     removeStored(MESSAGE_KEY);
@@ -202,6 +207,7 @@ export class Player {
 
   /** Opens the run and the moment that the URL names. Whatever the URL omits keeps the page's original value. */
   private async obeyAddress(hasProblem = false): Promise<void> {
+    if (this.session.data.folder) return;
     const { session } = this,
       { run, data } = session,
       address = readAddress(location.hash);
@@ -318,6 +324,17 @@ export class Player {
     this.announce(await copyLink(this.session, this.isEditing ? this.playground : null));
   }
 
+  private copyCommand(): void {
+    const { slotscope } = this.session,
+      command = slotscope.UTF8ToString(slotscope._page_take_copied());
+    if (command === "") return;
+    this.announce(command);
+    navigator.clipboard?.writeText(command).then(
+      () => this.announce(`Copied: ${command}`),
+      () => undefined,
+    );
+  }
+
   // --- frames ---
 
   /** One iteration of the frame loop, like that of the window (viz/app/loop.c). */
@@ -331,7 +348,9 @@ export class Player {
     if (target) this.leave(target.href);
     if (request === PREVIOUS && previous) location.assign(withCarried(`${previous.href}#beat=last`));
     if (request === SETUP) this.startSetup();
-    if (request === EDITOR) this.setEditing(!this.isEditing, true);
+    if (request === EDITOR && this.session.data.folder) this.announce(NO_EDITOR);
+    else if (request === EDITOR) this.setEditing(!this.isEditing, true);
+    if (this.session.data.folder) this.copyCommand();
     this.followTheme();
     this.rememberMessages();
     this.show();

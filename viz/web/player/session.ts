@@ -1,6 +1,6 @@
 // session.ts -- the run of a page.
 import { type Address, BEAT_LAST } from "./address";
-import { bytesOf, isSameRun, openRun, type Run, type Slotscope, withText } from "./module";
+import { bytesOf, isSameRun, openFolder, openRun, type Run, type Slotscope, withText } from "./module";
 import { Progress } from "./progress";
 import { WorkStore } from "./work_store";
 
@@ -10,6 +10,7 @@ export interface RunData {
   title: string;
   text?: string;
   trace?: string;
+  folder?: Record<string, string>; // the files of a result folder in base64, which the page shows in place of a run
   seed: string;
   isSeedGiven?: boolean; // the author of the page has chosen the seed, so it applies to a saved scenario even if it is 1
   settings: Record<string, string>;
@@ -70,6 +71,7 @@ export class Session {
     const problem = openRun(slotscope, run, this.isSeedChosen(run));
     if (problem !== "") return problem;
     this.run = run;
+    if (this.data.folder && isOriginal) return openFolder(slotscope, this.data.folder);
     const { isShared } = this;
     const isInCourse = this.index?.hasAttribute("data-in-course") && !isShared && isSameRun(run, this.original);
     this.nameInCourse = isInCourse ? this.index?.dataset.inCourse || this.scenario : "";
