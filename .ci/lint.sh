@@ -26,7 +26,7 @@ for file in $(grep -lE '^#include <(SDL|cairo)' -r sim viz lua --include='*.[ch]
 done
 
 # --- symbols the libraries must not need ---
-forbidden='^(time|clock|clock_gettime|gettimeofday|localtime|gmtime|rand|srand|random|drand48|getenv|open|openat|fopen|fopen64|freopen|socket|connect|bind|read|write|recv|send|fork|pthread_create|nanosleep|usleep|sleep|lua_.*|luaL_.*|SDL_.*|TTF_.*|cairo_.*)$'
+forbidden='^(time|clock|clock_gettime|gettimeofday|localtime|gmtime|rand|srand|random|drand48|getenv|open|openat|fopen|fopen64|freopen|socket|connect|bind|read|write|recv|send|fork|pthread_create|nanosleep|usleep|sleep|lua_.*|luaL_.*|SDL_.*|pango_.*|cairo_.*)$'
 inexact='^(a?sinh?|a?cosh?|a?tanh?|atan2|sincos|pow|exp|exp2|expm1|log|log2|log10|log1p|cbrt|hypot)[fl]?$' # their last digit differs between C libraries
 for archive in "$viz" "$lib"; do
     [ -f "$archive" ] || continue

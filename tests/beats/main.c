@@ -409,8 +409,7 @@ int main(int argc, char **argv)
     }
     if (argc < 2 || area + area_count > AREA_COUNT) return refuse(usage);
     Rect size = window_of(area);
-    Painter *painter = painter_create((int)size.w, (int)size.h, 1, &err);
-    if (!painter) return refuse(err.text);
+    Painter *painter = painter_create((int)size.w, (int)size.h, 1);
     TextMetrics metrics = painter_metrics(painter);
     faults.painter = painter;
     Checker checker = {.app = &app,

@@ -238,14 +238,9 @@ static void show(const Run *run, const Trace *trace, Phase first, Phase end)
     bool is_move = first >= MOVES;
     const DockTab tabs[] = {is_move ? DOCK_METRICS : DOCK_INSPECTOR,
                             is_move ? DOCK_COMMANDS : DOCK_AGREEMENT};
-    Error err = {{0}};
     App app;
     AppOptions options = {.tab = DOCK_INSPECTOR, .has_tab = true};
-    Painter *painter = painter_create(SIZE_FULL, 1, &err);
-    if (!painter) {
-        printf("no painter: %s\n", err.text);
-        exit(1);
-    }
+    Painter *painter = painter_create(SIZE_FULL, 1);
     memset(&app, 0, sizeof(app));
     app.source.trace = trace;
     app.source.status = SCRIPT_FINISHED;

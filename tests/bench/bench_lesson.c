@@ -47,9 +47,9 @@ static double cpu_ms(void)
 static bool player_open(Player *player, const char *path)
 {
     Error err = {{0}};
-    player->painter = painter_create(WIDTH, HEIGHT, 1, &err);
+    player->painter = painter_create(WIDTH, HEIGHT, 1);
     AppOptions options = {.source.seed = 1, .shell = &player->shell};
-    App *app = player->painter ? app_create(path, &options, &err) : NULL;
+    App *app = app_create(path, &options, &err);
     if (!app) {
         printf("%s\n", err.text);
         exit(1);

@@ -350,8 +350,7 @@ static bool open_player(Player *player, const Arguments *arguments, Error *err)
     const SourceOptions *options = &arguments->options.source;
     int width = arguments->is_small ? 1280 : 1920, height = arguments->is_small ? 720 : 1080;
     float scale = app_natural_scale(width, height);
-    player->painter = painter_create(width, height, scale, err);
-    if (!player->painter) return false;
+    player->painter = painter_create(width, height, scale);
     bool is_open = arguments->file ? source_open(&app->source, arguments->file, options, err)
                                    : source_open_script(&app->source, "bench.lua", mass_failure,
                                                         strlen(mass_failure), options, err);

@@ -72,10 +72,10 @@ static void measure(uint32_t lines)
 int main(void)
 {
     Error err = {{0}};
-    painter = painter_create(WIDTH, HEIGHT, 1, &err);
-    require(painter && app_open(&app, "scenarios/drills/" FREE_PLAY_FILE,
-                                &(AppOptions){.source.seed = 1}, &err),
-            err.text);
+    painter = painter_create(WIDTH, HEIGHT, 1);
+    require(
+        app_open(&app, "scenarios/drills/" FREE_PLAY_FILE, &(AppOptions){.source.seed = 1}, &err),
+        err.text);
     app_resize(&app, WIDTH, HEIGHT, 1);
     app_present(&app, 0);
     require(app.run.screen.is_endless, "free play does not open");

@@ -48,7 +48,7 @@ static bool open_window(Loop *loop)
         window_desktop_size(loop->window, &width, &height);
         loop->scale = options->scale > 0 ? options->scale : app_natural_scale(width, height);
         window_size(loop->window, &width, &height, &scale);
-        loop->painter = painter_create(width, height, scale, &err);
+        loop->painter = painter_create(width, height, scale);
     }
     if (!loop->painter) loop_refuse(err.text);
     return loop->painter != NULL;

@@ -140,8 +140,7 @@ static bool paint(const Options *options, const Opened *opened, Plot *plot, Erro
 {
     DrawList list = {0};
     float scale = render_scale(options);
-    Painter *painter = painter_create(options->width, options->height, scale, err);
-    if (!painter) return false;
+    Painter *painter = painter_create(options->width, options->height, scale);
     TextMetrics metrics = painter_metrics(painter);
     plot->width = (float)options->width / scale;
     plot->height = (float)options->height / scale;

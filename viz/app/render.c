@@ -48,10 +48,10 @@ static float fitting_scale(const Options *options)
                        (float)options->height / LAYOUT_HEIGHT_MIN));
 }
 
-Painter *render_begin(App *app, const Options *options, Error *err)
+Painter *render_begin(App *app, const Options *options)
 {
-    Painter *painter = painter_create(options->width, options->height, fitting_scale(options), err);
-    if (painter && app) render_attach(app, options, painter);
+    Painter *painter = painter_create(options->width, options->height, fitting_scale(options));
+    if (app) render_attach(app, options, painter);
     return painter;
 }
 
@@ -106,8 +106,7 @@ int render_overview(const Options *options)
     Error err = {{0}};
     static Overview overview;
     float scale = render_scale(options);
-    Painter *painter = painter_create(options->width, options->height, scale, &err);
-    if (!painter) return render_fail(&err);
+    Painter *painter = painter_create(options->width, options->height, scale);
     Shell shell = {.theme = options->app.theme,
                    .enlargement = options->app.enlargement,
                    .metrics = painter_metrics(painter),
@@ -133,17 +132,15 @@ int render_exam(const Options *options)
     float scale = options->scale > 0 ? options->scale : 1;
     if (!exam_open(&desk, options, &err)) return render_fail(&err);
     warnings_print_exam(options, exam_seed(desk.session.exam));
-    Painter *painter = painter_create(options->width, options->height, scale, &err);
-    if (painter) {
-        TextMetrics metrics = painter_metrics(painter);
-        exam_screen_resize(&desk, (float)options->width / scale, (float)options->height / scale);
-        exam_screen_frame(&desk, &metrics);
-        (void)render_save(painter, &desk.list, theme_get(desk.theme)->stage, "", options,
-                          options->pictures.output, &err); /* err is reported below */
-        painter_destroy(painter);
-    }
+    Painter *painter = painter_create(options->width, options->height, scale);
+    TextMetrics metrics = painter_metrics(painter);
+    exam_screen_resize(&desk, (float)options->width / scale, (float)options->height / scale);
+    exam_screen_frame(&desk, &metrics);
+    bool ok = render_save(painter, &desk.list, theme_get(desk.theme)->stage, "", options,
+                          options->pictures.output, &err);
+    painter_destroy(painter);
     exam_screen_close(&desk);
-    if (err.text[0]) return render_fail(&err);
+    if (!ok) return render_fail(&err);
     report_print(stdout, "%s\n", options->pictures.output);
     return 0;
 }
@@ -152,8 +149,7 @@ int render_exam(const Options *options)
 int render_futures(App *app, const Options *options)
 {
     Error err = {{0}};
-    Painter *painter = render_begin(app, options, &err);
-    if (!painter) return render_fail(&err);
+    Painter *painter = render_begin(app, options);
     SimTime time = 0;
     bool is_best = strcmp(options->pictures.times, "best") == 0;
     bool ok = (is_best || text_parse_time(options->pictures.times, &time, &err)) &&

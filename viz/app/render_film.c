@@ -262,9 +262,9 @@ int render_film(App *app, const Options *options)
     Recorder recorder = {.app = app, .options = options};
     Text vtt = {0};
     text_append(&vtt, "%.*s.vtt", (int)(strrchr(output, '.') - output), output);
-    recorder.painter = render_begin(app, options, &recorder.err);
-    bool ok = recorder.painter && output_check_own(vtt.chars, subtitles_are_own, &recorder.err) &&
-              measure(&recorder) && write_film(&recorder, vtt.chars);
+    recorder.painter = render_begin(app, options);
+    bool ok = output_check_own(vtt.chars, subtitles_are_own, &recorder.err) && measure(&recorder) &&
+              write_film(&recorder, vtt.chars);
     ffmpeg_close(&recorder.ffmpeg);
     progress_clear(&recorder.progress);
     if (ok)

@@ -223,8 +223,7 @@ int render_slides(App *app, const Options *given)
     Options options = *given;
     Slides slides = {.app = app, .options = &options, .progress = progress_begin()};
     if (options.pictures.format == RENDER_SVG) keep_figure_only(app, &options);
-    slides.painter = render_begin(app, &options, &slides.err);
-    if (!slides.painter) return render_fail(&slides.err);
+    slides.painter = render_begin(app, &options);
     if (options.pictures.format == RENDER_PDF) slides.pdf = document_create_pdf(slides.painter);
     app->ui.paused = true;
     bool ok = options.wants_moment
@@ -270,7 +269,7 @@ int render_course(const Options *options)
          error_set(&slides.err, "%s is a course, which is exported as one PDF; add -o slides.pdf",
                    options->file)) &&
         course_file_read(&course, text_chars(&path), &slides.err);
-    slides.painter = ok ? render_begin(NULL, options, &slides.err) : NULL;
+    slides.painter = ok ? render_begin(NULL, options) : NULL;
     if (slides.painter) slides.pdf = document_create_pdf(slides.painter);
     ok = slides.painter != NULL;
     for (uint32_t i = 0; ok && i < course.scenarios.count; i++) ok = add_entry(&slides, &course, i);

@@ -35,7 +35,7 @@ int cli_start_view(const CommandLine *line)
     if (errno == ENOENT)
         cli_refuse("the window and pictures need %s, which is missing; use `slotscope page` for a "
                    "browser or `slotscope run` for text, install the Debian package, or build from "
-                   "source with SDL2, SDL2_ttf, cairo, Pango and fontconfig",
+                   "source with SDL2, cairo, Pango and fontconfig",
                    text_chars(&program));
     else cli_refuse("%s cannot be started: %s", text_chars(&program), strerror(errno));
     text_deinit(&program);

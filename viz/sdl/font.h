@@ -1,11 +1,10 @@
 /* font.h -- A FontSet measures and rasterizes text for the painter.
  *
- * font_search.h chooses a font for each face. Sizes are px per em, and may be fractional. A text with a character that
- * its face lacks is laid out by shaper.h. */
+ * font_search.h chooses a font for each face. Sizes are px per em, and may be fractional. shaper.h lays out
+ * the texts. */
 #ifndef SDL_FONT_H
 #define SDL_FONT_H
 
-#include "sim/base/error.h"
 #include "viz/draw/draw.h"
 #include "viz/sdl/mask.h"
 
@@ -13,12 +12,12 @@
 
 typedef struct FontSet FontSet;
 
-/* Returns NULL and sets *err if SDL_ttf does not start. If the machine has no fonts, this only prints a warning. */
-FontSet *font_set_create(Error *err);
+/* If the machine has no fonts, this prints a warning. */
+FontSet *font_set_create(void);
 void font_set_destroy(FontSet *fonts); /* NULL is allowed */
 void font_set_begin_frame(FontSet *fonts);
 
-/* Returns the width of a text, in the unit of `size`. It is measured without hinting at 1,000 px and then scaled, so
+/* Returns the width of a text, in the unit of `size`. It is measured without hinting at one size and then scaled, so
  * that a layout is the same on every screen. */
 float font_width(FontSet *fonts, FontFace face, float size, const char *chars, uint32_t count);
 /* Returns the coverage mask of the text at `size` device px. The start of its baseline must be painted at a whole

@@ -48,29 +48,19 @@ static bool has_ascii(const FcPattern *font)
     return true;
 }
 
-/* Fills in *candidate. Returns false for an unusable font: a bitmap font, or one without all of ASCII, such as an emoji
- * font. */
-static bool read_candidate(const FcPattern *font, FontCandidate *candidate)
-{
-    FcChar8 *path = NULL, *family = NULL;
-    FcBool is_outline = FcFalse;
-    if (FcPatternGetString(font, FC_FILE, 0, &path) != FcResultMatch ||
-        FcPatternGetString(font, FC_FAMILY, 0, &family) != FcResultMatch)
-        return false;
-    *candidate = (FontCandidate){.path = (const char *)path, .family = (const char *)family};
-    FcPatternGetInteger(font, FC_INDEX, 0, &candidate->index);
-    FcPatternGetBool(font, FC_OUTLINE, 0, &is_outline);
-    return is_outline && has_ascii(font);
-}
-
-bool font_search(FontFace face, FontAcceptor *accept, void *state)
+/* A bitmap font is unusable, and so is one without all of ASCII, such as an emoji font. */
+bool font_search(FontFace face, Text *family)
 {
     FcFontSet *sorted = sort_fonts(face);
     bool is_found = false;
     if (sorted == NULL) return false;
     for (int i = 0; i < sorted->nfont && !is_found; i++) {
-        FontCandidate candidate;
-        is_found = read_candidate(sorted->fonts[i], &candidate) && accept(state, &candidate);
+        FcChar8 *name = NULL;
+        FcBool is_outline = FcFalse;
+        FcPatternGetBool(sorted->fonts[i], FC_OUTLINE, 0, &is_outline);
+        is_found = is_outline && has_ascii(sorted->fonts[i]) &&
+                   FcPatternGetString(sorted->fonts[i], FC_FAMILY, 0, &name) == FcResultMatch;
+        if (is_found) text_append(family, "%s", (const char *)name);
     }
     FcFontSetDestroy(sorted);
     return is_found;

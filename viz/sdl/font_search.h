@@ -5,18 +5,11 @@
 #ifndef SDL_FONT_SEARCH_H
 #define SDL_FONT_SEARCH_H
 
+#include "sim/base/text/text.h"
 #include "viz/draw/draw.h"
 
-typedef struct FontCandidate {
-    const char *path, *family;
-    int index; /* the font's index in its file, as in FT_New_Face; it also selects a weight of a variable font */
-} FontCandidate;
-
-/* A callback that returns true to accept a font and end the search. The candidate is valid only during the call. */
-typedef bool FontAcceptor(void *state, const FontCandidate *candidate);
-
-/* Offers fonts for the face, the best first, until one is accepted; false if none is. */
-bool font_search(FontFace face, FontAcceptor *accept, void *state);
+/* Appends the family of the best font for the face. Returns false if there is none. */
+bool font_search(FontFace face, Text *family);
 
 /* The preferred families of a face, separated by commas. */
 const char *font_search_families(FontFace face);

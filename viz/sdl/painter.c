@@ -64,12 +64,10 @@ static void surface_close(Painter *painter)
     painter->surface = NULL;
 }
 
-Painter *painter_create(int width, int height, float scale, Error *err)
+Painter *painter_create(int width, int height, float scale)
 {
-    FontSet *fonts = font_set_create(err);
-    if (fonts == NULL) return NULL;
     Painter *painter = mem_alloc(NULL, sizeof(*painter));
-    painter->fonts = fonts;
+    painter->fonts = font_set_create();
     painter->shapes = shape_cache_create();
     painter->tiles = tile_set_create();
     surface_open(painter, width, height, scale);
@@ -170,7 +168,7 @@ static bool has_leftward_letter(const char *chars, uint32_t count)
     return false;
 }
 
-/* Code must look as it is typed, but SDL_ttf cannot turn ligatures off. So code is painted in pieces, unless some of it
+/* Code must look as it is typed, so it has no ligatures. It is painted in pieces, unless some of it
  * runs from right to left, which would put them in the wrong order. */
 static void paint_text(Painter *painter, const DrawItem *item, const char *chars)
 {

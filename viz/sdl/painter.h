@@ -1,7 +1,7 @@
-/* painter.h -- A Painter turns a draw list into pixels. viz/sdl is the only folder that includes SDL, SDL_ttf and
+/* painter.h -- A Painter turns a draw list into pixels. viz/sdl is the only folder that includes SDL, Pango and
  * cairo.
  *
- * cairo paints the shapes and SDL_ttf the text, onto the same SDL surface. So a window, a hi-DPI window and a PNG
+ * cairo paints the shapes and Pango the text, onto the same SDL surface. So a window, a hi-DPI window and a PNG
  * written without a display show exactly the same frame. */
 #ifndef SDL_PAINTER_H
 #define SDL_PAINTER_H
@@ -12,8 +12,8 @@
 typedef struct Painter Painter;
 
 /* Creates a painter for frames of width x height device px, at `scale` device px per logical px, and loads the fonts
- * (font.h). Returns NULL and sets *err if the font library does not start. */
-Painter *painter_create(int width, int height, float scale, Error *err);
+ * (font.h). */
+Painter *painter_create(int width, int height, float scale);
 void painter_destroy(Painter *painter);
 void painter_resize(Painter *painter, int width, int height, float scale);
 

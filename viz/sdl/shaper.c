@@ -34,7 +34,7 @@ struct Shaper {
     uint32_t prepared;                            /* how many steps of shaper_prepare are done */
 };
 
-/* Letters keep their place in x at all sizes, as those of our own fonts do; y snaps. */
+/* Letters keep their place in x at all sizes; y snaps. */
 static void set_options(PangoContext *context)
 {
     cairo_font_options_t *options = cairo_font_options_create();

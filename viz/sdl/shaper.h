@@ -1,8 +1,7 @@
 /* shaper.h -- A Shaper lays out text in any script with Pango, which finds a font for each character, joins and
  * positions the glyphs, and orders bidirectional text.
  *
- * font.c uses it for texts with characters that the chosen fonts lack, and for all texts on a vector canvas. A
- * character that no installed font has is drawn as a box with its code point. */
+ * A character that no installed font has is drawn as a box with its code point. */
 #ifndef SDL_SHAPER_H
 #define SDL_SHAPER_H
 

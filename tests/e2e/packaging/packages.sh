@@ -185,10 +185,10 @@ runs_nothing "without sudo"
 ends 1 packages unit
 
 # Other systems get the command, even as root.
-for case in "dnf:dnf install libzstd-devel SDL2_ttf-devel" "pacman:pacman -S --needed zstd sdl2_ttf" \
-    "brew:brew install zstd sdl2_ttf"; do
+for case in "dnf:dnf install libzstd-devel cairo-devel" "pacman:pacman -S --needed zstd cairo" \
+    "brew:brew install zstd cairo"; do
     system 0 "${case%%:*}"
-    lacks libzstd - && lacks SDL2_ttf - && lacks lua5.1-cjson -
+    lacks libzstd - && lacks cairo - && lacks lua5.1-cjson -
     ends 1 packages
     says "${case#*:}"
     omits cjson
