@@ -1,7 +1,6 @@
 /* test_ui_control.c -- buttons, filters, tooltips and icons: what can be hit, what is shown as chosen. */
 #include "tests/viz/draw_expect.h"
 #include "viz/ui/control.h"
-#include "viz/ui/icon.h"
 #include "viz/ui/label.h"
 
 #include <CUnit/CUnit.h>
@@ -27,7 +26,7 @@ static void button_is_hit_unless_disabled_or_without_action(void)
         UiBench bench;
         bench_init(&bench);
         Action action = {.id = rows[i].action, .argument = 3};
-        control_button(&bench.ui, (Rect){10, 10, 80, 30}, "Go", rows[i].state, action);
+        control_choice(&bench.ui, (Rect){10, 10, 80, 30}, 1, "Go", rows[i].state, action);
         if (bench.hits.items.count != rows[i].want) CU_FAIL(rows[i].row);
         if (rows[i].want == 1) CU_ASSERT_EQUAL(hit_at(&bench.hits, (Point){20, 20})->argument, 3);
         bench_deinit(&bench);
@@ -41,10 +40,10 @@ static void button_is_brighter_under_the_mouse(void)
     Action action = {.id = ACTION_PRESS};
 
     bench.ui.mouse = (Point){20, 20};
-    control_button(&bench.ui, (Rect){10, 10, 80, 30}, "Go", CONTROL_NORMAL, action);
+    control_choice(&bench.ui, (Rect){10, 10, 80, 30}, 1, "Go", CONTROL_NORMAL, action);
     Color hovered = bench.list.items.items[0].fill;
     draw_clear(&bench.list);
-    control_button(&bench.ui, (Rect){10, 10, 80, 30}, "Go", CONTROL_DISABLED, action);
+    control_choice(&bench.ui, (Rect){10, 10, 80, 30}, 1, "Go", CONTROL_DISABLED, action);
 
     CU_ASSERT_NOT_EQUAL(hovered, bench.ui.theme->raised);
     CU_ASSERT_EQUAL(bench.list.items.items[0].fill, bench.ui.theme->raised);
@@ -58,22 +57,11 @@ static void button_without_a_hit_list_is_only_a_picture(void)
     bench.ui.hits = NULL;
     bench.ui.mouse = (Point){20, 20};
 
-    control_button(&bench.ui, (Rect){10, 10, 80, 30}, "Go", CONTROL_NORMAL,
+    control_choice(&bench.ui, (Rect){10, 10, 80, 30}, 1, "Go", CONTROL_NORMAL,
                    (Action){ACTION_PRESS, 0});
 
     CU_ASSERT_EQUAL(bench.list.items.items[0].fill, bench.ui.theme->raised);
     CU_ASSERT_EQUAL(bench.hits.items.count, 0);
-    bench_deinit(&bench);
-}
-
-static void a_filter_is_as_wide_as_it_says(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-
-    float filter = control_filter(&bench.ui, (Point){10, 90}, "F FAIL", "0", CONTROL_CHOSEN,
-                                  (Action){ACTION_PRESS, 4});
-    CU_ASSERT_DOUBLE_EQUAL(bench.hits.items.items[0].rect.w, filter, 0.001);
     bench_deinit(&bench);
 }
 
@@ -94,27 +82,11 @@ static void hover_note_stays_inside_its_bounds(void)
     }
 }
 
-static void every_icon_draws_inside_its_square(void)
-{
-    for (int icon = 0; icon < ICON_COUNT; icon++) {
-        DrawList list = {0};
-        icon_draw(&list, (Icon)icon, (Point){50, 50}, 20, 0xFF);
-        CU_ASSERT_TRUE(list.items.count > 0);
-        for (uint32_t i = 0; i < list.points.count; i++) {
-            Point at = list.points.items[i];
-            CU_ASSERT_TRUE(at.x >= 36 && at.x <= 64 && at.y >= 36 && at.y <= 64);
-        }
-        draw_deinit(&list);
-    }
-}
-
 void test_ui_control_suite(void)
 {
     CU_pSuite suite = CU_add_suite("ui: controls and marks", NULL, NULL);
     CU_ADD_TEST(suite, button_is_hit_unless_disabled_or_without_action);
     CU_ADD_TEST(suite, button_is_brighter_under_the_mouse);
     CU_ADD_TEST(suite, button_without_a_hit_list_is_only_a_picture);
-    CU_ADD_TEST(suite, a_filter_is_as_wide_as_it_says);
     CU_ADD_TEST(suite, hover_note_stays_inside_its_bounds);
-    CU_ADD_TEST(suite, every_icon_draws_inside_its_square);
 }

@@ -68,22 +68,6 @@ static void label_fit_respects_a_small_buffer(void)
     CU_ASSERT_STRING_EQUAL(got, "prim…");
 }
 
-/* View tokens §3: label above value, baselines 21 px apart in the header. */
-static void label_pair_stands_label_above_value(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-
-    float width = label_pair(&bench.ui, (Point){68, 22}, LABEL_GAP_HEADER, "Speed",
-                             TYPE_HEADER_MONO, bench.ui.theme->text, "x1/1000");
-
-    CU_ASSERT_TRUE(draw_is("pair", &bench.list,
-                           "text 68 22 left sans-medium 12 7D8794FF \"Speed\"\n"
-                           "text 68 43 left mono-medium 15 ECEFF3FF \"x1/1000\"\n"));
-    CU_ASSERT_DOUBLE_EQUAL(width, 7 * 9, 0.001);
-    bench_deinit(&bench);
-}
-
 static void label_in_a_box_stands_in_its_middle(void)
 {
     UiBench bench;
@@ -103,6 +87,5 @@ void test_ui_label_suite(void)
     CU_ADD_TEST(suite, type_bold_is_heavier_or_the_same);
     CU_ADD_TEST(suite, label_fit_cuts_where_it_must);
     CU_ADD_TEST(suite, label_fit_respects_a_small_buffer);
-    CU_ADD_TEST(suite, label_pair_stands_label_above_value);
     CU_ADD_TEST(suite, label_in_a_box_stands_in_its_middle);
 }

@@ -73,7 +73,7 @@ char *overview_read_text(const char *folder, const char *name, Error *err);
 bool drill_advance_stage(Overview *overview);
 #define DRILL_REPAIRED "repaired" /* the folder of the repaired twin, inside the first */
 /* Starts the drill of the repaired twin. A page has its own version, which refuses. */
-bool drill_repair(DrillScreen *board, const char *folder, Error *err);
+[[nodiscard]] bool drill_repair(DrillScreen *board, const char *folder, Error *err);
 
 /* The screen of `slotscope odds`, in curve.c. */
 void overview_curve_frame(void *overview, Shell *shell);

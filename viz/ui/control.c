@@ -30,12 +30,6 @@ static Color button_body(const Ui *ui, Rect rect, float radius, ControlState sta
     return state == CONTROL_DISABLED ? theme->text3 : theme->text;
 }
 
-void control_button(const Ui *ui, Rect rect, const char *title, ControlState state, Action action)
-{
-    Color ink = button_body(ui, rect, BUTTON_RADIUS, state, action);
-    label_in(ui, rect, ALIGN_CENTER, 8, TYPE_TITLE, ink, title);
-}
-
 void control_choice(const Ui *ui, Rect rect, uint32_t number, const char *title, ControlState state,
                     Action action)
 {
@@ -53,24 +47,3 @@ void control_choice(const Ui *ui, Rect rect, uint32_t number, const char *title,
 }
 
 /* ---- filters ---- */
-
-float control_filter(const Ui *ui, Point left_middle, const char *title, const char *count,
-                     ControlState state, Action action)
-{
-    const Theme *theme = ui->theme;
-    float words = label_width(ui, TYPE_BODY_STRONG, title);
-    float number = label_width(ui, TYPE_TABLE, count);
-    float width = 14 + words + 9 + number + 14;
-    Rect rect = {left_middle.x, left_middle.y - FILTER_HEIGHT / 2.0f, width, FILTER_HEIGHT};
-    bool can_click = state != CONTROL_DISABLED && action.id != HIT_NONE;
-    draw_rect(ui->list, rect, FILTER_HEIGHT / 2.0f, mix_hover(ui, rect, theme->raised, can_click),
-              STROKE_NONE);
-    bool is_bright = state == CONTROL_CHOSEN;
-    float x = rect.x + 14;
-    label_draw(ui, (Point){x, label_middle(ui, rect, TYPE_BODY_STRONG)}, ALIGN_LEFT,
-               TYPE_BODY_STRONG, is_bright ? theme->text : theme->text3, title);
-    label_draw(ui, (Point){x + words + 9, label_middle(ui, rect, TYPE_TABLE)}, ALIGN_LEFT,
-               TYPE_TABLE, is_bright ? theme->text2 : theme->text3, count);
-    if (can_click) ui_hit(ui, rect, action);
-    return width;
-}

@@ -1,4 +1,4 @@
-/* control.h -- These functions draw buttons and tooltips for the screens that do not use a Surface. */
+/* control.h -- These functions draw buttons and tooltips for the chart of `slotscope odds`. */
 #ifndef UI_CONTROL_H
 #define UI_CONTROL_H
 
@@ -10,15 +10,9 @@ typedef enum ControlState {
     CONTROL_DISABLED /* dimmed, and cannot be clicked */
 } ControlState;
 
-/* Draws a button with a centred title. */
-void control_button(const Ui *ui, Rect rect, const char *title, ControlState state, Action action);
 /* Draws the button of an answer: its number at the left, and its title in the centre. */
 void control_choice(const Ui *ui, Rect rect, uint32_t number, const char *title, ControlState state,
                     Action action);
-
-/* Draws a filter button, 28 px high: a title followed by a count, bright if it is chosen. Returns its width. */
-float control_filter(const Ui *ui, Point left_middle, const char *title, const char *count,
-                     ControlState state, Action action);
 
 /* Draws a tooltip of one or two lines near a point, inside `bounds`. `second` may be NULL. */
 void control_hover(const Ui *ui, Point near, Rect bounds, const char *first, const char *second);

@@ -126,19 +126,6 @@ void label_in(const Ui *ui, Rect rect, TextAlign align, float padding, TypeRole 
               color, line);
 }
 
-static float wider(float a, float b)
-{
-    return a > b ? a : b;
-}
-
-float label_pair(const Ui *ui, Point at, float gap, const char *label, TypeRole role, Color color,
-                 const char *value)
-{
-    float above = label_draw(ui, at, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3, label);
-    float below = label_draw(ui, (Point){at.x, at.y + gap}, ALIGN_LEFT, role, color, value);
-    return wider(above, below);
-}
-
 void label_header(const Ui *ui, Rect rect, const HeaderField *fields, uint32_t count)
 {
     ui_divider_h(ui, 0, rect.h - 1, rect.w + 2 * rect.x);

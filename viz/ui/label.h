@@ -26,13 +26,8 @@ float label_middle(const Ui *ui, Rect rect, TypeRole role);
 void label_in(const Ui *ui, Rect rect, TextAlign align, float padding, TypeRole role, Color color,
               const char *chars);
 
-/* The distances in px from the baseline of a label to that of the value below it, as the `gap` of
- * label_pair. That function draws both, with `at` on the label's baseline, and returns the larger of their widths. */
-#define LABEL_GAP_HEADER    21.0f
-#define LABEL_GAP_INSPECTOR 19.0f
-#define LABEL_GAP_METRIC    34.0f
-float label_pair(const Ui *ui, Point at, float gap, const char *label, TypeRole role, Color color,
-                 const char *value);
+#define LABEL_GAP_METRIC 34.0f /* px from the baseline of a label to that of its value */
+
 /* One labelled value in the header of a screen. `part` is its share of the header's width, from 0 to 1. */
 typedef struct HeaderField {
     const char *label, *value;

@@ -2,7 +2,6 @@
 #include "viz/screens/plot/plot_inside.h"
 
 #include "sim/analysis/facts/outages.h"
-#include "viz/ui/icon.h"
 #include "viz/ui/label.h"
 
 #include <stdio.h>
