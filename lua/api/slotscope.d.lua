@@ -1612,6 +1612,7 @@ function Cluster:drain(node, options) end
 ---Changes the number of `primaries`, of `replicas` per primary, or both, and moves as few slots as possible. New nodes join at the same
 ---time, or one after another with `together = false`. Nodes that leave redirect clients for another 5 s, and are then powered off.
 ---An unreachable replica does not stop the operation. It still counts for its shard, and is removed only if it is no longer needed.
+---A failed primary that has been replaced is removed.
 ---
 ---The result has the fields of `reshard`, the final number of `nodes`, and the numbers that `joined` and `left`.
 ---

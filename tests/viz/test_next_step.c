@@ -120,7 +120,9 @@ static void crash_and_finish(const Case *row, Rng *rng, bool is_source)
     app->ui.paused = true;
     bench_command(&bench, RUN_CRASH, is_source ? move.from : move.to);
     uint32_t named = press_offered_buttons(row->owners, &pressed), after = count_keys();
-    bool is_fine = is_balanced(row->owners) && after + named >= before;
+    const char *resumed = strstr(text_chars(&pressed), "[Resume");
+    bool is_fine = is_balanced(row->owners) && after + named >= before &&
+                   (!resumed || !strstr(resumed + 1, "[Resume"));
     if (!is_fine || getenv("VERBOSE"))
         printf("\n  %s %s, the %s of slot %u, %.0f us: %u of %u keys: %s%s", row->file, row->atomic,
                is_source ? "source" : "target", move.slot, (double)lead / 1e3, after, before,

@@ -1,6 +1,8 @@
 /* remainder.c -- see remainder.h. */
 #include "viz/scene/remainder.h"
 
+#include <string.h>
+
 static bool runs(const Model *model, HostId host)
 {
     return host < model->hosts.count && model->state.hosts.items[host].status == PROCESS_RUNNING;
@@ -103,6 +105,18 @@ static bool can_resume(const Model *model, const Remainder *remainder)
            !imports;
 }
 
+/* Returns how many primaries keep slots, or 0 if all do. */
+static uint32_t count_remaining(const Model *model, const Remainder *remainder)
+{
+    uint32_t owners = 0, remaining = 0;
+    for (HostId host = 0; host < model->hosts.count; host++) {
+        int32_t slots = model->hosts.items[host].slot_count;
+        owners += slots > 0;
+        remaining += slots + remainder->change[host] > 0;
+    }
+    return remaining < owners ? remaining : 0;
+}
+
 void remainder_read(const Model *model, const RunIndex *index, Remainder *out)
 {
     Moment now = {model->state.seq, model->time};
@@ -124,6 +138,7 @@ void remainder_read(const Model *model, const RunIndex *index, Remainder *out)
     if (out->slots > 0) count_sources(model, index, &progress, out);
     if (out->target != HOST_NONE) find_range(model, migration, out);
     out->is_atomic = progress.is_atomic;
+    if (strcmp(migration->name, "scale") == 0) out->scale_in = count_remaining(model, out);
     out->can_resume = out->slots > 0 && can_resume(model, out);
     migration_progress_deinit(&progress);
 }

@@ -9,6 +9,8 @@
 typedef struct Remainder {
     uint32_t slots; /* 0 if the migration runs, or has nothing left to move */
     bool is_atomic;
+    uint32_t
+        scale_in; /* the final number of primaries if a `scale` has some left to empty; else 0 */
     /* No slot is open, all slots have a running owner, and so can the remaining ones. */
     bool can_resume;
     HostId target; /* the only node that gets slots, or HOST_NONE */

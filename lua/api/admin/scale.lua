@@ -108,9 +108,12 @@ local function sort_rows(view, notes)
 end
 
 -- Like redis-cli, the operation goes on without an unreachable replica. That replica still counts for its shard, but gets no new role.
+-- It also starts without a former primary that a replica has replaced.
 local function must_answer(state, view)
+  state.replaced = state.replaced or {}
   for _, row in ipairs(view.rows) do
-    if not row.answers and not row.is_replica then
+    if #state.done == 0 and row.slots == 0 and topology.flag_of(view, row) == "fail" then state.replaced[row.node] = true end
+    if not row.answers and not row.is_replica and not state.replaced[row.node] then
       operation.abort(state, "%s", causes.describe(state, { row.node }, "Start %s with %s:restart(), or replace it with c:replace(%s).", row.node, row.node, row.node))
     end
   end
@@ -240,7 +243,7 @@ function cluster_methods.scale(self, options)
   local primaries = options.primaries and check.integer(options.primaries, 1, 1000, "scale: primaries")
   local replicas = options.replicas and check.integer(options.replicas, 0, 20, "scale: replicas")
   return executor.run(self, "scale", options, function(state)
-    local last_view
+    local notes, last_view = executor.notes(self), nil
     state.together = options.together ~= false
     executor.execute(state, function(view)
       last_view = view
@@ -249,11 +252,14 @@ function cluster_methods.scale(self, options)
         for _, row in ipairs(view.rows) do
           if row.slots > 0 then shards = shards + 1 elseif row.primary then others = others + 1 end
         end
-        primaries, replicas = primaries or shards, replicas or others // shards
+        -- After an interruption, emptied primaries would count as replicas.
+        primaries, replicas = primaries or shards, replicas or notes.replicas or others // shards
       end
+      notes.replicas = replicas
       return scale.plan(state, view, primaries, replicas)
     end)
-    await_reused(state, executor.notes(self), last_view)
+    notes.replicas = nil
+    await_reused(state, notes, last_view)
     local joined, left = 0, 0
     for _, step in ipairs(state.done) do
       if step[1] == "add" then joined = joined + 1 elseif step[1] == "remove" then left = left + 1 end

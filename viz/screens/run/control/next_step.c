@@ -197,7 +197,10 @@ void next_step_append_resume(const App *app, HostId entry, Text *lua, Text *shel
     Remainder remainder;
     remainder_read(&app->model, &app->index, &remainder);
     script_cluster_lua(app->source.script, entry, lua);
-    if (remainder.is_range) {
+    if (remainder.scale_in > 0) {
+        text_append(lua, ":scale { primaries = %u, ", remainder.scale_in);
+        text_append(shell, "# redis-cli empties the remaining primaries, and removes their nodes");
+    } else if (remainder.is_range) {
         text_append(lua, ":reshard { slots = \"%u-%u\", to = ", remainder.first, remainder.last);
         script_host_lua(app->source.script, remainder.target, lua);
         text_append(lua, ", ");
