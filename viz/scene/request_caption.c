@@ -146,7 +146,7 @@ void request_append_outcome(const Model *model, const RequestPath *path, Text *o
     }
     const RequestHop *first = path->hops, *last = &path->hops[path->hop_count - 1];
     if (awaits_switch(model, path)) {
-        text_append(out, "The write waits %s for the switch, and then follows **MOVED** to ",
+        text_append(out, "The write waits %s, and then follows **MOVED** to ",
                     duration_text(first->took, DURATION_MEASURED).chars);
         append_host(model, last->node, out);
         text_append(out, ".");

@@ -163,14 +163,15 @@ static void draw_total(const MigrationScene *scene, Point at, TextStyle style)
     bool is_copy =
         scene->migration.atomic && scene->migration.taken == 0 && target->status == PROCESS_RUNNING;
     uint32_t total = counts_total(counts);
+    uint32_t held = counts->stored[SIDE_TARGET] + counts->at_risk[SIDE_TARGET];
     char text[160];
-    int size = snprintf(text, sizeof(text), "%s of %s%s %s",
-                        count_text(counts->stored[SIDE_TARGET]).chars, count_text(total).chars,
-                        scene->keys.is_partial ? "+" : "", total == 1 ? "key" : "keys");
+    int size = snprintf(text, sizeof(text), "%s of %s%s %s", count_text(held).chars,
+                        count_text(total).chars, scene->keys.is_partial ? "+" : "",
+                        total == 1 ? "key" : "keys");
     snprintf(text + size, sizeof(text) - (size_t)size, " %s %s",
              is_copy && style.width > COPIED_WIDTH ? "copied to" : "on", target->name);
     description_add_text(&scene->diagram->description, TOPIC_KEYS, "%s holds %s of %s%s %s.",
-                         target->name, count_text(counts->stored[SIDE_TARGET]).chars,
+                         target->name, count_text(held).chars,
                          scene->keys.is_partial ? "at least " : "", count_text(total).chars,
                          total == 1 ? "key" : "keys");
     TextStyle whole = style;

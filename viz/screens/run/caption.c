@@ -256,13 +256,15 @@ void run_caption_follow_step(RunScreen *screen)
     else episodes_caption_of(screen->episodes, step->episode, &model->state, &next);
     if (!slot && !screen->is_slide && !is_end)
         episodes_caption_follow(screen->episodes, &model->state, model->time, &next);
-    if (!is_live && step->is_rest && next.cause.form == RECORDED_NONE && !next.is_harmful) {
+    if (!is_live && !slot && step->is_rest && next.cause.form == RECORDED_NONE &&
+        !next.is_harmful) {
         text_clear(&next.event);
         text_clear(&next.effect);
         text_append(&next.event, "The other slots move in the same way.");
         text_append(&next.effect, "A client learns of a new owner when it gets `MOVED`.");
     }
-    if (!is_live && step->is_result && !next.is_harmful) describe_emptied(screen, &next);
+    if (!is_live && !slot && (step->is_result || step->is_rest) && !next.is_harmful)
+        describe_emptied(screen, &next);
     bool has_same_cause = next.cause.form == kept->words.cause.form;
     if (!is_same || !has_same_cause) begin_search(screen, &next);
     kept->has_had_cause =

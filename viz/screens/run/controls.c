@@ -110,23 +110,17 @@ static void add_request_button(const RunScreen *screen, Content *content)
                            0);
 }
 
-void controls_add_context(const RunScreen *screen, Content *content)
+static void add_context(const RunScreen *screen, Content *content)
 {
-    if (cut_is_active(&screen->cut)) return;
     if (screen->request.is_open) {
         add_request_options(screen, content);
-    } else if (screen->next_step.action && screen->ui->lens == LENS_TRUTH) {
-        const OfferedStep *step = &screen->next_step;
-        if (!run_screen_is_upright(screen)) add_request_button(screen, content);
-        content_add_button(content, step->label, step->action, step->argument)->mark =
-            CONTENT_PRIMARY;
     } else if (live_figure_observer(model_of(screen), screen->ui) != HOST_NONE) {
         content_add_button(content, "Back to the truth", RUN_TRUTH, 0)->mark = CONTENT_PRIMARY;
     } else if (screen->followed.count > 0 || cluster_zoom_title(&screen->figure.still)) {
         add_request_button(screen, content);
         content_add_button(content, "Zoom out", RUN_ZOOM, 0)->mark = CONTENT_PRIMARY;
     } else if (run_screen_is_end(screen)) {
-        if (!screen->is_paused_lesson)
+        if (!screen->is_paused_lesson && !screen->next_step.action)
             content_add_button(content, "Play with this cluster", LESSON_PLAY, 0);
         if (screen->alternatives && screen->alternatives->status == ALTERNATIVES_COSTLY)
             content_add_button(content, "Try changes", LESSON_CHOOSE, 1);
@@ -139,6 +133,19 @@ void controls_add_context(const RunScreen *screen, Content *content)
         if (screen->setup[0] && screen->is_restored && !run_screen_is_upright(screen))
             content_add_button(content, "Start over", RUN_SETUP_START, SETUP_UNCHANGED);
     }
+}
+
+/* The next safe step comes last, so that it is the one that remains if the row is too short. */
+void controls_add_context(const RunScreen *screen, Content *content)
+{
+    const OfferedStep *step = &screen->next_step;
+    uint32_t first = content->items.count;
+    if (cut_is_active(&screen->cut)) return;
+    add_context(screen, content);
+    if (!step->action || screen->request.is_open || screen->ui->lens != LENS_TRUTH) return;
+    for (uint32_t i = first; i < content->items.count; i++)
+        content->items.items[i].mark = CONTENT_UNMARKED;
+    content_add_button(content, step->label, step->action, step->argument)->mark = CONTENT_PRIMARY;
 }
 
 void run_screen_add_views(const RunScreen *screen, Content *content)
