@@ -70,7 +70,7 @@ if seed % 2 == 0 then
 end
 wait "8s"
 
-if seed % 4 == 0 and operation then
+if (seed % 8 == 2 or seed % 8 == 4) and operation then
   operation:kill()
   heal()
   if victim:status() == "dead" then victim:restart() elseif victim:status() == "frozen" then victim:thaw() end

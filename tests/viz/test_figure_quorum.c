@@ -110,14 +110,13 @@ static void each_node_points_at_the_owner_that_it_believes(void)
     bench_close(&bench);
 }
 
-static void reports_are_each_nodes_own_flags_and_can_hide_the_truth(void)
+static void reports_are_each_nodes_own_flags(void)
 {
     Bench bench;
-    bench_open(&bench,
-               SIX "figure { 'gossip', c, show = 'reports' }\n"
-                   "beat 'Cut.' isolate(c.n1) wait '8s'\n"
-                   "figure { 'gossip', c, show = 'reports', observer = c.n1, hide = 'truth' }\n"
-                   "beat 'One view.'\n");
+    bench_open(&bench, SIX "figure { 'gossip', c, show = 'reports' }\n"
+                           "beat 'Cut.' isolate(c.n1) wait '8s'\n"
+                           "figure { 'gossip', c, show = 'reports', observer = c.n1 }\n"
+                           "beat 'One view.'\n");
     const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT_EQUAL(count_flags(still, N1, "PFAIL"), 5);
     CU_ASSERT_EQUAL(count_flags(still, N2, "FAIL"), 1);
@@ -125,7 +124,6 @@ static void reports_are_each_nodes_own_flags_and_can_hide_the_truth(void)
     CU_ASSERT_EQUAL(still_count(still, OBJECT_PARTITION), 1);
     still = still_of_beat(&bench, 2);
     CU_ASSERT_EQUAL(still_count(still, OBJECT_FLAG), 5);
-    CU_ASSERT_EQUAL(still_count(still, OBJECT_PARTITION), 0);
     bench_close(&bench);
 }
 
@@ -136,5 +134,5 @@ void test_figure_quorum_suite(void)
     CU_ADD_TEST(suite, each_zone_counts_its_voters_and_the_tally_includes_a_stack);
     CU_ADD_TEST(suite, a_replica_stands_beside_the_funnel_of_its_primary);
     CU_ADD_TEST(suite, each_node_points_at_the_owner_that_it_believes);
-    CU_ADD_TEST(suite, reports_are_each_nodes_own_flags_and_can_hide_the_truth);
+    CU_ADD_TEST(suite, reports_are_each_nodes_own_flags);
 }

@@ -45,9 +45,8 @@ static void a_lane_shows_an_earlier_crash_until_the_restart(void)
 static void a_restart_of_a_live_process_is_no_crash(void)
 {
     Bench bench;
-    bench_open(&bench,
-               SHOP "figure { 'sequence', shop, n4, keys = 'cart:mia', show = 'restarts' }\n"
-                    "beat 'a' n4:freeze() n1:kill() wait '1s' n4:restart() wait '1s'");
+    bench_open(&bench, SHOP "figure { 'sequence', shop, n4, keys = 'cart:mia' }\n"
+                            "beat 'a' n4:freeze() n1:kill() wait '1s' n4:restart() wait '1s'");
 
     const Diagram *still = still_of_beat(&bench, 1);
     CU_ASSERT(still_has_text(still, "empty") && !still_has_text(still, "crashed"));
@@ -360,14 +359,14 @@ static void a_replica_reaches_the_offset_of_its_paused_primary(void)
     bench_close(&bench);
 }
 
-static void acks_a_timeout_an_election_and_a_restart_are_shown(void)
+static void acks_a_timeout_and_an_election_are_shown(void)
 {
     Bench bench;
     bench_open(&bench,
                SHOP "figure { 'sequence', n1, n4, show = 'acks' }\n"
                     "beat 'a' wait '2s' isolate(n1)\n"
                     "figure { 'sequence', shop, n1, n4, keys = 'cart:mia', span = '9s',\n"
-                    "  show = { 'timeout', 'election', 'restarts' } }\n"
+                    "  show = { 'timeout', 'election' } }\n"
                     "beat 'b' wait '500ms' beat 'c' wait '5s' heal() n1:restart() wait '1s'");
 
     CU_ASSERT_EQUAL(count_named(still_of_beat(&bench, 1), "ACK"), 2);
@@ -376,7 +375,6 @@ static void acks_a_timeout_an_election_and_a_restart_are_shown(void)
     still = still_of_beat(&bench, 3);
     CU_ASSERT_EQUAL(count_named(still, "node timeout"), 1);
     CU_ASSERT(still_has_text(still, "waits for votes"));
-    CU_ASSERT_PTR_NOT_NULL(diagram_find(still, OBJECT_PILL, HOST_NONE, "restart"));
     bench_close(&bench);
 }
 
@@ -631,7 +629,7 @@ void test_figure_sequence_suite(void)
     CU_ADD_TEST(suite, wait_blocks_and_a_cut_stops_the_copy);
     CU_ADD_TEST(suite, a_queue_a_promotion_and_a_map_are_marked);
     CU_ADD_TEST(suite, a_replica_reaches_the_offset_of_its_paused_primary);
-    CU_ADD_TEST(suite, acks_a_timeout_an_election_and_a_restart_are_shown);
+    CU_ADD_TEST(suite, acks_a_timeout_and_an_election_are_shown);
     CU_ADD_TEST(suite, an_unknown_lane_hides_its_replies);
     CU_ADD_TEST(suite, a_stuck_reply_and_unanswered_pings_are_drawn);
     CU_ADD_TEST(suite, a_manual_failover_has_a_pause_and_five_messages);

@@ -219,7 +219,9 @@ static void check_truth(Check *self, const HostId *owners, const SlotMigration *
         }
     }
     /* A plan is drawn as long as more than its open slot is left. */
-    uint32_t left = migration->planned > 0 ? migration->planned - migration->moves.count : 0;
+    MigrationCount count =
+        migration_count(migration, (Moment){self->model.state.seq, self->model.time});
+    uint32_t left = count.planned > count.moved ? count.planned - count.moved : 0;
     if (left != 1) expect(self, (planned > 0) == (left > 0), "the plan is wrongly shown", "");
     self->strips += planned;
 }

@@ -49,10 +49,14 @@ class CourseFiles(unittest.TestCase):
 
     def test_encodings_and_names(self) -> None:
         for name in ("week.txt", "week.md", "week.course", "week"):
-            for encoding in ("utf-8-sig", "utf-16", "utf-16-be", "utf-32", "cp1252"):
+            for encoding in ("utf-8-sig", "utf-16", "utf-32"):
                 with self.subTest(name, encoding=encoding):
                     self.check(run(name, '# Week\r\n## One\r\nmine.lua from "Über"\r\n', encoding), 2, 8)
                     self.check(run(name, "mine\n", encoding), 0, 8)
+        for encoding in ("utf-16-be", "cp1252"):
+            result = run("week.txt", "# Über\nmine.lua\n", encoding)
+            self.assertEqual(result.returncode, 2)
+            self.assertRegex(result.stderr, "week.txt:1: .*encoding.*UTF-8")
 
     def test_quoted_words(self) -> None:
         for words, beats in PARTS.items():

@@ -106,7 +106,7 @@ END
     completes slotscope re = render
     completes slotscope run --se = --seed --set
     completes slotscope view --theme "" = dark light contrast
-    completes slotscope view --tab t = timeline
+    completes slotscope view --tab ev = events
     completes slotscope run 2 = 2 20 25 21 23 24 22 26 27
     completes slotscope run two = two-in-one-zone
     completes slotscope check nine.t = nine.trace
