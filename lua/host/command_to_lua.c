@@ -30,9 +30,9 @@ void script_host_lua(const Script *script, HostId host, Text *out)
 
 /* --- slots that are given to a node --- */
 
-#define MOVE_TIME     (10 * SIM_SEC) /* a move by hand takes about so long, so that it can be seen */
-#define MOVE_COMMANDS 8u             /* of redis-cli for a slot with few keys */
-#define PACE_MAX      500u           /* ms before each command */
+#define MOVE_TIME (10 * SIM_SEC) /* a move by hand takes about so long, so that it can be seen */
+#define MOVE_COMMANDS 8u         /* of redis-cli for a slot with few keys */
+#define PACE_MAX      500u       /* ms before each command */
 
 /* 1, 2, 5, 10, ... ms: numbers that look chosen. */
 static uint32_t move_pace(uint32_t slots)

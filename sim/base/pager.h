@@ -49,7 +49,7 @@ void *paged_grow(const Pager *pager, PagedBlock **block, void *items, uint32_t *
 /* Call this when items from `index` on are changed other than by paged_push. */
 #define paged_note_change(array, index)                                                            \
     ((array)->block                                                                                \
-         ? (array)->block->pager->note_change((array)->block, (index)*ARRAY_ITEM_SIZE(array))      \
+         ? (array)->block->pager->note_change((array)->block, (index) * ARRAY_ITEM_SIZE(array))    \
          : (void)0)
 
 #define paged_deinit(array)                                                                        \

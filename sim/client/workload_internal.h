@@ -185,7 +185,7 @@ struct Workload {
 #define PLACE_TIMER    0xFFFFFCu /* timer: the periodic refresh of the slot map is due */
 #define PLACE_DEFERRED 0xFFFFFBu /* timer: a postponed refresh of the slot map is due */
 #define PLACE_NODE     0xFFFFFAu /* timer: node `serial`'s connect times out, or reconnect is due */
-#define PLACE_DROP     0xFFFFF9u /* timer: disconnect node `serial` if the slot map still omits it */
+#define PLACE_DROP 0xFFFFF9u /* timer: disconnect node `serial` if the slot map still omits it */
 void workload_wake(Workload *workload, uint32_t place, uint32_t serial, SimTime time);
 
 /* --- answers.c: connections and replies --- */

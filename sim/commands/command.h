@@ -16,19 +16,19 @@
 #include "sim/store/keyspace.h"
 
 /* Command flags, modelled on Redis's server.h. COMMAND INFO derives its flag names from them. */
-#define CF_WRITE             0x0001
-#define CF_READONLY          0x0002
-#define CF_DENYOOM           0x0004
-#define CF_ADMIN             0x0008
-#define CF_PUBSUB            0x0010
-#define CF_NOSCRIPT          0x0020
-#define CF_BLOCKING          0x0040
-#define CF_LOADING           0x0080
-#define CF_STALE             0x0100
-#define CF_ASKING            0x0200 /* the command implies ASKING, as RESTORE-ASKING does */
-#define CF_FAST              0x0400
-#define CF_NO_MULTI          0x0800
-#define CF_MOVABLE           0x1000 /* the key positions depend on the arguments; command_keys finds them */
+#define CF_WRITE    0x0001
+#define CF_READONLY 0x0002
+#define CF_DENYOOM  0x0004
+#define CF_ADMIN    0x0008
+#define CF_PUBSUB   0x0010
+#define CF_NOSCRIPT 0x0020
+#define CF_BLOCKING 0x0040
+#define CF_LOADING  0x0080
+#define CF_STALE    0x0100
+#define CF_ASKING   0x0200 /* the command implies ASKING, as RESTORE-ASKING does */
+#define CF_FAST     0x0400
+#define CF_NO_MULTI 0x0800
+#define CF_MOVABLE  0x1000 /* the key positions depend on the arguments; command_keys finds them */
 #define CF_MAY_REPLICATE     0x2000 /* may propagate (EVAL, PUBLISH), so a write pause holds it */
 #define CF_NO_AUTH           0x4000
 #define CF_SHARDED           0x8000 /* sharded pub/sub: channels are hashed like keys */

@@ -82,7 +82,7 @@ static uint64_t multiply(uint64_t a, uint64_t b)
  * generation needs. Two can fit and give different last digits, so the search starts where the real servers' does. */
 static int find_power(int exponent)
 {
-    int estimate = (int)((int64_t) - (exponent + POWER_COUNT) * 301029995664 / 1000000000000);
+    int estimate = (int)((int64_t)-(exponent + POWER_COUNT) * 301029995664 / 1000000000000);
     int index = (estimate - POWER_FIRST) / POWER_STEP;
     while (exponent + powers[index].exponent + 64 < EXPONENT_MIN) index++;
     while (exponent + powers[index].exponent + 64 > EXPONENT_MAX) index--;

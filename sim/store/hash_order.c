@@ -6,8 +6,8 @@
 
 #define REDIS_BUCKETS_MIN  4
 #define VALKEY_BUCKET_SIZE 7 /* entries per hash bucket in Valkey; Redis has one per bucket */
-#define SHRINK_RATIO       8 /* a table shrinks when less than 1/SHRINK_RATIO of its capacity is used */
-#define BUCKETS_PER_NAME   10
+#define SHRINK_RATIO 8 /* a table shrinks when less than 1/SHRINK_RATIO of its capacity is used */
+#define BUCKETS_PER_NAME 10
 
 typedef struct OrderEntry {
     struct OrderEntry *next;

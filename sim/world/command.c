@@ -145,7 +145,7 @@ static void put_rule(ByteWriter *out, const NetRule *rule)
 
 static void put_work_later(ByteWriter *out, const WorkloadConfig *config)
 {
-#define VALUE(field, type, largest) (uint64_t) config->field,
+#define VALUE(field, type, largest) (uint64_t)config->field,
     const uint64_t values[] = {WORK_LATER(VALUE)};
 #undef VALUE
     uint32_t count = ARRAY_LENGTH(values);

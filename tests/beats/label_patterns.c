@@ -28,21 +28,11 @@ typedef struct LabelPattern {
 } LabelPattern;
 
 #define NODE(texts, holds, argument)                                                               \
-    {                                                                                              \
-        texts, PLACE_NODE | PLACE_BLOCK | PLACE_ZONE, EACH, holds, argument, NULL                  \
-    }
-#define ARROW(texts, holds, argument)                                                              \
-    {                                                                                              \
-        texts, PLACE_ARROW, EACH, holds, argument, NULL                                            \
-    }
+    {texts, PLACE_NODE | PLACE_BLOCK | PLACE_ZONE, EACH, holds, argument, NULL}
+#define ARROW(texts, holds, argument) {texts, PLACE_ARROW, EACH, holds, argument, NULL}
 #define SET(texts, quantifier, holds, argument)                                                    \
-    {                                                                                              \
-        texts, PLACE_HEADER | PLACE_BLOCK | PLACE_ZONE, quantifier, holds, argument, NULL          \
-    }
-#define HEADER(texts, whole, argument)                                                             \
-    {                                                                                              \
-        texts, PLACE_HEADER, WHOLE, NULL, argument, whole                                          \
-    }
+    {texts, PLACE_HEADER | PLACE_BLOCK | PLACE_ZONE, quantifier, holds, argument, NULL}
+#define HEADER(texts, whole, argument) {texts, PLACE_HEADER, WHOLE, NULL, argument, whole}
 
 static const LabelPattern patterns[] = {
     NODE("down", is_down, 0),

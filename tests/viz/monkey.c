@@ -61,7 +61,7 @@ static void press_character(Monkey *monkey)
 {
     static const char keys[] = "abcdefghijklmnopqrstuvwxyz01234567890123456789  .,[]+-=/";
     char text[2] = {keys[rng_below(&monkey->rng, sizeof(keys) - 1)]};
-    if (one_in(monkey, 12)) add_key(monkey, (uint32_t) "zzzaeukwlcd"[text[0] % 11], MODIFIER_CTRL);
+    if (one_in(monkey, 12)) add_key(monkey, (uint32_t)"zzzaeukwlcd"[text[0] % 11], MODIFIER_CTRL);
     else add_text(monkey, text, one_in(monkey, 8) ? MODIFIER_SHIFT : 0);
 }
 

@@ -12,8 +12,8 @@
  * rest. A slow frame is followed by the next after FRAME_MS_MAX at the latest. */
 #define DRAW_SHARE   3U
 #define FRAME_MS_MAX 200U
-#define REST_MS      3000U /* in full screen, the buttons fade when the pointer has rested this long */
-#define FADE_MS      400.0F
+#define REST_MS 3000U /* in full screen, the buttons fade when the pointer has rested this long */
+#define FADE_MS 400.0F
 
 typedef struct Loop {
     Shell *shell;

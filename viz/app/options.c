@@ -227,9 +227,9 @@ static bool is_folder(const char *path)
  * that it is clear what to draw. */
 static bool read_format(const CommandLine *line, Options *o, Error *err)
 {
-    static const char *const endings[] = {
-        [RENDER_PNG] = ".png", [RENDER_SVG] = ".svg",   [RENDER_PDF] = ".pdf",
-        [RENDER_MP4] = ".mp4", [RENDER_WEBM] = ".webm", [RENDER_GIF] = ".gif"};
+    static const char *const endings[] = {[RENDER_PNG] = ".png",   [RENDER_SVG] = ".svg",
+                                          [RENDER_PDF] = ".pdf",   [RENDER_MP4] = ".mp4",
+                                          [RENDER_WEBM] = ".webm", [RENDER_GIF] = ".gif"};
     RenderOptions *pictures = &o->pictures;
     if ((!o->render && !o->plot) || !pictures->output) return true;
     bool is_single = o->plot || o->exam || o->has_fork || is_folder(o->file);

@@ -14,7 +14,7 @@
 #define DELAY_MS    3000U /* the least wall time in which the delay before an election is played */
 #define DELAY_MIN   ((SimSpan)200 * SIM_MS) /* a shorter delay is played at the speed of this one */
 #define SAMPLE_MS   1000U
-#define SEARCH_MS   10U /* the end of a cause is found to within this wall time at the usual speed */
+#define SEARCH_MS 10U /* the end of a cause is found to within this wall time at the usual speed */
 #define SLOWED_MS_MAX                                                                              \
     20000U /* the most wall time in an episode that is slowed for decisive messages */
 

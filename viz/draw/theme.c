@@ -11,23 +11,13 @@
  * theme. Each has a lightness of its own, so that they can be told apart in grey and by who does
  * not see red and green apart (tests/viz/test_theme.c computes it). */
 #define SHARDS                                                                                     \
-    {                                                                                              \
-        OPAQUE(0x0072B2), OPAQUE(0xE69F00), OPAQUE(0x009E73), OPAQUE(0x7A3B6C), OPAQUE(0xF0E442),  \
-            OPAQUE(0x8CCBEF)                                                                       \
-    }
+    {OPAQUE(0x0072B2), OPAQUE(0xE69F00), OPAQUE(0x009E73),                                         \
+     OPAQUE(0x7A3B6C), OPAQUE(0xF0E442), OPAQUE(0x8CCBEF)}
 #define SHARD_INKS                                                                                 \
-    {                                                                                              \
-        OPAQUE(0xFFFFFF), OPAQUE(0x14100A), OPAQUE(0x14100A), OPAQUE(0xFFFFFF), OPAQUE(0x14100A),  \
-            OPAQUE(0x14100A)                                                                       \
-    }
-#define NEUTRALS_DARK                                                                              \
-    {                                                                                              \
-        OPAQUE(0x3A424C), OPAQUE(0x4B5561), OPAQUE(0x5E6976), OPAQUE(0x727E8C)                     \
-    }
-#define NEUTRALS_LIGHT                                                                             \
-    {                                                                                              \
-        OPAQUE(0xC9CDD2), OPAQUE(0xB4B9C0), OPAQUE(0x9DA4AC), OPAQUE(0x868E97)                     \
-    }
+    {OPAQUE(0xFFFFFF), OPAQUE(0x14100A), OPAQUE(0x14100A),                                         \
+     OPAQUE(0xFFFFFF), OPAQUE(0x14100A), OPAQUE(0x14100A)}
+#define NEUTRALS_DARK  {OPAQUE(0x3A424C), OPAQUE(0x4B5561), OPAQUE(0x5E6976), OPAQUE(0x727E8C)}
+#define NEUTRALS_LIGHT {OPAQUE(0xC9CDD2), OPAQUE(0xB4B9C0), OPAQUE(0x9DA4AC), OPAQUE(0x868E97)}
 
 static const Theme themes[THEME_COUNT] = {
     [THEME_DARK] =

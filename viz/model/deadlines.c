@@ -9,8 +9,8 @@
 #include <stdlib.h>
 
 #define AUTH_TIMEOUT_MIN_MS 2000
-#define PING_HOSTS_MAX      128            /* more faces than that nobody watches for pings */
-#define OVERDUE_MIN         (500 * SIM_MS) /* a ping unanswered for so long, or T/4, means something */
+#define PING_HOSTS_MAX      128    /* more faces than that nobody watches for pings */
+#define OVERDUE_MIN (500 * SIM_MS) /* a ping unanswered for so long, or T/4, means something */
 
 static SimSpan timeout_of(const HostState *host)
 {

@@ -12,7 +12,7 @@
 #define CONNECT_SPAN ((SimSpan)50 * SIM_MS)
 #define PHASE_SPAN                                                                                 \
     ((SimSpan)3 * SIM_SEC) /* waves with one purpose within this time are one phase */
-#define FEW_HOSTS  26U /* with more hosts, only one wave of a phase slows playback, instead of two */
+#define FEW_HOSTS 26U /* with more hosts, only one wave of a phase slows playback, instead of two */
 #define CAUSES_MAX 4U
 
 Transit transit_of(const TraceRecord *sent)

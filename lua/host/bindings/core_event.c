@@ -119,20 +119,20 @@ static void set_text(lua_State *L, const char *name, TraceText text)
     lua_setfield(L, -2, name);
 }
 
-#define SET_ADDR(L, name, value)          host_set_integer(L, name, value)
-#define SET_HOST(L, name, value)          set_host(L, name, value)
-#define SET_NODE(L, name, value)          set_node(L, name, value)
-#define SET_SLOTS(L, name, value)         host_set_integer(L, name, sim_slot_count(host_of(L)->sim, value))
-#define SET_BOOL(L, name, value)          (lua_pushboolean(L, value), lua_setfield(L, -2, name))
-#define SET_U8(L, name, value)            host_set_integer(L, name, value)
-#define SET_U16(L, name, value)           host_set_integer(L, name, value)
-#define SET_U32(L, name, value)           host_set_integer(L, name, value)
-#define SET_U64(L, name, value)           host_set_integer(L, name, value)
-#define SET_EPOCH(L, name, value)         host_set_integer(L, name, value)
-#define SET_FLAGS(L, name, value)         set_flags(L, name, value)
-#define SET_TIME(L, name, value)          set_in(L, "spans", name, value)
-#define SET_SPAN(L, name, value)          set_in(L, "spans", name, value)
-#define SET_TEXT(L, name, value)          set_text(L, name, value)
+#define SET_ADDR(L, name, value)  host_set_integer(L, name, value)
+#define SET_HOST(L, name, value)  set_host(L, name, value)
+#define SET_NODE(L, name, value)  set_node(L, name, value)
+#define SET_SLOTS(L, name, value) host_set_integer(L, name, sim_slot_count(host_of(L)->sim, value))
+#define SET_BOOL(L, name, value)  (lua_pushboolean(L, value), lua_setfield(L, -2, name))
+#define SET_U8(L, name, value)    host_set_integer(L, name, value)
+#define SET_U16(L, name, value)   host_set_integer(L, name, value)
+#define SET_U32(L, name, value)   host_set_integer(L, name, value)
+#define SET_U64(L, name, value)   host_set_integer(L, name, value)
+#define SET_EPOCH(L, name, value) host_set_integer(L, name, value)
+#define SET_FLAGS(L, name, value) set_flags(L, name, value)
+#define SET_TIME(L, name, value)  set_in(L, "spans", name, value)
+#define SET_SPAN(L, name, value)  set_in(L, "spans", name, value)
+#define SET_TEXT(L, name, value)  set_text(L, name, value)
 #define SET_ENUM_EXIT(L, name, value)     host_set_text(L, name, exit_word(value))
 #define SET_ENUM_MSG(L, name, value)      host_set_text(L, name, msg_word(value))
 #define SET_ENUM_LOST(L, name, value)     host_set_text(L, name, lost_word(value))
@@ -172,9 +172,7 @@ static void set_fields(lua_State *L, const TraceRecord *record)
 {
     switch ((TraceType)record->type) {
 #define TRACE_EVENT(NAME, level, fields)                                                           \
-    case TRACE_##NAME:                                                                             \
-        set_##NAME(L, &record->u.NAME);                                                            \
-        break;
+    case TRACE_##NAME: set_##NAME(L, &record->u.NAME); break;
 #include "sim/trace/trace_events.def"
 #undef TRACE_EVENT
     case TRACE_TYPE_COUNT: break;

@@ -12,7 +12,7 @@
 #include "sim/trace/moment.h"
 #include "sim/trace/state/state.h"
 
-#define EPISODES_MAX       22U /* the most in a run, besides the scenario's narration and questions */
+#define EPISODES_MAX 22U /* the most in a run, besides the scenario's narration and questions */
 #define EPISODE_LABEL_SIZE 48
 /* The harm is assessed this long after a change, when the nodes have reacted to it. */
 #define EPISODES_DELAY (200 * SIM_MS)

@@ -8,8 +8,8 @@
 
 #define CAPTION_VERBS_MAX 4U /* the first sentence names at most this many kinds of event */
 #define SUBJECT           "{who}"
-#define ESSENTIAL         7U /* events of at least this weight are named even if the line gets too long */
-#define FEW_HOSTS         24U
+#define ESSENTIAL 7U /* events of at least this weight are named even if the line gets too long */
+#define FEW_HOSTS 24U
 
 typedef struct VerbList {
     Verb items[VERB_COUNT]; /* kinds of event, in the order in which they first occur */

@@ -23,7 +23,7 @@ typedef enum Verb {
 } Verb;
 /* The verbs up to VERB_QUESTION share one bit, because each is alone in its episode. */
 static_assert(VERB_COUNT - VERB_QUESTION <= 64, "a set of verbs is one word");
-#define VERB_BIT(verb) (UINT64_C(1) << ((verb) > VERB_QUESTION ? (verb)-VERB_QUESTION : 0))
+#define VERB_BIT(verb) (UINT64_C(1) << ((verb) > VERB_QUESTION ? (verb) - VERB_QUESTION : 0))
 
 typedef enum Sentence {
     SENTENCE_NONE,

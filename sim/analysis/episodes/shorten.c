@@ -63,11 +63,11 @@ static bool merge_cycles(Episodes *self)
  * each starts a new sequence of events. */
 static uint32_t cost_of(const Episodes *self, uint32_t part)
 {
-    static const uint32_t costs[EPISODE_SAY] = {
-        [EPISODE_FAULT] = 30,    [EPISODE_DETECTION] = 0,  [EPISODE_OUTAGE] = 6,
-        [EPISODE_FAILOVER] = 10, [EPISODE_HANDOVER] = 12,  [EPISODE_RECOVERY] = 3,
-        [EPISODE_JOIN] = 8,      [EPISODE_MIGRATION] = 40, [EPISODE_HEALING] = 12,
-        [EPISODE_LOSS] = 14};
+    static const uint32_t costs[EPISODE_SAY] = {[EPISODE_FAULT] = 30,    [EPISODE_DETECTION] = 0,
+                                                [EPISODE_OUTAGE] = 6,    [EPISODE_FAILOVER] = 10,
+                                                [EPISODE_HANDOVER] = 12, [EPISODE_RECOVERY] = 3,
+                                                [EPISODE_JOIN] = 8,      [EPISODE_MIGRATION] = 40,
+                                                [EPISODE_HEALING] = 12,  [EPISODE_LOSS] = 14};
     uint32_t size = self->parts.items[part].end - self->parts.items[part - 1].first;
     return costs[kind_of(self, part)] + size +
            (kind_of(self, part - 1) == EPISODE_MIGRATION ? 20 : 0);

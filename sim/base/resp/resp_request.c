@@ -65,8 +65,9 @@ static BulkHead take_any_head(Slice bytes, uint32_t at, Error *err)
     return head;
 }
 
-static inline __attribute__((always_inline)) RespStatus
-take_bulk(Slice bytes, uint64_t size_max, uint32_t *at, Slice *word, Error *err)
+static inline __attribute__((always_inline)) RespStatus take_bulk(Slice bytes, uint64_t size_max,
+                                                                  uint32_t *at, Slice *word,
+                                                                  Error *err)
 {
     int64_t size = 0;
     uint32_t next = bytes.chars[*at] == '$' ? take_usual_number(bytes, *at, &size) : 0;

@@ -26,7 +26,7 @@ static inline uint16_t peer_flags(const Node *self, NodeId node)
 
 static inline uint16_t peer_with_link_traits(uint16_t traits, bool has_link)
 {
-    if (has_link) return traits & (uint16_t) ~(TRAIT_NO_LINK | TRAIT_BARE);
+    if (has_link) return traits & (uint16_t)~(TRAIT_NO_LINK | TRAIT_BARE);
     return traits | (traits & TRAIT_SLOTS ? TRAIT_NO_LINK : TRAIT_NO_LINK | TRAIT_BARE);
 }
 

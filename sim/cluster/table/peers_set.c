@@ -358,7 +358,7 @@ void peer_make_replica(Node *self, PeerRef ref, NodeId primary, NodeEnv *env)
     const Peer *peer = &self->peers[ref];
     if (peer->flags & FLAG_PRIMARY) {
         if (peer->slot_count > 0) slots_drop(self, ref, env);
-        uint16_t flags = peer->flags & (uint16_t) ~(FLAG_PRIMARY | FLAG_MIGRATE_TO);
+        uint16_t flags = peer->flags & (uint16_t)~(FLAG_PRIMARY | FLAG_MIGRATE_TO);
         peer_set_flags(self, ref, flags | FLAG_REPLICA, env);
         self->before_sleep |= SLEEP_SAVE | SLEEP_STATE;
     }

@@ -6,7 +6,7 @@
 #define CLAIM_COUNT    100 /* of XAUTOCLAIM, unless given */
 #define CLAIM_ATTEMPTS 10  /* entries looked at for each that may be claimed */
 #define CLAIM_MOST     (INT64_MAX / 16)
-#define CLAIM_MEMORY   (1LL << 40) /* simplified: more do not fit into the memory of a real server */
+#define CLAIM_MEMORY (1LL << 40) /* simplified: more do not fit into the memory of a real server */
 
 #define ENTRY_ELEMENTS 5 /* of a listpack, for an entry with one field */
 

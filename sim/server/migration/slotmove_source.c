@@ -93,8 +93,7 @@ static void establish(Server *server, SlotMove *move, NodeEnv *env)
     array_push(server->mem, &words, slice_of("SLOTSRANGE"));
     text_append(&digits, "%s", text_chars(&move->ranges));
     for (char *at = digits.chars, *end; *at; at = end) { /* "0-99 200-200": each number is a word */
-        for (end = at; *end >= '0' && *end <= '9'; end++)
-            ;
+        for (end = at; *end >= '0' && *end <= '9'; end++);
         array_push(server->mem, &words, (Slice){at, (uint32_t)(end - at)});
         if (*end) end++;
     }

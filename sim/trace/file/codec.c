@@ -183,9 +183,8 @@ size_t codec_bound(const TraceRecord *record)
 {
     size_t bound = RECORD_FIXED_MAX;
 #define F(kind, name)                                                                              \
-    bound += _Generic(payload->name, TraceText                                                     \
-                      : size_of_text, default                                                      \
-                      : size_of_number)(payload->name);
+    bound +=                                                                                       \
+        _Generic(payload->name, TraceText: size_of_text, default: size_of_number)(payload->name);
 #define PAYLOAD const
 #include "sim/trace/each_field.def"
     return bound;

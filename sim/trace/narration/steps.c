@@ -83,10 +83,10 @@ static HostId host_of(const PictureRow *row, uint32_t cell)
 
 static StepKind kind_of(TraceText word)
 {
-    static const char *const words[] = {
-        [STEP_OTHER] = "",       [STEP_RESTART] = "restart", [STEP_PROMOTE] = "promote",
-        [STEP_ADD] = "add",      [STEP_FOLLOW] = "follow",   [STEP_MOVE] = "move",
-        [STEP_REMOVE] = "remove"};
+    static const char *const words[] = {[STEP_OTHER] = "",          [STEP_RESTART] = "restart",
+                                        [STEP_PROMOTE] = "promote", [STEP_ADD] = "add",
+                                        [STEP_FOLLOW] = "follow",   [STEP_MOVE] = "move",
+                                        [STEP_REMOVE] = "remove"};
     for (uint32_t kind = STEP_RESTART; kind <= STEP_REMOVE; kind++) {
         if (word.size == strlen(words[kind]) && memcmp(word.chars, words[kind], word.size) == 0)
             return (StepKind)kind;

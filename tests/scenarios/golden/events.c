@@ -38,9 +38,8 @@ static void read_fields(const TraceRecord *record, Fields *fields)
 {
 #define PAYLOAD const
 #define F(kind, name)                                                                              \
-    _Generic(payload->name, TraceText                                                              \
-             : omit_text, default                                                                  \
-             : add_number)(fields, #name, payload->name);
+    _Generic(payload->name, TraceText: omit_text, default: add_number)(fields, #name,              \
+                                                                       payload->name);
 #include "sim/trace/each_field.def"
 }
 

@@ -408,8 +408,8 @@ static const struct TableRow *rule_for(const Situation *at, uint32_t *hits)
 
 static LoneNode *lone_for(const SlotCase *slot, Role role)
 {
-    static const NodeId followed[] = {
-        [REPLICA_OF_OWNER] = SOMEBODY, [REPLICA_OF_STRANGER] = STRANGER};
+    static const NodeId followed[] = {[REPLICA_OF_OWNER] = SOMEBODY,
+                                      [REPLICA_OF_STRANGER] = STRANGER};
     LoneNode *lone = lone_create();
     lone_primary(lone, SOMEBODY, 3, "12182");
     lone_primary(lone, STRANGER, 4, "100");

@@ -107,7 +107,7 @@ static bool same_payload(const TraceRecord *a, const TraceRecord *b)
 {
     switch ((TraceType)a->type) {
 #define F(kind, name)                                                                              \
-    if (!_Generic(x->name, TraceText : same_text, default : same_number)(x->name, y->name))        \
+    if (!_Generic(x->name, TraceText: same_text, default: same_number)(x->name, y->name))          \
         return false;
 #define TRACE_EVENT(NAME, level, fields)                                                           \
     case TRACE_##NAME: {                                                                           \

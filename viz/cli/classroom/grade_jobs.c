@@ -11,7 +11,7 @@
 
 #define MEMORY_MIB 512 /* the memory limit of one grading process; an exam needs about 20 MiB */
 #define JOBS_MAX   8   /* the most parallel processes, so that they fit into a laptop's memory */
-#define REFUSAL    '!' /* begins a process's output if that is an error and not a student's report */
+#define REFUSAL '!' /* begins a process's output if that is an error and not a student's report */
 
 typedef struct Batch {
     const GradeJobs *jobs;

@@ -22,9 +22,9 @@
 #define BAND_TEXT        18.0F /* the smallest text size */
 #define BAND_LINE        28.0F /* height of a line of text */
 #define BAND_FEW         4U    /* at most this many nodes get a note, or a name beside their mark */
-#define LABELLED_BAR     22.0F /* least height of a slot bar, or of a mark above it, that has labels */
-#define STAGE_SHARDS     16U /* the stage groups no fewer shards, as long as they fit */
-#define INDEX_NONE       0xFFFF
+#define LABELLED_BAR 22.0F /* least height of a slot bar, or of a mark above it, that has labels */
+#define STAGE_SHARDS 16U   /* the stage groups no fewer shards, as long as they fit */
+#define INDEX_NONE   0xFFFF
 
 /* The columns of a cluster whose shards are grouped. */
 typedef enum ShardGroup { GROUP_AFFECTED, GROUP_OTHERS, GROUP_SPARE, GROUP_COUNT } ShardGroup;

@@ -6,9 +6,9 @@
 
 #include <math.h>
 
-#define PITCH          (PILL_HEIGHT + 6)
-#define BELOW_CLIENT   102.0f /* from the top of a client to the first row of message labels */
-#define BELOW_LANES    114.0f /* from a client's top to the first label row, if arrows run below it */
+#define PITCH        (PILL_HEIGHT + 6)
+#define BELOW_CLIENT 102.0f /* from the top of a client to the first row of message labels */
+#define BELOW_LANES  114.0f /* from a client's top to the first label row, if arrows run below it */
 #define NO_REPLY_WIDTH 100.0f
 #define ABOVE_BAR      6.0f
 #define ARROW_OVERLAP  20.0f /* how far a message label extends past its arrow, at least */

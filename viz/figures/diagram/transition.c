@@ -120,7 +120,7 @@ static uint32_t change_ms(const Transition *self, const DiagramObject *old,
     if (looks_same(self, old, new)) return 0;
     bool is_actor = new->kind == OBJECT_NODE || new->kind == OBJECT_RANGE;
     if (is_actor && (old->state != new->state || old->host != new->host)) return MOVE_MS;
-    bool is_solid = new->kind != OBJECT_LABEL &&new->kind != OBJECT_SHAPE;
+    bool is_solid = new->kind != OBJECT_LABEL && new->kind != OBJECT_SHAPE;
     return is_solid && !is_same_rect(old->bounds, new->bounds) ? MOVE_MS : VALUE_MS;
 }
 

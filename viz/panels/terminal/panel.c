@@ -14,9 +14,9 @@
 /* The footer explains a row of output. It always has room for two lines, so that the rows do not move. */
 #define FOOTER_HEIGHT 56.0F
 #define FOOTER_LINE   25.0F
-#define LOW_HEIGHT    300.0F /* a lower terminal shows no hints, and its footer replaces the header */
-#define BODY_PADDING  7.0F
-#define NO_CURSOR     UINT32_MAX
+#define LOW_HEIGHT 300.0F /* a lower terminal shows no hints, and its footer replaces the header */
+#define BODY_PADDING 7.0F
+#define NO_CURSOR    UINT32_MAX
 
 /* --- the header --- */
 

@@ -96,7 +96,8 @@ typedef struct ExamPartKind {
 
 extern const ExamPartKind exam_parts[EXAM_PART_COUNT];
 
-[[nodiscard]] bool exam_screen_open(ExamScreen *desk, uint64_t seed, Error *err); /* opens the first attempt */
+[[nodiscard]] bool exam_screen_open(ExamScreen *desk, uint64_t seed,
+                                    Error *err); /* opens the first attempt */
 [[nodiscard]] bool exam_screen_open_as(ExamScreen *desk, const ExamHeader *header, Error *err);
 void exam_screen_close(ExamScreen *desk);
 /* Executes a student's command (see session.h), such as "info n3". If refused, sets desk->message and returns false. */

@@ -55,8 +55,8 @@ static Color color_of(const SlotMap *self, HostId owner)
     return shard % 2 ? self->page->colors.ghost : self->page->colors.line2;
 }
 
-static void __attribute__((format(printf, 3, 4)))
-add_line(SlotMap *self, Color chip, const char *format, ...)
+static void __attribute__((format(printf, 3, 4))) add_line(SlotMap *self, Color chip,
+                                                           const char *format, ...)
 {
     char text[128];
     va_list arguments;

@@ -43,7 +43,7 @@ static Belief belief_of(const Lists *lists, NodeId node, NodeId other)
     bool reaches = is_taken_to_reach(lists, node, other);
     if (reaches && (!belief.up || other == listed->source->reporter))
         belief.addr = input_host(&lists->input, other)->addr;
-    if (reaches && !belief.up) belief.flags &= (uint16_t) ~(FLAGS_FAILING | FLAG_NOADDR);
+    if (reaches && !belief.up) belief.flags &= (uint16_t)~(FLAGS_FAILING | FLAG_NOADDR);
     belief.up = reaches;
     return belief;
 }

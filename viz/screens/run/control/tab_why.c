@@ -13,7 +13,7 @@
 #define INTERVAL_MS 100u /* the least time between two diagnoses */
 /* After a diagnosis that took t ms, the next one waits INTERVAL_MS + IDLE_FACTOR * t. */
 #define IDLE_FACTOR 5u
-#define SLOW_MS     15u /* if a diagnosis takes longer, the next one waits until playback is paused */
+#define SLOW_MS 15u /* if a diagnosis takes longer, the next one waits until playback is paused */
 #define STABLE_REPEATS                                                                             \
     3u /* during playback, repairs are tested once the findings have repeated this often */
 #define QUICK_RECORDS 300000u /* a replay of up to this many records causes no visible delay */

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #define REPLY_STRIDE ((SimSpan)100 * SIM_US)
-#define REPLY_SPAN   ((SimSpan)100 * SIM_MS) /* the longest virtual time that await_reply simulates */
+#define REPLY_SPAN ((SimSpan)100 * SIM_MS) /* the longest virtual time that await_reply simulates */
 /* The most events that await_reply simulates, so that the frame is not delayed. */
 #define REPLY_EVENTS 5000U
 
