@@ -23,7 +23,9 @@ async function checkDesktop(setup: Setup): Promise<void> {
   await page.keyboard.type("{b} & <i>");
   await button(page, "GET").click();
   await describes(page, 'shop sends "GET {b} & <i>" to n1');
-  await page.evaluate(() => [...document.querySelectorAll("button")].find((b) => b.textContent === "Copy link")!.click());
+  await page.evaluate(() =>
+    [...document.querySelectorAll("button")].find((b) => b.textContent === "Copy link")!.click(),
+  );
   await page.waitForURL(/request=GET:/);
 
   const other = await tab.openAnother();

@@ -344,7 +344,10 @@ export class LessonView {
     this.setup.show(take(({ place }) => place === "setup"));
     this.anchored.show(take(({ action }) => action === run?.anchor?.action));
     this.actions.show(
-      take((item) => run !== undefined && ["button", "switch", "menu", "field"].includes(item.kind) && !steps.includes(item)),
+      take(
+        (item) =>
+          run !== undefined && ["button", "switch", "menu", "field"].includes(item.kind) && !steps.includes(item),
+      ),
     );
     return items;
   }
