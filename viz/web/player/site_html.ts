@@ -35,6 +35,7 @@ export interface Page {
   files?: string[]; // pictures and other files that the page needs
   guideOf?: string; // the scenario whose guide this page is
   only?: "course" | "answers"; // the page is published only with the whole built-in course, or only with --answers
+  sections?: Section[];
 }
 
 /** Marks text, such as a lesson's number, that is shown only on a site with the whole built-in course. */
