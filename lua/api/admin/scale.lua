@@ -108,12 +108,9 @@ local function sort_rows(view, notes)
 end
 
 -- Like redis-cli, the operation goes on without an unreachable replica. That replica still counts for its shard, but gets no new role.
--- It also starts without a former primary that a replica has replaced.
 local function must_answer(state, view)
-  state.replaced = state.replaced or {}
   for _, row in ipairs(view.rows) do
-    if #state.done == 0 and row.slots == 0 and topology.flag_of(view, row) == "fail" then state.replaced[row.node] = true end
-    if not row.answers and not row.is_replica and not state.replaced[row.node] then
+    if not row.answers and not row.is_replica and not (state.replaced and state.replaced[row.node]) then
       operation.abort(state, "%s", causes.describe(state, { row.node }, "Start %s with %s:restart(), or replace it with c:replace(%s).", row.node, row.node, row.node))
     end
   end
@@ -230,6 +227,13 @@ function scale.plan(state, view, primaries, replicas)
   return steps
 end
 
+-- Returns the failed nodes that own no slots, such as a primary that a replica has replaced. c:scale starts without them.
+local function find_replaced(view)
+  local nodes = {}
+  for _, row in ipairs(view.rows) do nodes[row.node] = row.slots == 0 and topology.flag_of(view, row) == "fail" end
+  return nodes
+end
+
 ---@param self Cluster
 ---@param options ScaleOptions
 ---@return ScaleResult|Operation|nil result
@@ -246,7 +250,7 @@ function cluster_methods.scale(self, options)
     local notes, last_view = executor.notes(self), nil
     state.together = options.together ~= false
     executor.execute(state, function(view)
-      last_view = view
+      last_view, state.replaced = view, state.replaced or find_replaced(view)
       if not primaries or not replicas then
         local shards, others = 0, 0
         for _, row in ipairs(view.rows) do

@@ -36,6 +36,20 @@ c:replicas_of(c[1])[1]:kill()
 c:scale { replicas = 1 }
 for _, each in ipairs(c.nodes) do expect(each:status() == "running", "a dead replica leaves before a working one") end
 
+c:replicas_of(c[1])[1]:kill()
 c[1]:kill()
 local done, err = c:scale { primaries = 4 }
-expect(not done and err, "a dead primary stops the operation")
+expect(not done and err, "a dead primary that keeps its slots stops the operation")
+
+-- A scale-in that a crash has stopped is repeated after the failover, and ends as it would have without the crash.
+local d = cluster { name = "second", primaries = 6, replicas = 1, formed = true, node_timeout = "1s" }
+local stopped = d:scale { primaries = 3, background = true }
+local last = d:primaries()[5]
+wait_until(function() return last:slots() < 2000 end, "120s")
+stopped:kill()
+wait "1s"
+assert(d:fix())
+d:primaries()[1]:kill()
+wait "5s"
+local result = assert(d:scale { primaries = 3 })
+expect(#d:primaries() == 3 and result.nodes == 6, "3 shards with one replica each remain, not %d nodes", result.nodes)
