@@ -6,6 +6,8 @@
 #ifndef TRACE_ENUMS_H
 #define TRACE_ENUMS_H
 
+#include <stdint.h>
+
 #define ENUM_NAME(name, ...)    name,
 #define ENUM_WORD(name, ...)    ENUM_NAME(__VA_ARGS__, )
 #define ENUM_ID(name, word, id) id,
