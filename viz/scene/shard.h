@@ -22,7 +22,8 @@ typedef struct ShardPalette {
     uint32_t pin_count;
     bool by_position; /* too many shards for a colour each, so only highlighted ones differ */
     uint64_t affected[BITSET_WORDS_HOSTS];
-    /* Once slots move, `side_hues` has the hue of each shard instead: HUE_PLAIN, except for the targets. */
+    /* Once slots move, `side_hues` has the hue of each shard instead. With `by_position`, that is HUE_PLAIN, except for
+     * the targets. */
     bool has_side_hues;
     uint8_t side_hues[HOSTS_MAX];
 } ShardPalette;

@@ -38,6 +38,28 @@ static bool have_distinct_hues(const Model *model, const Targets *targets)
     return true;
 }
 
+/* New shards are numbered as they get their first slot, which need not be in the order of the plan. So they share out
+ * the hues of their numbers in the order in which they became targets. */
+static void keep_own_hues(ShardPalette *palette, const Targets *targets, uint32_t first_new)
+{
+    for (uint32_t shard = 0; shard < HOSTS_MAX; shard++)
+        palette->side_hues[shard] = (uint8_t)(shard % SHARD_HUES);
+    for (uint32_t i = 0, next = first_new; i < targets->count; i++)
+        if (targets->shards[i] >= first_new)
+            palette->side_hues[targets->shards[i]] = (uint8_t)(next++ % SHARD_HUES);
+}
+
+/* Returns the number of shards before the first migration. */
+static uint32_t count_originals(const Model *model, const SlotMigration *first)
+{
+    uint16_t shards[HOSTS_MAX];
+    uint32_t count = 0;
+    model_shards_at(model, 0, first->begin.seq, shards);
+    for (uint32_t host = 0; host < model->hosts.count; host++)
+        if (shards[host] != SHARD_NONE && shards[host] >= count) count = shards[host] + 1U;
+    return count;
+}
+
 void figure_color_migration(Diagram *diagram, const Model *model, const RunIndex *index)
 {
     /* Green, orange, purple, yellow and sky blue: similar hues are not next to each other. */
@@ -56,7 +78,10 @@ void figure_color_migration(Diagram *diagram, const Model *model, const RunIndex
     ShardPalette *palette = &diagram->palette;
     *palette = (ShardPalette){.theme = palette->theme, .count = palette->count};
     palette->all_have_hues = have_distinct_hues(model, &targets);
-    palette->by_position = palette->has_side_hues = !palette->all_have_hues;
-    for (uint32_t i = 0; i < targets.count; i++)
+    palette->by_position = !palette->all_have_hues;
+    palette->has_side_hues = true;
+    if (palette->all_have_hues)
+        keep_own_hues(palette, &targets, count_originals(model, all->list.items));
+    for (uint32_t i = 0; i < targets.count && !palette->all_have_hues; i++)
         palette->side_hues[targets.shards[i]] = hues[i % ARRAY_LENGTH(hues)];
 }
