@@ -82,7 +82,8 @@ float font_width(FontSet *fonts, FontFace face, float size, const char *chars, u
     if (known != NULL) return known->advance * size;
 
     Mask *mask = mask_cache_add(fonts->widths, &key, key_size);
-    mask->advance = shaper_width(fonts->shaper, face, key.chars);
+    /* Without this rounding, Pango's own would make a text too wide for a box of exactly its size. */
+    mask->advance = roundf(shaper_width(fonts->shaper, face, key.chars) * 1000) / 1000;
     return mask->advance * size;
 }
 
