@@ -122,8 +122,8 @@ void script_warm_up_drill(Script *script);
 typedef enum ScriptUnknown { UNKNOWN_FIT, UNKNOWN_PERSISTENCE, UNKNOWN_COUNT } ScriptUnknown;
 const char *script_unknown(const Script *script,
                            ScriptUnknown subject); /* why; "" if it is known */
-/* Announces the slots in which RDB files have keys, so that a twin's node with one of them gets no placeholders. Call it
- * before the script runs. */
+/* Announces the slots in which RDB files have keys, so that a twin's node with one of them gets no placeholders. Call
+ * it before the script runs. */
 void script_expect_import(Script *script, const uint64_t slots[BITSET_WORDS(SLOT_COUNT)]);
 /* Returns what watches and judges the run of a drill, or NULL before that has begun. */
 struct DrillRun *script_drill_run(const Script *script);

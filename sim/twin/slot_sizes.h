@@ -19,8 +19,8 @@ typedef struct SlotMeasurement {
     ARRAY_OF(KeySample) samples; /* those of a slot are adjacent */
 } SlotMeasurement;
 
-/* Replaces *ranges with ranges that have the memory of `size`, in the bit set `slots`. Any part of them differs from the
- * measurement by about 1% of the node's data at most. Returns the bytes whose slots remain unknown. */
+/* Replaces *ranges with ranges that have the memory of `size`, in the bit set `slots`. Any part of them differs from
+ * the measurement by about 1% of the node's data at most. Returns the bytes whose slots remain unknown. */
 uint64_t slot_sizes_estimate(const SlotMeasurement *measured, const uint64_t *slots,
                              const DataSize *size, DataRanges *ranges);
 

@@ -24,8 +24,8 @@ typedef struct Capture {
     Text output, errors; /* standard output and standard error */
 } Capture;
 
-/* Runs each program with this process's environment. A program that runs longer than `seconds` is killed, and its output
- * so far is kept. */
+/* Runs each program with this process's environment. A program that runs longer than `seconds` is killed, and its
+ * output so far is kept. */
 void capture_run(Capture *captures, uint32_t count, uint32_t seconds);
 void capture_deinit(Capture *capture);
 

@@ -95,16 +95,6 @@ static bool check_unique(const CourseFile *course, uint32_t index, Error *err)
     return true;
 }
 
-/* Rejects a NUL byte, because the lessons after it would be dropped silently. */
-static bool check_no_nul(const char *path, const Text *text, Error *err)
-{
-    uint32_t line = 1;
-    for (const char *at = text_chars(text); *at != '\0'; at++) line += *at == '\n';
-    return strlen(text_chars(text)) == text->size ||
-           error_set(err, "%s:%u: the line contains a NUL byte; save the file as plain text", path,
-                     line);
-}
-
 static bool read_text(const char *path, Text *text, Error *err)
 {
     ByteWriter bytes = {0};
@@ -126,7 +116,7 @@ bool course_file_read(CourseFile *course, const char *path, Error *err)
     Text text = {0};
     *course = (CourseFile){0};
     text_append(&course->path, "%s", path);
-    bool ok = read_text(path, &text, err) && check_no_nul(path, &text, err) &&
+    bool ok = read_text(path, &text, err) &&
               syllabus_read(&course->syllabus, path, text_chars(&text), err);
     text_deinit(&text);
     for (uint32_t i = 0; ok && i < course->syllabus.entries.count; i++) {

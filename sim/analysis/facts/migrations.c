@@ -225,8 +225,8 @@ static void close_transfer(Migrations *migrations, SlotTransfer *transfer,
         end(migration, migration->moves.count > 0, record);
 }
 
-/* Returns the running migration to which the move of a slot belongs, or NULL. An operation such as `scale` plans again after
- * each of its steps, so the slot need not be in the recorded plan. */
+/* Returns the running migration to which the move of a slot belongs, or NULL. An operation such as `scale` plans again
+ * after each of its steps, so the slot need not be in the recorded plan. */
 static SlotMigration *find_running(const Migrations *migrations, uint32_t slot, HostId to)
 {
     SlotMigration *migration = find_planned(migrations, slot, to);
@@ -507,7 +507,8 @@ static SlotMigration *find_repeated(const Migrations *migrations, const AtomicEv
     return NULL;
 }
 
-/* Returns the migration of a phase's slots, even an ended one. Returns NULL if the phase begins a new one, as a retry does. */
+/* Returns the migration of a phase's slots, even an ended one. Returns NULL if the phase begins a new one, as a retry
+ * does. */
 static SlotMigration *find_atomic(const Migrations *migrations, const AtomicEvent *event,
                                   uint32_t slot)
 {

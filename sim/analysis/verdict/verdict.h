@@ -86,7 +86,8 @@ typedef struct Verdict {
     SlotResult refusal;    /* what a write to the first unserved slot gets, and from which host */
 
     /* The longest time without interruption in which a slot was unserved or a client had an outage. `counted_outage`
-     * leaves out the time in which nodes save and load for a restart of all; so does `ongoing`, which ends with the run. */
+     * leaves out the time in which nodes save and load for a restart of all; so does `ongoing`, which ends with the
+     * run. */
     Stretch longest_outage, counted_outage;
     SimSpan ongoing;
 

@@ -1,4 +1,5 @@
-/* ip.h -- These functions parse and format the host part of an address: an IPv4 address, an IPv6 address or a DNS name. */
+/* ip.h -- These functions parse and format the host part of an address: an IPv4 address, an IPv6 address or a DNS
+ * name. */
 #ifndef BASE_IP_H
 #define BASE_IP_H
 

@@ -1,5 +1,5 @@
-/* request_trial.h -- A RequestTrial sends one GET or SET through a client library on a branch (branch.h), and records its
- * path. The workloads are stopped and no script runs, but timers, gossip and atomic migrations continue. */
+/* request_trial.h -- A RequestTrial sends one GET or SET through a client library on a branch (branch.h), and records
+ * its path. The workloads are stopped and no script runs, but timers, gossip and atomic migrations continue. */
 #ifndef WORLD_REQUEST_TRIAL_H
 #define WORLD_REQUEST_TRIAL_H
 

@@ -239,11 +239,11 @@ cp careful.txt box/submission/
 printf 'seed 1\n' >box/submission/a-practice.txt
 holds "an exam in the container" test "$(score)" = "93 of 100"
 wants 2 exam quiz.lua
-printf 'redis-cli -h n2\ncluster nodes\ncause b\nrepair PING\n' | "$program" exam --seed 3 -o cli.txt --trace night.trace >out 2>err
+printf 'redis-cli -h n2\ncluster nodes\ncause b\nrepair PING\n' | "$program" exam --seed 3 --rules 1 -o cli.txt --trace night.trace >out 2>err
 holds "commands of Redis are not recorded as lines of the exam" test "$(tr '\n' ';' <cli.txt)" = 'seed 3;nodes n2;cause 2;repair c.n2:call "PING";'
 holds "the debriefing names no repair" grep -qF 'c.n4:firewall { bus = "open" }' out
 wants 1 explain night.trace
-printf 'info n1\ncause 2\n' | "$program" exam --seed 3 -o record.txt >out 2>err
+printf 'info n1\ncause 2\n' | "$program" exam --seed 3 --rules 1 -o record.txt >out 2>err
 holds "nothing is recorded" test "$(tr '\n' ' ' <record.txt)" = "seed 3 info n1 cause 2 "
 wants 2 exam record.txt -o record.txt
 
@@ -287,7 +287,7 @@ holds "a script without its end is dropped silently" grep -q 'Student Two/exam.t
 # A record survives every end of the program, and an earlier one stays until the first command.
 mkfifo typed
 for signal in TERM HUP KILL; do
-    "$program" exam --seed 3 -o "$signal.txt" <typed >"$signal.out" 2>&1 &
+    "$program" exam --seed 3 --rules 1 -o "$signal.txt" <typed >"$signal.out" 2>&1 &
     exec 3>typed
     echo 'cause 2' >&3
     while ! grep -qs 'Your diagnosis' "$signal.out" && kill -0 $!; do sleep 0.05; done

@@ -61,7 +61,7 @@ has parts/09-anatomy-of-a-failover.html '<link rel="next" href="09-anatomy-of-a-
 has parts/09-anatomy-of-a-failover-part-2.html '<link rel="prev" href="09-anatomy-of-a-failover.html"'
 
 # The same course, as other editors save it.
-for encoding in UTF-16 WINDOWS-1252; do
+for encoding in UTF-16 UTF-32; do
     printf '#Übung <i>\r\nLanguage = de\r\n\r\n - Hash slots\302\240\r\n##\tA & B\r\nsub\\a #1|<u>\r\nincidents/big-key.lua' |
         iconv -f UTF-8 -t $encoding >class/course.txt
     wants 0 site class/course.txt -o $encoding
@@ -72,7 +72,7 @@ printf 'beat "One."\nwait "1s"\nerror "late"\n' >class/late.lua
 echo 'say "x"' >class/Exam.lua
 mistake '# T' ' lists no lesson'
 mistake '4\n99' ':2: there is no lesson 99'
-mistake '# A title\n4\0\n9' ':2: the line contains a NUL byte'
+mistake '# A title\n4\0\n9' ':2: this line has a NUL byte'
 mistake 'Week 1\n4' ':1: there is no lesson "Week 1"; write one a line'
 mistake 'zones.lua' ':1: there is no file zones.lua'
 mistake '4\n\nhash-slots' ':3: line 1 already lists'

@@ -54,7 +54,7 @@ plays() {
     wants 0 check seed.trace
     holds "$(head -n 3 seed.lua) plays seed $seed" grep -q "^seed  *$seed," out
 }
-plays 7 '-- saved\nreplay {\n  seed = 7,\n};'
+plays 7 '\n-- saved\nreplay {\n  seed = 7,\n};'
 plays 7 'replay({ ends = "1s", --[[ why ]] ["seed"] = 0x7 })'
 plays 7 'title "Saved" local chosen = 3 + 4 replay { seed = chosen }'
 plays 7 'replay { seed = 7 } replay { seed = 8 }'

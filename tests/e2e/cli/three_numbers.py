@@ -47,7 +47,7 @@ def numbers_of(row: dict[str, float], failed: str = "operations_failed") -> tupl
 
 
 def compare_episodes(story: str, slides: list[str]) -> list[str]:
-    """Each episode and the verdict have a slide, in the same order. Only a migration has several."""
+    """Each episode and the verdict have a slide, in the same order. A migration has up to eight more, for its slot."""
     steps = re.findall(r"^ *\d+\.\d+ s  (.*(?:\n {9}.*)*)", story, re.MULTILINE)
     sentences = [DRAWN.sub("", " ".join(step.split()).split(". ")[0]) for step in steps]
     # The end card has the figures of the harm, so its caption is the cause, if there is one.
@@ -56,7 +56,7 @@ def compare_episodes(story: str, slides: list[str]) -> list[str]:
     pages = (re.sub(r"\s", "", slide) for slide in slides)
     missing = [f"no slide says {text!r}" for text in sentences if not any(re.sub(r"\s", "", text) in page for page in pages)]
     migrations = sum(bool(re.search(r"\b(gives?|moves?)\b", text)) for text in sentences)
-    return missing + ([] if len(slides) <= len(sentences) + 3 * migrations else [f"{len(slides)} slides for {len(sentences)} episodes"])
+    return missing + ([] if len(slides) <= len(sentences) + 8 * migrations else [f"{len(slides)} slides for {len(sentences)} episodes"])
 
 
 def check(scenario: Path, work: Path) -> list[str]:

@@ -1,4 +1,5 @@
-/* test_syntax_errors.c -- a script that is not Lua, or not in a known encoding, is refused with its line and a remedy. */
+/* test_syntax_errors.c -- a script that is not Lua, or not in a known encoding, is refused with its line and a
+ * remedy. */
 #include "tests/support/script_run.h"
 
 #include "sim/base/array.h"

@@ -1,4 +1,5 @@
-/* page.c -- `slotscope page`: write a scenario, a trace or a result folder as one HTML file, which plays in any browser.
+/* page.c -- `slotscope page`: write a scenario, a trace or a result folder as one HTML file, which plays in any
+ * browser.
  *
  * The page holds the run as JSON and the player (viz/web), which `make web` builds. Texts of the
  * scenario stand in JSON or are escaped, so that they stay texts. */

@@ -46,8 +46,8 @@ void endpoint_append(const Endpoint *endpoint, Text *out);
 [[nodiscard]] bool redis_cli_has_credentials(const RedisCli *cli);
 /* Sends the requests and fills in their replies. Returns false and sets *err if the program cannot be started. */
 [[nodiscard]] bool redis_cli_send(RedisCli *cli, CliRequest *requests, uint32_t count, Error *err);
-/* Fills in the replies. If the first command of a batch gets an error, the others are not sent. redis_cli_send must have
- * found the program. */
+/* Fills in the replies. If the first command of a batch gets an error, the others are not sent. redis_cli_send must
+ * have found the program. */
 void redis_cli_send_batches(const RedisCli *cli, CliBatch *batches, uint32_t count,
                             uint32_t seconds);
 

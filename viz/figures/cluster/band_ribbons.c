@@ -1,5 +1,6 @@
-/* band_ribbons.c -- joins the ranges of the slot bar to their owners; see bands.h. A near range has a curved ribbon. The
- * distant ranges that a node has received share a horizontal *lane*, because their curves would merge into slivers. */
+/* band_ribbons.c -- joins the ranges of the slot bar to their owners; see bands.h. A near range has a curved ribbon.
+ * The distant ranges that a node has received share a horizontal *lane*, because their curves would merge into
+ * slivers. */
 #include "viz/figures/cluster/bands.h"
 
 #include <math.h>

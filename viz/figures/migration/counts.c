@@ -165,8 +165,8 @@ static uint64_t end_of_loading(const FigureInput *input, HostId host, uint64_t m
     return marked + 1;
 }
 
-/* A source sends the deletions of a MIGRATE to its replicas together with the reply. Returns the keys of one that it has
- * not answered before its crash. */
+/* A source sends the deletions of a MIGRATE to its replicas together with the reply. Returns the keys of one that it
+ * has not answered before its crash. */
 static uint32_t unreplicated_deletions(const FigureInput *input, const Migration *migration,
                                        uint64_t crash)
 {

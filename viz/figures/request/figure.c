@@ -1,5 +1,5 @@
-/* figure.c -- see figure.h. Each message has a row, and an arrow that leads from the client through that row to its node.
- * Without room for the arrows, the rows form a list, which names the nodes. */
+/* figure.c -- see figure.h. Each message has a row, and an arrow that leads from the client through that row to its
+ * node. Without room for the arrows, the rows form a list, which names the nodes. */
 #include "viz/figures/request/figure.h"
 
 #include "viz/draw/transform.h"

@@ -4,8 +4,8 @@
 
 #include "viz/figures/input/input.h"
 
-/* Dims the finished figure apart from the nodes on the path of input->request, and adds the client with its slot map and
- * the numbered messages. The description becomes that of the request. */
+/* Dims the finished figure apart from the nodes on the path of input->request, and adds the client with its slot map
+ * and the numbered messages. The description becomes that of the request. */
 void request_figure_draw(Diagram *diagram, const FigureInput *input);
 
 #endif

@@ -263,8 +263,7 @@ void run_caption_follow_step(RunScreen *screen)
         text_append(&next.event, "The other slots move in the same way.");
         text_append(&next.effect, "A client learns of a new owner when it gets `MOVED`.");
     }
-    if (!is_live && !slot && (step->is_result || step->is_rest) && !next.is_harmful)
-        describe_emptied(screen, &next);
+    if (!is_live && !slot && step->is_result && !next.is_harmful) describe_emptied(screen, &next);
     bool has_same_cause = next.cause.form == kept->words.cause.form;
     if (!is_same || !has_same_cause) begin_search(screen, &next);
     kept->has_had_cause =

@@ -1,5 +1,5 @@
-/* requests.h -- This module provides RunScreen.request: the request that the user tries, and the keys and requests of the
- * close-up of a migration. It simulates them on a copy of the run between frames, or else estimates them. */
+/* requests.h -- This module provides RunScreen.request: the request that the user tries, and the keys and requests of
+ * the close-up of a migration. It simulates them on a copy of the run between frames, or else estimates them. */
 #ifndef RUN_REQUESTS_H
 #define RUN_REQUESTS_H
 
