@@ -174,6 +174,7 @@ static bool shows_owner(const Check *self, const DiagramObject *range, HostId ow
             return true;
     }
     uint16_t shard = figure_node_look(&self->model, owner).shard;
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (uint16_t other = 0; other < self->model.shards.count; other++)
         if (other != shard && self->model.shards.items[other].slots > 0 &&
             diagram_fill(still, other) == diagram_fill(still, shard))

@@ -94,6 +94,7 @@ static bool can_resume(const Model *model, const Remainder *remainder)
                    !atomic_step_is_final(atomic->takes) &&
                    model->state.hosts.items[atomic->target].since < model->operation.begun;
     uint32_t served = 0;
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < model->hosts.count; host++) {
         const HostModel *node = &model->hosts.items[host];
         bool is_ready = node->is_primary && runs(model, host) && node->worst_flag == 0 &&
@@ -109,6 +110,7 @@ static bool can_resume(const Model *model, const Remainder *remainder)
 static uint32_t count_remaining(const Model *model, const Remainder *remainder)
 {
     uint32_t owners = 0, remaining = 0;
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < model->hosts.count; host++) {
         int32_t slots = model->hosts.items[host].slot_count;
         owners += slots > 0;
@@ -130,6 +132,7 @@ void remainder_read(const Model *model, const RunIndex *index, Remainder *out)
             (int32_t)progress.pairs.items[i].planned;
     subtract_arrived(model, index, migration, out);
     uint32_t targets = 0;
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < model->hosts.count; host++) {
         if (out->change[host] == 0) continue;
         out->slots += (uint32_t)out->change[host];
@@ -146,6 +149,7 @@ void remainder_read(const Model *model, const RunIndex *index, Remainder *out)
 /* Returns whether a node that went down during the operation still owns slots. */
 static bool has_lost_owner(const Model *model)
 {
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < model->hosts.count; host++) {
         SimTime since = model->state.hosts.items[host].since;
         if (model->hosts.items[host].slot_count > 0 && !runs(model, host) &&

@@ -20,10 +20,11 @@ EXPORT const char *page_exam_open(const char *text)
     static Error err;
     ExamRecord record;
     exam_record_read(&record, text);
-    if (exam_screen_open_as(&screen, &record.header, &err)) exam_play_record(&screen, text, &err);
+    bool ok =
+        exam_screen_open_as(&screen, &record.header, &err) && exam_play_record(&screen, text, &err);
     exam_record_deinit(&record);
     screen.is_page = true;
-    return err.text;
+    return ok ? "" : err.text;
 }
 
 /* Performs a student's action. Unless the result is 0, the page must delay the reply to a multiple of that many ms, so

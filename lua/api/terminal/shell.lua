@@ -29,7 +29,8 @@ Ctrl-C interrupts a command.]]
 
 local commands = {
   ["redis-cli"] = cli.run, ["valkey-cli"] = cli.run, ["redis-server"] = servers.start, ["valkey-server"] = servers.start,
-  docker = servers.control_containers, kill = servers.kill, pkill = servers.pkill, pgrep = servers.pgrep, ps = servers.ps, ls = files.list, export = prefixes.export, unset = prefixes.unset,
+  docker = servers.control_containers, kill = servers.kill, pkill = servers.pkill, pgrep = servers.pgrep, ps = servers.ps,
+  ls = files.list, export = prefixes.export, unset = prefixes.unset,
 }
 
 function commands.help(process) process.note((HELP:gsub("{(%a+)}", addresses.example()))) end

@@ -299,6 +299,7 @@ static bool claims(const TraceState *outline, HostId host, uint16_t slot)
 /* Returns a node that claims the slot, other than `except`, or HOST_NONE. A node that is down claims nothing. */
 static HostId find_claimant(const TraceState *outline, uint16_t slot, HostId except)
 {
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < outline->hosts.count; host++)
         if (host != except && claims(outline, host, slot)) return host;
     return HOST_NONE;

@@ -113,6 +113,7 @@ static uint32_t add_client(Sim *sim, const RequestPath *path)
     add.u.workload.config.rate = add.u.workload.config.loops = 0;
     HostId mapped = path->plan.mapped;
     NodeId first = mapped == HOST_NONE ? NODE_NONE : sim_host_node(sim, mapped);
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId node = 0; node < host; node++) {
         Belief belief;
         if (sim_host_status(sim, node) == PROCESS_RUNNING && !sim_host_is_client(sim, node) &&
@@ -154,6 +155,7 @@ RequestTrial *request_trial_create(Sim *sim, const RequestPlan *plan)
     trial->sim = sim;
     trial->start = sim_now(sim);
     sim_mark_branch(sim);
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < sim_host_count(sim); host++)
         trial->before[host] = standing_of(sim, host, path->slot);
     for (uint32_t i = 1; i <= sim_workload_count(sim); i++)
@@ -186,6 +188,7 @@ static void list_replicas(RequestTrial *trial)
 {
     const Sim *sim = trial->sim;
     HostId primary = trial->open.node;
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < sim_host_count(sim); host++) {
         Belief seen;
         NodeId node = sim_host_node(sim, host);

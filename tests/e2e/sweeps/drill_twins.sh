@@ -1,6 +1,7 @@
 #!/bin/sh
 # A drill knows the data and the state of a twin, or says that it does not.
 #   tests/e2e/sweeps/drill_twins.sh BUILD
+# shellcheck disable=SC2016 # texts for another shell
 set -u
 suite=drill_twins
 . tests/e2e/wants.sh

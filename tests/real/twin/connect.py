@@ -37,7 +37,8 @@ class Connect(unittest.TestCase):
         cls.first = servers[0]
         wait_until("the cluster is up", lambda: all("cluster_state:ok" in each.call("CLUSTER", "INFO") for each in servers))
         # Slot 0 has most of the keys, and slot 3300 a big one. The names need quoting.
-        cls.first.call("EVAL", "for i = 1, 3000 do redis.call('SET', KEYS[1] .. i, ARGV[1]) end", 1, '{06S}"private", \\\n', "private" * 100)
+        fill = "for i = 1, 3000 do redis.call('SET', KEYS[1] .. i, ARGV[1]) end"
+        cls.first.call("EVAL", fill, 1, '{06S}"private", \\\n', "private" * 100)
         cls.first.call("SETRANGE", "{b}private", 4_000_000, "x")
         servers[2].call("SET", "{a}private", "private")
 

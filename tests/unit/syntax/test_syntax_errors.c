@@ -111,7 +111,7 @@ static size_t save_as(const char *encoding, const char *mark, size_t mark_size, 
     char copy[512], *from = copy, *to = bytes + mark_size;
     size_t left = strlen(text), space = room - mark_size;
     memcpy(bytes, mark, mark_size);
-    memcpy(copy, text, left);
+    memcpy(copy, text, left + 1);
     iconv_t converter = iconv_open(encoding, "UTF-8");
     CU_ASSERT_FATAL(converter != (iconv_t)-1);
     CU_ASSERT_EQUAL_FATAL(iconv(converter, &from, &left, &to, &space), 0);

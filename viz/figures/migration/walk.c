@@ -200,6 +200,7 @@ static uint16_t choose_slot(const RunIndex *index, const SlotMigration *migratio
                                      SLOT_COUNT, 0);
     }
     const SlotTransfer *all = migration->transfers.items, *best = NULL;
+    if (!all) return SLOT_COUNT;
     uint32_t count = array_until(&migration->transfers, until.seq);
     uint32_t early = (migration->planned > 0 ? migration->planned : count) / 4;
     while (count < migration->transfers.count && is_due(all[count].opened.time, until)) count++;

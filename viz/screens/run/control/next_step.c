@@ -176,6 +176,7 @@ static void append_weights(const App *app, HostId entry, const Remainder *remain
         if (finals[host] > most) most = finals[host];
     }
     uint32_t count = 0;
+    /* NOLINTNEXTLINE(bugprone-too-small-loop-variable): the count is at most HOSTS_MAX */
     for (HostId host = 0; host < model->hosts.count; host++) {
         const HostModel *node = &model->hosts.items[host];
         int32_t weight = finals[host] > 0 ? finals[host] : 0;

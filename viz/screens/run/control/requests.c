@@ -107,7 +107,7 @@ static void choose_key(App *app, const Sim *sim)
     HostId owner = model->holder_host[slot];
     OpenSlotModel open;
     KeyNames names = {};
-    char key[REQUEST_KEY_SIZE];
+    char key[REQUEST_KEY_SIZE] = "";
     run_copy_restore(&self->copy);
     if (sim && model_slot_is_open(model, slot, HOST_NONE, &open))
         sim_key_names(sim, open.target, self->slots, &names);

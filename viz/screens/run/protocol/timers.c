@@ -170,7 +170,7 @@ void protocol_draw_timers(ProtocolLayer *layer, const Diagram *still)
         /* A ring that does not move cannot be understood without a label. */
         bool is_omitted =
             layer->mode == PROTOCOL_STILL || (are_counted && timer->kind == DEADLINE_PONG);
-        if (!is_omitted || timer == labelled || timer->host == layer->ui->selected)
+        if (!is_omitted || (labelled && timer == labelled) || timer->host == layer->ui->selected)
             draw_timer(layer, timer);
     }
 }
