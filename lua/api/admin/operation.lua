@@ -247,9 +247,10 @@ local function is_result_discarded()
 end
 
 -- Records a failed expectation for an operation that has failed, unless its result is read or a fault was injected.
+-- Only the warning names the line, because a saved run must have the same trace and its lines differ.
 local function fail_run_if_unread(state)
   if not state.is_discarded or state.on_end or core.has_injected_fault() then return end -- a drill reads the result in on_end
-  local text = format("%s in line %d has failed, and its result is not read: %s", state.method, state.line, state.err)
+  local text = format("%s has failed, and its result is not read: %s", state.method, state.err)
   local function record()
     if state.is_discarded then core.note("expect", 0, narration.format("expect", "%s", text)) end
   end

@@ -20,7 +20,8 @@ END
 
 scenario 1 'c:reshard(full)'
 tr -s ' \n' ' ' <out >flat
-holds "the expectation lacks the line or the reason" grep -q 'reshard in line 3 has failed.*: n2 replied "OOM ' flat
+holds "the expectation lacks the reason" grep -q 'reshard has failed.*: n2 replied "OOM ' flat
+holds "no warning names the line" grep -q 'case.lua:3: warning: reshard failed' err
 wants 1 sweep case.lua --seeds 1..2 --jobs 1
 holds "sweep does not count the runs as failed" grep -q '^2 runs, 0 passed' out
 
