@@ -97,8 +97,7 @@ async function testPhone(setup: Setup, site: string): Promise<void> {
     { page } = tab;
   const hasSearch = () => server.requests.some(({ path }) => path.endsWith("search.js"));
   try {
-    await page.goto(`${server.origin}/course/teaching.html`);
-    await page.waitForURL(/\/course\/guide\.html$/);
+    await page.goto(`${server.origin}/course/guide.html`);
     await tab.checkAccessibility("the manual on a phone");
     assert.equal(await contentsOf(page).getByRole("link").count(), 0);
     await contentsOf(page).getByText("Contents").tap();
