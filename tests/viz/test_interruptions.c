@@ -89,7 +89,7 @@ static void expect_true_keys(void)
     CU_ASSERT_FATAL(migration_find(&input, &migration));
     KeyCounts counts = counts_find(&input, &migration);
     if (!counts.is_known) counts.stored[SIDE_SOURCE] = screen->request.keys->total;
-    migration_show_heirs(&input, &migration);
+    migration_show_successors(&input, &migration);
     bitset_add_range(slots, migration.slot, migration.last_slot + 1U);
     for (Side side = 0; side < SIDE_COUNT; side++) {
         KeyNames names = {};

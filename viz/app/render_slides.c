@@ -271,7 +271,6 @@ int render_course(const Options *options)
         course_file_read(&course, text_chars(&path), &slides.err);
     slides.painter = ok ? render_begin(NULL, options) : NULL;
     if (slides.painter) slides.pdf = document_create_pdf(slides.painter);
-    ok = slides.painter != NULL;
     for (uint32_t i = 0; ok && i < course.scenarios.count; i++) ok = add_entry(&slides, &course, i);
     ok = ok &&
          (slides.page_count > 0 ||

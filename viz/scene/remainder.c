@@ -9,7 +9,7 @@ static bool runs(const Model *model, HostId host)
 }
 
 /* Returns the primary that now stands for a node of the plan. */
-static HostId heir_of(const Model *model, const RunIndex *index, HostId host)
+static HostId successor_of(const Model *model, const RunIndex *index, HostId host)
 {
     for (uint32_t i = 0; i < model->hosts.count; i++) {
         const HostModel *node = &model->hosts.items[host];
@@ -44,7 +44,7 @@ static void subtract_arrived(const Model *model, const RunIndex *index, const Sl
             const MovedSlot *move = &at->moves.items[i];
             HostId holder = model->holder_host[move->slot];
             if (bitset_has(seen, move->slot) || holder == HOST_NONE || out->change[holder] <= 0 ||
-                holder != heir_of(model, index, move->to))
+                holder != successor_of(model, index, move->to))
                 continue;
             bitset_add(seen, move->slot);
             out->change[holder]--;
@@ -61,13 +61,13 @@ static void count_sources(const Model *model, const RunIndex *index,
     for (uint32_t i = 0; i < progress->pairs.count; i++) {
         const PairProgress *pair = &progress->pairs.items[i];
         if (pair->moved >= pair->planned) continue;
-        HostId source = heir_of(model, index, pair->from);
+        HostId source = successor_of(model, index, pair->from);
         if (first == HOST_NONE) first = source;
         out->change[source] -= (int32_t)(pair->planned - pair->moved);
         surplus -= (int32_t)(pair->planned - pair->moved);
     }
     if (first == HOST_NONE)
-        first = heir_of(model, index, progress->pairs.items[progress->pairs.count - 1].from);
+        first = successor_of(model, index, progress->pairs.items[progress->pairs.count - 1].from);
     out->change[first] -= surplus;
 }
 
@@ -128,7 +128,7 @@ void remainder_read(const Model *model, const RunIndex *index, Remainder *out)
     MigrationProgress progress = {};
     migration_progress(migration, now, &progress);
     for (uint32_t i = 0; i < progress.pairs.count; i++)
-        out->change[heir_of(model, index, progress.pairs.items[i].to)] +=
+        out->change[successor_of(model, index, progress.pairs.items[i].to)] +=
             (int32_t)progress.pairs.items[i].planned;
     subtract_arrived(model, index, migration, out);
     uint32_t targets = 0;

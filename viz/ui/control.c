@@ -1,4 +1,4 @@
-/* control.c -- what can be clicked: buttons, choices, filters; see control.h. */
+/* control.c -- the buttons of the chart of odds; see control.h. */
 #include "viz/ui/control.h"
 
 #include "viz/ui/label.h"
@@ -7,7 +7,6 @@
 #include <stdio.h>
 
 #define BUTTON_RADIUS 7
-#define FILTER_HEIGHT 28
 #define HOVER_MIX     0.07f /* how far a fill moves towards the text when the mouse is over it */
 
 static Color mix_hover(const Ui *ui, Rect rect, Color fill, bool can_click)

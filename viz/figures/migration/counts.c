@@ -192,7 +192,7 @@ static void count_side(const FigureInput *input, const Migration *migration, Sid
                                           end_of_loading(input, migration->hosts[side], marked))
                               : 0;
         if (marked < crash) counts->stored[side] = 0;
-        if (migration->heirs[side] != HOST_NONE) {
+        if (migration->successors[side] != HOST_NONE) {
             if (side == SIDE_SOURCE)
                 counts->copies = unreplicated_deletions(input, migration, crash);
             counts->stored[side] = had + (side == SIDE_SOURCE ? counts->copies : 0);
@@ -241,9 +241,9 @@ static KeyCounts count_atomic(const FigureInput *input, const Migration *migrati
                                 has_failed(atomic->takes) ? 0 : atomic->came};
     KeyCounts counts = {.is_known = atomic->keys > 0 || atomic->gives != ATOMIC_CONNECTS};
     for (Side side = 0; side < SIDE_COUNT; side++) {
-        /* The heir of a target has the keys only if it has the slots. */
-        HostId heir = migration->heirs[side];
-        bool is_kept = heir != HOST_NONE && heir == migration->owner;
+        /* The successor of a target has the keys only if it has the slots. */
+        HostId successor = migration->successors[side];
+        bool is_kept = successor != HOST_NONE && successor == migration->owner;
         is_crashed[side] = last_crash(input, migration, side) > 0 && !is_kept;
         counts.stored[side] = is_crashed[side] ? 0 : had[side];
     }

@@ -66,7 +66,7 @@ void migration_figure_draw(Diagram *diagram, const FigureInput *input)
     }
     if (migration_followed(input)) figure_color_migration(diagram, input->model, input->index);
     migration_keys_find(input, &scene.migration, &scene.keys);
-    migration_show_heirs(input, &scene.migration);
+    migration_show_successors(input, &scene.migration);
     traffic_find(input, &scene.migration, &scene.traffic);
     migration_find_stream(&scene);
     scene.layout = figure_is_portrait(input) ? migration_lay_out_portrait(&scene, below.area)

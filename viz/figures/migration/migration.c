@@ -245,24 +245,26 @@ static void read_state(const FigureInput *input, Migration *migration)
 }
 
 /* A replica records no key counts. It has the keys of its primary if none has been lost, or is still at risk. */
-static HostId find_heir(const FigureInput *input, const Migration *migration, Side side)
+static HostId find_successor(const FigureInput *input, const Migration *migration, Side side)
 {
     const RunFacts *facts = input->index->facts;
     const Model *model = input->model;
     const HostState *host = &model->state.hosts.items[migration->hosts[side]];
-    HostId heir = failovers_successor(&facts->failovers, migration->hosts[side], model->state.seq);
-    if (heir == HOST_NONE || host->status != PROCESS_DEAD || host->observed.keys_at_risk > 0 ||
-        !state_runs_node(&model->state.hosts.items[heir]) || !model_has_observations(model))
+    HostId successor =
+        failovers_successor(&facts->failovers, migration->hosts[side], model->state.seq);
+    if (successor == HOST_NONE || host->status != PROCESS_DEAD || host->observed.keys_at_risk > 0 ||
+        !state_runs_node(&model->state.hosts.items[successor]) || !model_has_observations(model))
         return HOST_NONE;
     Stretch since = {host->since, model->time + 1};
-    return discards_within(&facts->lost_keys, migration->hosts[side], since) > 0 ? HOST_NONE : heir;
+    return discards_within(&facts->lost_keys, migration->hosts[side], since) > 0 ? HOST_NONE
+                                                                                 : successor;
 }
 
-void migration_show_heirs(const FigureInput *input, Migration *migration)
+void migration_show_successors(const FigureInput *input, Migration *migration)
 {
     for (Side side = 0; side < SIDE_COUNT; side++) {
-        if (migration->heirs[side] == HOST_NONE) continue;
-        migration->hosts[side] = migration->heirs[side];
+        if (migration->successors[side] == HOST_NONE) continue;
+        migration->hosts[side] = migration->successors[side];
         migration->is_marked[side] = false;
         read_state(input, migration);
     }
@@ -273,7 +275,7 @@ bool migration_find(const FigureInput *input, Migration *migration)
     int slot = migration_named_slot(input);
     uint32_t followed = SLOT_COUNT; /* the slot in the option `follow`, which walkthroughs set */
     figure_number(input, "follow", SLOT_COUNT - 1, &followed);
-    *migration = (Migration){.hosts = {HOST_NONE, HOST_NONE}, .heirs = {HOST_NONE, HOST_NONE}};
+    *migration = (Migration){.hosts = {HOST_NONE, HOST_NONE}, .successors = {HOST_NONE, HOST_NONE}};
     if (!find_atomic(input, slot, followed, migration)) {
         if (followed < SLOT_COUNT) slot = (int)followed;
         if (slot < 0) slot = current_slot(input->model);
@@ -293,6 +295,6 @@ bool migration_find(const FigureInput *input, Migration *migration)
         return false;
     read_state(input, migration);
     for (Side side = 0; side < SIDE_COUNT && followed < SLOT_COUNT; side++)
-        migration->heirs[side] = find_heir(input, migration, side);
+        migration->successors[side] = find_successor(input, migration, side);
     return true;
 }

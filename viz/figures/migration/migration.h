@@ -12,7 +12,7 @@ typedef struct Migration {
     uint32_t slot_count;
     HostId hosts[SIDE_COUNT];
     /* In a close-up, the replica that has replaced a host with all its keys; else HOST_NONE. */
-    HostId heirs[SIDE_COUNT];
+    HostId successors[SIDE_COUNT];
     HostId owner; /* the slot's current owner, which may be a third node, or HOST_NONE */
     const AtomicModel *atomic;  /* NULL unless it is an atomic migration */
     AtomicModel followed;       /* what `atomic` points to if a walkthrough chose the slot */
@@ -31,8 +31,8 @@ int migration_named_slot(const FigureInput *input);
 const SlotMigration *migration_followed(const FigureInput *input);
 /* Fills in *migration. Returns false if no slot is named or has migrated, or if its source or target is unknown. */
 bool migration_find(const FigureInput *input, Migration *migration);
-/* Puts the heirs in the place of their hosts. Find the keys first, since only those hosts have recorded them. */
-void migration_show_heirs(const FigureInput *input, Migration *migration);
+/* Puts the successors in the place of their hosts. Find the keys first, since only those hosts have recorded them. */
+void migration_show_successors(const FigureInput *input, Migration *migration);
 
 /* Returns SIDE_SOURCE or SIDE_TARGET, or SIDE_COUNT for any other host. */
 Side migration_side(const Migration *migration, HostId host);

@@ -178,7 +178,7 @@ static void append_classic(const Aftermath *self, Text *out)
         if (model_slot_is_open(self->model, self->migration.slot, HOST_NONE, nullptr))
             text_append(out, ", and the slot is still open");
     } else if (self->counts.copies > 0 && runs(self, SIDE_SOURCE) && runs(self, SIDE_TARGET) &&
-               self->migration.heirs[SIDE_SOURCE] != HOST_NONE) {
+               self->migration.successors[SIDE_SOURCE] != HOST_NONE) {
         text_append(out, "**%s key%s on both** *%s* and *%s*: the deletion was not replicated",
                     count_text(self->counts.copies).chars,
                     self->counts.copies == 1 ? " is" : "s are", name_of(self, SIDE_SOURCE),
@@ -202,14 +202,15 @@ static void append_event(const SlotWalk *walk, const Aftermath *self, const RunI
     const char *role = walk->crashed == walk->from ? "source" : "target",
                *name = hosts[walk->crashed].name;
     const AtomicModel *atomic = self->migration.atomic;
-    HostId heir = failovers_successor(&index->facts->failovers, walk->crashed, model->state.seq);
+    HostId successor =
+        failovers_successor(&index->facts->failovers, walk->crashed, model->state.seq);
     SimSpan age = model->time - walk->steps[slot_walk_crash(walk)].at.time;
     if (walk->steps[walk->shown].kind == SLOT_STEP_CRASH)
         text_append(out, "The %s *%s* %s during the move of ", role, name,
                     walk->is_killed ? "crashes" : "goes down");
-    else if (heir != HOST_NONE)
+    else if (successor != HOST_NONE)
         text_append(out, "%s s later, *%s* has replaced *%s*, the %s of ",
-                    impact_seconds(age).chars, hosts[heir].name, name, role);
+                    impact_seconds(age).chars, hosts[successor].name, name, role);
     else if (atomic && atomic->taken == SIM_TIME_NEVER)
         text_append(out, "*%s* gives up on *%s*, and aborts the move of ",
                     hosts[walk->crashed == walk->from ? walk->to : walk->from].name, name);
@@ -228,7 +229,7 @@ void walk_crash_caption(const SlotWalk *walk, const Model *model, const RunIndex
     append_event(walk, &self, index, event);
     if (!is_found) return;
     self.counts = counts_find(&input, &self.migration);
-    migration_show_heirs(&input, &self.migration);
+    migration_show_successors(&input, &self.migration);
     uint32_t lost = self.counts.lost[SIDE_SOURCE] + self.counts.lost[SIDE_TARGET];
     if (lost > 0)
         text_append(effect, "**%s key%s lost**: no replica or disk has a copy.",
