@@ -285,6 +285,32 @@ static void stage_shows_the_selected_run(void)
     close_window(&window);
 }
 
+static uint64_t next_second(void *state)
+{
+    return *(uint64_t *)state += OVERVIEW_RELOAD_MS;
+}
+
+/* The script on the stage has pointers into the plan, which a reload frees. */
+static void reload_waits_for_the_stage(void)
+{
+    static Window window;
+    Overview *overview = &window.overview;
+    uint64_t now = 0;
+    uint32_t slices = 0;
+    open_window(&window, DURING);
+    window.shell.wall = (Wall){.milliseconds = next_second, .state = &now};
+    overview->board.drill.is_finished = false; /* until the folder is read again */
+    shell_input(&window.shell, &(Input){.kind = INPUT_KEY, .key = KEY_RIGHT});
+    shell_frame(&window.shell);
+    for (; overview->stage.app && !overview->stage.is_ready; slices++) {
+        CU_ASSERT_FALSE(overview->board.drill.is_finished);
+        shell_work(&window.shell);
+    }
+    CU_ASSERT_TRUE(slices > 1 && overview->board.drill.is_finished);
+    CU_ASSERT_EQUAL(window.shell.drawn.hits->items.count, 0);
+    close_window(&window);
+}
+
 static void wheel_and_keys_reach_every_text(void)
 {
     static const Input inputs[] = {{.kind = INPUT_WHEEL, .by = {0, -1}},
@@ -349,6 +375,7 @@ void test_drill_screen_suite(void)
     CU_ADD_TEST(suite, mouse_and_keys_choose);
     CU_ADD_TEST(suite, undisturbed_run_is_no_fault);
     CU_ADD_TEST(suite, stage_shows_the_selected_run);
+    CU_ADD_TEST(suite, reload_waits_for_the_stage);
     CU_ADD_TEST(suite, wheel_and_keys_reach_every_text);
     CU_ADD_TEST(suite, selection_scrolls_into_view);
     CU_ADD_TEST(suite, banner_says_why_a_run_does_not_open);

@@ -50,15 +50,17 @@ bool drill_open(DrillScreen *board, const char *folder, Error *err)
     return true;
 }
 
-static void reload(Overview *overview)
+static bool reload(Overview *overview)
 {
     DrillScreen fresh, *board = &overview->board;
     Error err = {{0}};
     if ((board->drill.is_finished && !board->is_repairing) ||
         !drill_open(&fresh, overview->folder, &err))
-        return;
+        return false;
     drill_screen_replace(board, &fresh);
+    hit_clear(&overview->page.surface.hits); /* their indexes are those of the old results */
     overview->page.dirty = true;
+    return true;
 }
 
 /* --- the stage of a drill during an operation --- */
@@ -195,12 +197,13 @@ static int work(void *self, Shell *shell)
 {
     Overview *overview = self;
     if (overview->run) return SHELL_IDLE;
-    if (overview_is_reload_due(overview)) reload(overview);
     uint64_t until = shell->wall.milliseconds(shell->wall.state) + FRAME_MS;
     while (drill_advance_stage(overview)) {
         if (shell->wall.milliseconds(shell->wall.state) >= until) return 0;
     }
-    return OVERVIEW_RELOAD_MS;
+    /* Not before the stage is ready: its script reads its settings from the plan, which a reload frees. */
+    if (!overview_is_reload_due(overview) || !reload(overview)) return OVERVIEW_RELOAD_MS;
+    return 0; /* the new results may select another run */
 }
 
 const ScreenKind drill_screen_kind = {.title = "A drill",
