@@ -41,8 +41,8 @@ static bool find_ribbons(const Bands *self, const Member *owner, float least, Ri
         for (uint32_t first = range.first, end; range.shard == owner->shard && first <= range.last;
              first = end) {
             bool is_received = bitset_has(self->received, first);
-            for (end = first; end <= range.last && bitset_has(self->received, end) == is_received;)
-                end++;
+            end = (is_received ? bitset_next_clear : bitset_next)(self->received, range.last + 1U,
+                                                                  first);
             Ribbon ribbon = {bands_range_rect(self, bar, (uint16_t)first, (uint16_t)(end - 1)),
                              (uint16_t)first, (uint16_t)(end - 1), is_received, false};
             float distance = fabsf(rect_center(ribbon.range).x - rect_center(owner->rect).x);
@@ -170,7 +170,7 @@ static bool has_funnel(const Bands *self, const Member *member)
     return !member->look.is_down || band->marks.h > 0;
 }
 
-/* Returns the height of the node's lane, or 0. With too many targets, the lanes are used in turn. */
+/* Returns the y of the node's lane, or 0 without room for lanes. With too many targets, the lanes are used in turn. */
 static float lane_of(const Bands *self, const Member *member)
 {
     const Band *band = &self->bands[member->band];

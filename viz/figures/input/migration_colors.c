@@ -72,6 +72,7 @@ void figure_color_migration(Diagram *diagram, const Model *model, const RunIndex
     for (const SlotMigration *at = all->list.items; at <= last; at++) {
         for (uint32_t i = 0; i < at->plan.count; i++)
             add_target(&targets, model, at, at->plan.items[i].to);
+        if (at->planned > 0) continue; /* its plan names its targets */
         for (uint32_t i = 0, end = array_until(&at->transfers, model->state.seq); i < end; i++)
             add_target(&targets, model, at, at->transfers.items[i].to);
     }
