@@ -274,7 +274,6 @@ static bool check_combination(const CommandLine *line, Options *o, Error *err)
     return true;
 }
 
-/* The last two values of --tab, "requests" and "timeline", are other names of Commands and Events. */
 bool options_parse(int argc, char *const *argv, CommandLine *line, Options *o, Error *err)
 {
     bool has_command = argc > 1 && strcmp(argv[0], COMMAND_PROGRAM) == 0;

@@ -8,7 +8,7 @@
 
 float render_scale(const Options *options); /* returns --scale, or the default for the size */
 int render_fail(const Error *err);          /* prints the error; returns exit status 2 */
-/* Creates a painter of the size given by --size, and resizes the app, if any, to it. Returns NULL on an error. */
+/* Creates a painter of the size given by --size, and resizes the app, if any, to it. */
 Painter *render_begin(App *app, const Options *options);
 /* Prepares a further app for the painter of render_begin. */
 void render_attach(App *app, const Options *options, Painter *painter);

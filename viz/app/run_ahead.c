@@ -277,7 +277,7 @@ void run_work(App *app, const Wall *wall)
     if (app->run.pending.action) {
         follow_replay(app);
     } else if (app->source.by_hand.count > 0) {
-        script_errors_skip_told(app);
+        script_errors_skip_captioned(app);
         run_report_warnings(app);
     }
     /* A lazily read trace may turn out to be a lesson only now, when its first beat is read. */

@@ -76,7 +76,7 @@ static bool is_for_author(const App *app, const ScriptWarning *warning)
             !has_stopped_operation(app, warning->time));
 }
 
-static bool is_told(const App *app, const ScriptWarning *warning)
+static bool is_in_caption(const App *app, const ScriptWarning *warning)
 {
     const RunFacts *facts = app->index.facts;
     Records records =
@@ -91,11 +91,12 @@ static bool is_told(const App *app, const ScriptWarning *warning)
     return false;
 }
 
-void script_errors_skip_told(App *app)
+void script_errors_skip_captioned(App *app)
 {
     uint32_t count, *next = &app->run.warning_count;
     const ScriptWarning *warnings = script_warnings(app->source.script, &count);
-    while (*next < count && warnings[*next].time <= app->time && is_told(app, &warnings[*next]))
+    while (*next < count && warnings[*next].time <= app->time &&
+           is_in_caption(app, &warnings[*next]))
         ++*next;
 }
 

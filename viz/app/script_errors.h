@@ -15,9 +15,9 @@ Banner script_errors_banner(const char *message, const char *name, const char *t
 Error script_errors_summary(const App *app);
 /* Returns the number of expectations if the script has finished and all have passed; else 0. */
 uint32_t script_errors_passed(const App *app);
-/* Passes over the next warnings that need no message after an action of the user: those about a failed expectation, or
+/* Skips the next warnings that need no message after an action of the user: those about a failed expectation, or
  * about a migration that a fault has stopped. The caption has both, where they matter. */
-void script_errors_skip_told(App *app);
+void script_errors_skip_captioned(App *app);
 void script_errors_show(App *app); /* sets the banner of the next frame */
 
 #endif

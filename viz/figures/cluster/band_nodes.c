@@ -9,9 +9,9 @@
 #define DIMMED     0.5F /* how far the marks of unaffected shards fade */
 #define KEY_SYMBOL 16.0F
 
-/* The first three are the values of NodeRole. */
 constexpr float SMALL_SQUARE = 56;
 
+/* The first three are the values of NodeRole. */
 typedef enum Symbol {
     SYMBOL_PRIMARY,
     SYMBOL_SPARE,

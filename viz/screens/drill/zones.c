@@ -29,7 +29,7 @@ static void draw_number(Diagram *figure, Point center, uint32_t place)
 
 /* --- zones --- */
 
-/* The weak place that a whole zone is: too many primaries. DRILL_NONE */
+/* Returns the weak place of a zone that has too many primaries, or DRILL_NONE. */
 static uint32_t place_of_zone(const DrillScreen *board, const DrillScreenZone *zone)
 {
     for (uint32_t i = 0; i < board->drill.weak; i++) {
@@ -203,7 +203,7 @@ static void draw_legend(const DrillScreen *board, Diagram *figure)
 
 /* --- pairs of nodes --- */
 
-/* An inferred result is fainter than one that was played. */
+/* An inferred result is fainter than one that was simulated. */
 static Color color_of(const DrillScreen *board, const Theme *colors, uint32_t number)
 {
     if (number == DRILL_NONE) return colors->raised;
@@ -215,7 +215,7 @@ static Color color_of(const DrillScreen *board, const Theme *colors, uint32_t nu
     return fault->is_inferred ? color_mix(color, colors->stage, INFERRED_FADE) : color;
 }
 
-/* Column by node, row by the other one. */
+/* Draws the matrix of node pairs: one node gives a cell its column, and the other its row. */
 static void draw_pairs(const DrillScreen *board, ResultsPage *page)
 {
     Diagram *figure = &page->figure;

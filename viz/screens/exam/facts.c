@@ -4,7 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Finds the role in the node's latest reply to the student. Log excerpts are skipped: they lack the current role. */
+/* Finds the role in the node's latest reply to the student. The simulator's would reveal a failover since then, for
+ * free. Log excerpts are skipped: they lack the current role. */
 const char *exam_role(const ExamScreen *desk, uint32_t host)
 {
     for (uint32_t i = desk->session.looks.count; i-- > 0;) {

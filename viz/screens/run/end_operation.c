@@ -114,9 +114,9 @@ static void add_operations(OperationSummary *summary, const MotionSource *source
     const SlotMigration *first = last ? last - last->earlier_parts : NULL;
     MigrationCount count = last ? count_slots(source, last) : (MigrationCount){0};
     bool is_short = count.status != MIGRATION_FINISHED && count.moved < count.planned;
-    bool is_mended = last && !is_short && count.planned > 0 &&
-                     (last != first || count.status == MIGRATION_STOPPED);
-    bool is_one = (is_short || is_mended) && first && procedure->seq > 0 &&
+    bool is_completed = last && !is_short && count.planned > 0 &&
+                        (last != first || count.status == MIGRATION_STOPPED);
+    bool is_one = (is_short || is_completed) && first && procedure->seq > 0 &&
                   (first->operation == procedure->seq || last->operation == procedure->seq);
     bool has_rest = false; /* steps besides moves, which no later migration does */
     for (uint32_t i = procedure->now; is_one && !procedure->done && i < procedure->steps.count; i++)
@@ -127,14 +127,14 @@ static void add_operations(OperationSummary *summary, const MotionSource *source
         add_nodes(summary, procedure);
     }
     if (!last) return;
-    const char *name = summary->count > 0 || (is_mended && has_rest) ? "migration" : first->name;
+    const char *name = summary->count > 0 || (is_completed && has_rest) ? "migration" : first->name;
     if (is_short) {
         add_item(summary, true, "%s %s at %u%%", name,
                  count.status == MIGRATION_STOPPED ? "stopped" : "unfinished",
                  count.moved * 100 / count.planned);
         add_item(summary, false, "%s of %s slot%s moved", count_text(count.moved).chars,
                  count_text(count.planned).chars, plural(count.planned));
-    } else if (is_mended) {
+    } else if (is_completed) {
         if (last != first) add_item(summary, false, "%s resumed and finished", name);
         add_item(summary, false, "%s%s slot%s moved", count.moved > 1 ? "all " : "",
                  count_text(count.moved).chars, plural(count.moved));

@@ -1,4 +1,4 @@
-/* banner.c -- draws the banner with a problem of the script; see banner.h. */
+/* banner.c -- see banner.h. */
 #include "viz/screens/surface/surface.h"
 
 #include "viz/scene/markup.h"

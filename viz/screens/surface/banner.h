@@ -1,4 +1,4 @@
-/* banner.h -- A Banner reports a problem of the script over the stage, in a lesson and on the run screen. */
+/* banner.h -- A Banner reports a problem, such as an error of the script, over the figure of a screen. */
 #ifndef SURFACE_BANNER_H
 #define SURFACE_BANNER_H
 

@@ -1,4 +1,4 @@
-/* text.c -- the sentences of a lesson; see surface.h. */
+/* text.c -- draws sentences, with symbols for the nodes that they name; see surface.h. */
 #include "viz/screens/surface/surface.h"
 
 #include "viz/ui/rect.h"

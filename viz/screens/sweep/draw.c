@@ -62,8 +62,8 @@ static void draw_scale(const SweepScreen *cloud, Diagram *figure)
     diagram_label(figure, (Point){rect_center(cloud->area).x, bottom + 44}, style,
                   "%s; 1 dot = %u run%s; highlighted: p10 to p90", measure_of(cloud)->name,
                   cloud->runs_a_dot, cloud->runs_a_dot == 1 ? "" : "s");
-    description_add_text(&figure->description, TOPIC_OVERVIEW,
-                         "A plot of %s, with a dot for each run", measure_of(cloud)->name);
+    description_add_text(&figure->description, TOPIC_OVERVIEW, "A dot plot of %s",
+                         measure_of(cloud)->name);
 }
 
 static void draw_dots(const SweepScreen *cloud, Diagram *figure)
