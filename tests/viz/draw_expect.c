@@ -70,15 +70,11 @@ Rect draw_ink(const DrawList *list, const TextMetrics *metrics, const DrawItem *
 void bench_init(UiBench *bench)
 {
     *bench = (UiBench){.metrics = draw_metrics_plain()};
-    bench->ui = (Ui){.list = &bench->list,
-                     .hits = &bench->hits,
-                     .metrics = &bench->metrics,
-                     .theme = theme_get(THEME_DARK),
-                     .mouse = {-1000, -1000}};
+    bench->ui =
+        (Ui){.list = &bench->list, .metrics = &bench->metrics, .theme = theme_get(THEME_DARK)};
 }
 
 void bench_deinit(UiBench *bench)
 {
     draw_deinit(&bench->list);
-    hit_deinit(&bench->hits);
 }

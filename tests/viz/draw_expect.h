@@ -16,10 +16,9 @@ Point draw_text_at(const DrawList *list, const char *start);
 /* Returns the rectangle that a text covers, from its baseline to the height of capitals (0.73 em). */
 Rect draw_ink(const DrawList *list, const TextMetrics *metrics, const DrawItem *text);
 
-/* A Ui with lists of its own, plain metrics and the dark theme; the mouse is far away. */
+/* A Ui with a list of its own, plain metrics and the dark theme. */
 typedef struct UiBench {
     DrawList list;
-    HitList hits;
     TextMetrics metrics;
     Ui ui;
 } UiBench;

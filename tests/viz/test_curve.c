@@ -150,13 +150,14 @@ static void steps_have_words_and_keys(void)
     press_at(&overview, KEY_RIGHT);
     CU_ASSERT_EQUAL(curve_chosen(curve)->time, folder.won_at);
     CU_ASSERT_PTR_NULL(press_at(&overview, '2')); /* no fault */
-    CU_ASSERT_PTR_NOT_NULL(strstr(curve->message, "not an injected fault"));
+    CU_ASSERT_PTR_NOT_NULL(
+        strstr(overview.page.surface.banner.title.text, "not an injected fault"));
     press_at(&overview, KEY_RIGHT);
     CU_ASSERT_EQUAL(curve_chosen(curve)->time, 4 * SIM_SEC);
     press_at(&overview, KEY_LEFT);
     CU_ASSERT_EQUAL(curve_chosen(curve)->time, folder.won_at);
     CU_ASSERT_PTR_NULL(press_at(&overview, '3'));
-    CU_ASSERT_PTR_NOT_NULL(strstr(curve->message, "slotscope shrink"));
+    CU_ASSERT_PTR_NOT_NULL(strstr(text_chars(&shell.copied), "slotscope shrink"));
     CU_ASSERT_PTR_NOT_NULL(press_at(&overview, '1'));
     CU_ASSERT_PTR_NULL(press_at(&overview, KEY_ESCAPE));
     close_curve(&overview);
@@ -201,8 +202,8 @@ static void the_run_goes_on_without_its_fault(void)
 static void the_curve_can_be_read(void)
 {
     static const struct {
-        float width, height, scale;
-    } screens[] = {{1920, 1080, 1}, {1600, 900, 1}, {853, 480, 1.5f}};
+        float width, height;
+    } screens[] = {{1920, 1080}, {1600, 900}, {1280, 720}};
     Folder folder;
     Overview overview;
     make_folder(&folder, NULL);
@@ -213,14 +214,12 @@ static void the_curve_can_be_read(void)
             shell.window = (Rect){0, 0, screens[i].width, screens[i].height};
             const DrawList *list = shell_frame(&shell);
             snprintf(row, sizeof(row), "curve %.0f, step %d", (double)screens[i].width, step);
-            Legible frame = {.row = row,
-                             .list = list,
-                             .metrics = &shell.metrics,
-                             .size_least = type_least(screens[i].scale > 1)};
+            Legible frame = {
+                .row = row, .list = list, .metrics = &shell.metrics, .size_least = TEXT_SIZE_DENSE};
             CU_ASSERT_EQUAL(legible_small(&frame), 0);
             CU_ASSERT_EQUAL(legible_cut(&frame), 0);
             CU_ASSERT_EQUAL(legible_covered(&frame), 0);
-            CU_ASSERT_EQUAL(draw_occurs(list, "point of no return: "), 1);
+            CU_ASSERT_EQUAL(draw_occurs(list, "The probability of the outcome"), 1);
             press_at(&overview, KEY_RIGHT);
         }
     }

@@ -144,7 +144,7 @@ static void probe_frame(void *self, Shell *shell)
 {
     Probe *probe = self;
     draw_clear(&probe->list);
-    shell->drawn = (ScreenFrame){&probe->list, NULL, HEADER_MARGIN};
+    shell->drawn = (ScreenFrame){&probe->list, NULL, (Rect){0, 0, 16, 52}};
 }
 
 static bool probe_input(void *self, Shell *shell, const Input *input)

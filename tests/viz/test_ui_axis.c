@@ -41,8 +41,6 @@ static void labels_are_drawn_where_they_fit(void)
 {
     Axis axis = {.to = 0.3, .step = 0.1, .area = {50, 50, 300, 90}, .label_at = 40, .unit = " s"};
     expect_labels(&axis, "0 s|0.1|0.2|0.3|");
-    axis.avoid = (Rect){140, 20, 20, 30};
-    expect_labels(&axis, "0 s|0.2|0.3|");
     axis = (Axis){
         .from = 0.1, .to = 1000, .area = {50, 50, 300, 60}, .is_vertical = true, .label_at = 40};
     expect_labels(&axis, "1000|10|0.1|");

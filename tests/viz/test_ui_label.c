@@ -68,18 +68,6 @@ static void label_fit_respects_a_small_buffer(void)
     CU_ASSERT_STRING_EQUAL(got, "prim…");
 }
 
-static void label_in_a_box_stands_in_its_middle(void)
-{
-    UiBench bench;
-    bench_init(&bench);
-
-    label_in(&bench.ui, (Rect){0, 0, 100, 40}, ALIGN_CENTER, 4, TYPE_TABLE, 0xFFFFFFFF, "n1");
-
-    /* 20 + 0.365 x 12.5 */
-    CU_ASSERT_TRUE(draw_is("in", &bench.list, "text 50 24.6 center mono 12.5 FFFFFFFF \"n1\"\n"));
-    bench_deinit(&bench);
-}
-
 void test_ui_label_suite(void)
 {
     CU_pSuite suite = CU_add_suite("ui: labels", NULL, NULL);
@@ -87,5 +75,4 @@ void test_ui_label_suite(void)
     CU_ADD_TEST(suite, type_bold_is_heavier_or_the_same);
     CU_ADD_TEST(suite, label_fit_cuts_where_it_must);
     CU_ADD_TEST(suite, label_fit_respects_a_small_buffer);
-    CU_ADD_TEST(suite, label_in_a_box_stands_in_its_middle);
 }

@@ -4,7 +4,6 @@
 
 #include "viz/app/overview.h"
 
-#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -87,9 +86,7 @@ bool overview_open(Overview *overview, const char *folder, Shell *shell, Error *
     case OVERVIEW_DRILL: fine = drill_open(&overview->board, folder, err); break;
     case OVERVIEW_CURVE: fine = curve_read(&overview->curve, folder, err); break;
     }
-    bool *is_dirty =
-        overview->kind == OVERVIEW_CURVE ? &overview->curve.dirty : &overview->page.dirty;
-    if (fine) shell_push(shell, kinds[overview->kind], overview, is_dirty);
+    if (fine) shell_push(shell, kinds[overview->kind], overview, &overview->page.dirty);
     return fine;
 }
 
@@ -117,19 +114,7 @@ void overview_close(Overview *overview)
     }
 }
 
-void overview_curve_frame(void *self, Shell *shell)
-{
-    Curve *curve = &((Overview *)self)->curve;
-    float width = fmaxf(shell->window.w, LAYOUT_WIDTH_MIN);
-    float height = fmaxf(shell->window.h, LAYOUT_HEIGHT_MIN);
-    curve->theme = shell->theme;
-    if (width != curve->width || height != curve->height)
-        curve_resize(curve, width, height, width < 1600 || height < 900);
-    curve_frame(curve, &shell->metrics);
-    shell->drawn = (ScreenFrame){&curve->list, &curve->hits, HEADER_MARGIN};
-}
-
-/* --- the page of a sweep or drill --- */
+/* --- the page --- */
 
 const Binding overview_scroll_keys[] = {{{KEY_DOWN}, RESULTS_SCROLL, 1, "Scroll down"},
                                         {{KEY_UP}, RESULTS_SCROLL, -1, "Scroll up"},

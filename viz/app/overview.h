@@ -4,8 +4,8 @@
 #define APP_OVERVIEW_H
 
 #include "viz/app/app.h"
-#include "viz/screens/branch/curve.h"
 #include "viz/screens/drill/screen.h"
+#include "viz/screens/odds/curve.h"
 #include "viz/screens/sweep/screen.h"
 
 #define OVERVIEW_RELOAD_MS   1000
@@ -28,7 +28,7 @@ typedef struct Overview {
     uint64_t read_at;  /* the wall ms at which the folder was last read */
     SweepScreen cloud; /* the screen of a sweep */
     DrillScreen board; /* the screen of a drill */
-    ResultsPage page;  /* the frame of either */
+    ResultsPage page;  /* the frame of any of the three */
     StageRun stage;
     DrillExample shown; /* the settings of the open run point into this */
     Curve curve;        /* the screen of `slotscope odds` */
@@ -44,7 +44,7 @@ void overview_push_run(Overview *overview, bool without);
  * point into *example, which is set. Returns NULL if no run is chosen, or with *err set. */
 App *overview_create_run(const Overview *overview, DrillExample *example, Shell *shell, Error *err);
 
-/* The screens of a sweep and of a drill share these. */
+/* The three screens share these. */
 extern const Binding overview_scroll_keys[];
 void overview_begin_page(Overview *overview);
 void overview_finish_page(Overview *overview);
@@ -53,8 +53,6 @@ bool overview_close_banner(void *overview);
 /* Returns true once in OVERVIEW_RELOAD_MS, to reread a folder to which results are still added. */
 bool overview_is_reload_due(Overview *overview);
 size_t overview_results_size(const char *folder);
-
-/* The three kinds of screen share these. */
 void overview_resume(void *overview, Shell *shell);
 void overview_close_run(void *overview);
 extern const ScreenKind sweep_screen_kind, drill_screen_kind, odds_screen_kind;
@@ -76,7 +74,6 @@ bool drill_advance_stage(Overview *overview);
 [[nodiscard]] bool drill_repair(DrillScreen *board, const char *folder, Error *err);
 
 /* The screen of `slotscope odds`, in curve.c. */
-void overview_curve_frame(void *overview, Shell *shell);
 [[nodiscard]] bool curve_read(Curve *curve, const char *folder, Error *err);
 /* Opens the run just before the selected jump (a sudden change of probability) in the curve of `slotscope odds`. With
  * `without`, also shows a branch that omits the fault that caused the jump. */

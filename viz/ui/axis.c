@@ -52,9 +52,8 @@ static void draw_label(const Ui *ui, const Axis *axis, double value, Rect *previ
     Point start =
         axis->is_vertical ? (Point){axis->label_at - width, at + 4} : (Point){x, axis->label_at};
     Rect rect = {start.x, start.y - 14, width, 20}, padded = rect_inset(rect, -LABEL_GAP, 0);
-    if (rect_meets(padded, *previous) || rect_meets(padded, axis->avoid)) return;
+    if (rect_meets(padded, *previous)) return;
     label_draw(ui, start, ALIGN_LEFT, TYPE_AXIS, ui->theme->text3, text);
-    ui_hit(ui, rect, (Action){axis->action, llround(value)});
     *previous = rect;
 }
 

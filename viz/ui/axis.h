@@ -16,8 +16,6 @@ typedef struct Axis {
     float label_at; /* the labels' baseline y; on a vertical axis, the x of their right edge */
     void (*format)(double value, double step, char *out, size_t size); /* for labels; may be NULL */
     const char *unit; /* follows the leftmost or topmost label; may be NULL */
-    Rect avoid;       /* labels that would touch this rect are omitted */
-    uint32_t action;  /* what a click on a label does, with its value as argument; may be 0 */
 } Axis;
 
 /* The smallest of 1, 2 or 5 times a power of ten that is at least `least`. */

@@ -106,35 +106,7 @@ float label_cut(const Ui *ui, Point at, float width, TypeRole role, Color color,
     return width_of(ui, style, line);
 }
 
-/* ---- boxes and pairs ---- */
-
 float label_middle(const Ui *ui, Rect rect, TypeRole role)
 {
     return rect.y + rect.h / 2 + type_cap_middle(type_style(role, ui->projector).size);
-}
-
-void label_in(const Ui *ui, Rect rect, TextAlign align, float padding, TypeRole role, Color color,
-              const char *chars)
-{
-    TypeStyle style = type_style(role, ui->projector);
-    char line[LINE_SIZE_MAX];
-    label_fit(ui->metrics, style.face, style.size, chars, rect.w - 2 * padding, line, sizeof(line));
-    float x = rect.x + padding;
-    if (align == ALIGN_CENTER) x = rect.x + rect.w / 2;
-    if (align == ALIGN_RIGHT) x = rect.x + rect.w - padding;
-    draw_text(ui->list, (Point){x, label_middle(ui, rect, role)}, align, style.face, style.size,
-              color, line);
-}
-
-void label_header(const Ui *ui, Rect rect, const HeaderField *fields, uint32_t count)
-{
-    ui_divider_h(ui, 0, rect.h - 1, rect.w + 2 * rect.x);
-    for (uint32_t i = 0; i < count; i++) {
-        float width = fields[i].part * rect.w;
-        label_draw(ui, (Point){rect.x, rect.h * 0.38f}, ALIGN_LEFT, TYPE_LABEL, ui->theme->text3,
-                   fields[i].label);
-        label_cut(ui, (Point){rect.x, rect.h * 0.77f}, width - 16, TYPE_VALUE, ui->theme->text,
-                  fields[i].value);
-        rect.x += width;
-    }
 }

@@ -22,17 +22,7 @@ bool label_fit(const TextMetrics *metrics, FontFace face, float size, const char
 
 /* Returns the y of the baseline that centres a line of text in this style vertically in the rect. */
 float label_middle(const Ui *ui, Rect rect, TypeRole role);
-/* Draws one line, centred vertically in a rect, and truncated to the rect's width minus 2 x `padding`. */
-void label_in(const Ui *ui, Rect rect, TextAlign align, float padding, TypeRole role, Color color,
-              const char *chars);
 
 #define LABEL_GAP_METRIC 34.0f /* px from the baseline of a label to that of its value */
-
-/* One labelled value in the header of a screen. `part` is its share of the header's width, from 0 to 1. */
-typedef struct HeaderField {
-    const char *label, *value;
-    float part;
-} HeaderField;
-void label_header(const Ui *ui, Rect rect, const HeaderField *fields, uint32_t count);
 
 #endif

@@ -13,19 +13,11 @@ typedef enum TypeRole {
     TYPE_TABLE, /* tables, code and IDs: monospaced, weight 400, 12.5 px on 18.5 px lines */
     TYPE_BODY,  /* small prose and lists: font Inter, weight 400, 13 px on 20 px lines */
     TYPE_BODY_STRONG, /* names in body text, and tabs: font Inter, weight 600, 13 px on 20 px lines */
-    TYPE_TITLE,       /* panel titles and buttons: font Inter, weight 600, 14 px on 20 px lines */
     TYPE_VALUE, /* values in a header that are words: font Inter, weight 600, 15 px on 22 px lines */
-    TYPE_HEADER_MONO, /* numbers in a header: monospaced, weight 500, 15 px on 20 px lines */
-    TYPE_VALUE_MONO,  /* numbers in the inspector: monospaced, weight 500, 14 px on 20 px lines */
-    TYPE_ANNOTATION,  /* a remark beside a node: font Inter, weight 600, 14 px on 19 px lines */
-    TYPE_QUESTION,    /* questions and explanations: font Inter, weight 500, 15 px on 22 px lines */
-    TYPE_NARRATION,   /* narration: font Inter, weight 400 (600 for names), 16 px on 25 px lines */
+    TYPE_VALUE_MONO, /* numbers in the inspector: monospaced, weight 500, 14 px on 20 px lines */
+    TYPE_NARRATION,  /* narration: font Inter, weight 400 (600 for names), 16 px on 25 px lines */
     TYPE_STAGE_TITLE, /* a lesson's name, the heading above a figure: font Inter, weight 600, 16 px */
-    TYPE_NODE_NAME,   /* a node's name: font Inter, weight 700, 18 px */
-    TYPE_NODE_EPOCH, /* a node's epoch: monospaced, weight 500, 12 px */
-    TYPE_METRIC,     /* a large number: monospaced, weight 600, 28 px */
-    TYPE_LEDGER,     /* the largest numbers: monospaced, weight 600, 34 px */
-    TYPE_TOKEN, /* the letter in the symbol of a message or in a badge: font Inter, weight 700, 12 px */
+    TYPE_METRIC,      /* a large number: monospaced, weight 600, 28 px */
     TYPE_AXIS, /* the axes of the slot map and the timeline: monospaced, weight 400, 11.5 px */
     TYPE_ROLE_COUNT
 } TypeRole;

@@ -53,7 +53,7 @@ bool web_shows_folder(void)
 
 const ResultsPage *web_results(void)
 {
-    return web_shows_folder() && overview.kind != OVERVIEW_CURVE ? &overview.page : nullptr;
+    return web_shows_folder() ? &overview.page : nullptr;
 }
 
 void web_folder_set_bare(Rect area)

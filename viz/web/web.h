@@ -34,7 +34,7 @@ bool web_draws_screen(void);
 void web_return_to_folder(void);
 App *web_folder_run(void);            /* NULL unless one of its runs is open */
 bool web_shows_folder(void);          /* its own screen is the top one */
-const ResultsPage *web_results(void); /* NULL unless that screen is a sweep or a drill */
+const ResultsPage *web_results(void); /* NULL unless web_shows_folder */
 void web_folder_set_bare(Rect area);  /* call it before each frame */
 
 const char *web_json(cJSON *json); /* returns the JSON as text, and frees `json` */

@@ -76,7 +76,7 @@ END
 "$out/slotscope" page "$work/run.trace" -o "$work/trace.html" >/dev/null
 "$out/slotscope" page free-play -o "$work/free-play.html" >/dev/null
 "$out/slotscope" page free-play --set primaries=5 -o "$work/five-shards.html" >/dev/null
-for name in sweep drill during; do
+for name in sweep drill during odds; do
     "$out/slotscope" page "tests/viz/folders/$name" --allow-secrets -o "$work/$name.html" >/dev/null
 done
 cp scenarios/examples/nodes.txt "$work"

@@ -1,4 +1,4 @@
-// folder_test.ts -- the result folders of a sweep and of drills in a page, by keyboard alone.
+// folder_test.ts -- the result folders of a sweep, of drills and of odds in a page, by keyboard alone.
 import assert from "node:assert/strict";
 import { shows } from "./playground_test";
 import { type Setup, Tab } from "./tab";
@@ -56,10 +56,20 @@ async function checkSweep(tab: Tab): Promise<void> {
   await shows(page, "h1", "Sweep of");
 }
 
+async function checkOdds(tab: Tab): Promise<void> {
+  await tab.open("odds");
+  await shows(tab.page, ".content .title", "n5 freezes");
+  await shows(tab.page, "#figure-description", "to 100%");
+  await tab.checkAccessibility("an odds curve");
+  await tab.picture("folder-odds");
+  await openRunAndReturn(tab, "Odds of");
+}
+
 export async function testFolders(setup: Setup): Promise<void> {
   const tab = await Tab.create(setup, LAPTOP);
   await checkDuring(tab);
   await checkDrill(tab);
   await checkSweep(tab);
+  await checkOdds(tab);
   await tab.close();
 }

@@ -12,9 +12,7 @@
 #include "viz/ui/hit.h"
 
 #define SHELL_IDLE (-1) /* the result of ScreenKind.work if nothing is due before the next input */
-#define HEADER_MARGIN                                                                              \
-    ((Rect){0, 0, 16, 52}) /* of the screens that are drawn with the widgets of viz/ui */
-#define FRAME_MS 16
+#define FRAME_MS   16
 
 /* The actions that the shell performs itself. A screen's own actions are lower numbers. */
 typedef enum ShellAction {

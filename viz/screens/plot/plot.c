@@ -139,8 +139,7 @@ void plot_draw(const Plot *plot, const TextMetrics *metrics, DrawList *list)
     Ui ui = {.list = list,
              .metrics = metrics,
              .theme = theme_get(plot->theme),
-             .projector = plot->projector,
-             .mouse = {-1000, -1000}};
+             .projector = plot->projector};
     Page page = {.plot = plot, .ui = &ui};
     float header = plot->projector ? 48 : 64, foot = plot->projector ? 26 : 34;
     float gap = plot->projector ? 16 : 32;

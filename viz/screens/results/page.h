@@ -1,4 +1,4 @@
-/* page.h -- A ResultsPage is the layout that the screens of a sweep and of a drill share: a header, a figure, and a
+/* page.h -- A ResultsPage is the layout that the screens of a sweep, a drill and odds share: a header, a figure, and a
  * column of texts that scrolls.
  *
  * A screen calls results_page_begin, draws into `figure`, fills `content` and `buttons`, and calls
@@ -8,7 +8,7 @@
 
 #include "viz/screens/surface/surface.h"
 
-/* The actions of both screens. They follow those of ViewAction, which the column and the banner use. */
+/* The actions of all three screens. They follow those of ViewAction, which the column and the banner use. */
 typedef enum ResultsAction {
     RESULTS_OPEN = 900,
     RESULTS_COPY,

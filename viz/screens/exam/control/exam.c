@@ -244,7 +244,7 @@ static void frame(void *self, Shell *shell)
     desk->theme = shell->theme;
     exam_screen_resize(desk, shell->window.w, shell->window.h);
     exam_screen_frame(desk, &shell->metrics);
-    shell->drawn = (ScreenFrame){&desk->list, &desk->surface.hits, HEADER_MARGIN};
+    shell->drawn = (ScreenFrame){&desk->list, &desk->surface.hits, (Rect){0, 0, 16, 52}};
 }
 
 static void close_replay(void *self)

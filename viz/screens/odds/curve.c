@@ -1,16 +1,13 @@
 /* curve.c -- see curve.h. */
-#include "viz/screens/branch/curve.h"
+#include "viz/screens/odds/curve.h"
 
 #include "sim/analysis/metrics/metrics.h"
 #include "sim/base/text/quote.h"
 #include "sim/trace/record.h"
-#include "viz/scene/panel.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-
-#define FAR_AWAY -10000.0f
 
 uint32_t curve_percent(const Curve *curve, uint32_t moment)
 {
@@ -63,8 +60,7 @@ static void add_steps(Curve *curve)
         write_record(curve, &record, step.what, sizeof(step.what));
         const FaultInjection *injection = injections_of_record(&injections, step.record);
         if (injection) step.injection = *injection;
-        if (injection) snprintf(step.after, sizeof(step.after), "injected fault");
-        else write_cause(curve, &record, step.after, sizeof(step.after));
+        else write_cause(curve, &record, step.cause, sizeof(step.cause));
         array_push(NULL, &curve->steps, step);
     }
     array_deinit(NULL, &injections);
@@ -72,12 +68,11 @@ static void add_steps(Curve *curve)
 
 /* --- the run below the curve --- */
 
-static Lane *add_lane(Curve *curve, const char *label, const char *short_label)
+static Lane *add_lane(Curve *curve, const char *label)
 {
     Lane *lane = &curve->lanes[curve->lane_count++];
     *lane = (Lane){0};
     snprintf(lane->label, sizeof(lane->label), "%s", label);
-    snprintf(lane->short_label, sizeof(lane->short_label), "%s", short_label);
     return lane;
 }
 
@@ -88,7 +83,7 @@ static LaneSpan *add_span(const Curve *curve, Lane *lane, SimTime from, SimTime 
     snprintf(span.text, sizeof(span.text), "%s", words);
     if (lane->spans.count > 0 && lane->spans.items[lane->spans.count - 1].to > from) {
         LaneSpan *last = &lane->spans.items[lane->spans.count - 1];
-        last->to = from; /* the later one is the news */
+        last->to = from; /* the later one takes its place */
     }
     array_push(NULL, &lane->spans, span);
     return &lane->spans.items[lane->spans.count - 1];
@@ -99,7 +94,7 @@ static void add_faults(Curve *curve)
     uint32_t count = 0;
     const Annotation *marks =
         curve->index.measure ? metrics_annotations(curve->index.measure, &count) : NULL;
-    Lane *lane = add_lane(curve, "Faults", "Faults");
+    Lane *lane = add_lane(curve, "Faults");
     for (uint32_t i = 0; i < count; i++)
         if (marks[i].kind == ANNOTATION_FAULT)
             add_span(curve, lane, marks[i].from, marks[i].to, marks[i].text);
@@ -134,7 +129,7 @@ static void add_owners(Curve *curve)
     uint16_t shard = curve->model.owner_shard[slot];
     if (curve->model.shards.count > 26) snprintf(words, sizeof(words), "Owner of %u", shard + 1);
     else snprintf(words, sizeof(words), "Owner of %c", 'A' + shard);
-    Lane *lane = add_lane(curve, words, "Owner");
+    Lane *lane = add_lane(curve, words);
     model_service(&curve->model, slot, curve->end, &spans);
     for (uint32_t i = 0; i < spans.count; i++) {
         const ServiceSpan *span = &spans.items[i];
@@ -152,7 +147,7 @@ static void add_errors(Curve *curve)
     MetricsRows rows = {0};
     SimTime first, last;
     if (!measure || !metrics_active(measure, &first, &last)) return;
-    Lane *lane = add_lane(curve, "Client errors", "Client errors");
+    Lane *lane = add_lane(curve, "Client errors");
     metrics_series(measure, METRIC_ALL, 0, 0, curve->end, SIM_SEC, &rows);
     for (uint32_t i = 0, end; i < rows.count; i = end) {
         uint64_t failed = 0;
@@ -173,9 +168,9 @@ static void add_errors(Curve *curve)
 
 /* --- opening --- */
 
-void curve_open(Curve *curve, OddsFile *file, Trace *trace)
+void curve_open(Curve *curve, OddsFile *file, Trace *trace, const char *trace_path)
 {
-    *curve = (Curve){.file = *file, .trace = trace, .mouse = {FAR_AWAY, FAR_AWAY}, .dirty = true};
+    *curve = (Curve){.file = *file, .trace = trace};
     const Odds *odds = &curve->file.odds;
     model_init(&curve->model, trace);
     run_index_update(&curve->index, trace);
@@ -187,7 +182,10 @@ void curve_open(Curve *curve, OddsFile *file, Trace *trace)
     add_faults(curve);
     add_owners(curve);
     add_errors(curve);
-    curve_choose(curve, 0);
+    text_append(&curve->shrink, "slotscope shrink ");
+    quote_shell_path(&curve->shrink, trace_path);
+    text_append(&curve->shrink, " --when ");
+    quote_shell(&curve->shrink, slice_of(curve->file.when));
 }
 
 void curve_close(Curve *curve)
@@ -197,18 +195,9 @@ void curve_close(Curve *curve)
     run_index_deinit(&curve->index);
     trace_destroy(curve->trace);
     array_deinit(NULL, &curve->steps);
+    text_deinit(&curve->shrink);
     for (uint32_t i = 0; i < curve->lane_count; i++) array_deinit(NULL, &curve->lanes[i].spans);
-    draw_deinit(&curve->list);
-    hit_deinit(&curve->hits);
     *curve = (Curve){0};
-}
-
-void curve_resize(Curve *curve, float width, float height, bool projector)
-{
-    curve->width = width;
-    curve->height = height;
-    curve->projector = projector;
-    curve->dirty = true;
 }
 
 /* --- choosing --- */
@@ -216,16 +205,6 @@ void curve_resize(Curve *curve, float width, float height, bool projector)
 const CurveStep *curve_chosen(const Curve *curve)
 {
     return curve->steps.count > 0 ? &curve->steps.items[curve->chosen] : NULL;
-}
-
-void curve_choose(Curve *curve, uint32_t step)
-{
-    if (step < curve->steps.count) {
-        curve->chosen = step;
-        model_seek(&curve->model, curve->steps.items[step].time); /* the timeline stands there */
-    }
-    curve->message[0] = '\0';
-    curve->dirty = true;
 }
 
 /* In time, not by size; around the ends. */
@@ -242,7 +221,7 @@ void curve_step(Curve *curve, int direction)
         if (is_ahead && (best == curve->chosen || is_nearer)) best = i;
         if (is_farther) first = i;
     }
-    curve_choose(curve, best != curve->chosen ? best : first);
+    curve->chosen = best != curve->chosen ? best : first;
 }
 
 void curve_command(const Curve *curve, Text *out)

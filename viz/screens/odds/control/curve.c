@@ -2,7 +2,6 @@
  * run at that step. */
 #include "viz/app/app.h"
 
-#include "sim/base/text/quote.h"
 #include "sim/trace/record.h"
 #include "viz/app/overview.h"
 #include "viz/os/files.h"
@@ -24,69 +23,69 @@ bool curve_read(Curve *curve, const char *folder, Error *err)
     if (!fine) return false;
     text_append(&path, "%s/run.trace", folder);
     Trace *trace = file_read_trace(text_chars(&path), err);
-    text_deinit(&path);
-    if (trace) curve_open(curve, &file, trace);
+    if (trace) curve_open(curve, &file, trace, text_chars(&path));
     else odds_file_deinit(&file);
+    text_deinit(&path);
     return trace != NULL;
 }
 
 /* --- what a person does --- */
 
-/* Another program makes a run smaller, and it takes its time: the command is shown, and C copies it. */
-static void tell_smaller(Curve *curve, const char *folder)
-{
-    Text path = {0}, command = {0};
-    text_append(&path, "%s/run.trace", folder);
-    quote_shell_path(&command, text_chars(&path));
-    text_append(&command, " --when ");
-    quote_shell(&command, slice_of(curve->file.when));
-    snprintf(curve->message, sizeof(curve->message), "`slotscope shrink %s`", text_chars(&command));
-    text_deinit(&path);
-    text_deinit(&command);
-    curve->dirty = true;
-}
-
-enum { STEP = CURVE_STEP + 1, NUMBER, COPY };
-
-static const Binding keys[] = {{{KEY_RETURN}, CURVE_OPEN, 0, "Open the run at the selected step"},
-                               {{KEY_RIGHT}, STEP, 1, "Next step"},
-                               {{KEY_LEFT}, STEP, -1, "Previous step"},
-                               {{KEY_DIGITS}, NUMBER, 0, "Press the button with this number"},
-                               {{'c'}, COPY, 0, "Copy the command"},
-                               {{0}, 0, 0, NULL}};
+static const Binding keys[] = {
+    {{KEY_RETURN, '1'}, RESULTS_OPEN, 0, "Open the run at the selected step"},
+    {{KEY_RIGHT}, RESULTS_STEP, 1, "Next step"},
+    {{KEY_LEFT}, RESULTS_STEP, -1, "Previous step"},
+    {{'2'}, CURVE_WITHOUT, 0, "Branch without the selected fault"},
+    {{'3'}, CURVE_SHRINK, 0, "Copy the command that shrinks the run"},
+    {{'c'}, RESULTS_COPY, 0, "Copy the run's command"},
+    {{0}, 0, 0, NULL}};
 
 static void act(void *self, Shell *shell, Hit hit)
 {
     Overview *overview = self;
     Curve *curve = &overview->curve;
     const CurveStep *step = curve_chosen(curve);
-    if (hit.action == NUMBER && hit.argument <= CURVE_SMALLER) hit.action = (uint32_t)hit.argument;
-    if (hit.action == CURVE_WITHOUT && !(step && step->injection.fault))
-        snprintf(curve->message, sizeof(curve->message),
-                 "This step is not an injected fault, so it cannot be removed.");
-    else if (hit.action <= CURVE_WITHOUT && step)
-        overview_push_run(overview, hit.action == CURVE_WITHOUT);
-    else if (hit.action == CURVE_SMALLER) tell_smaller(curve, overview->folder);
-    else if (hit.action == CURVE_STEP) curve_choose(curve, (uint32_t)hit.argument);
-    else if (hit.action == STEP) curve_step(curve, (int)hit.argument);
-    else if (hit.action == COPY) curve_command(curve, &shell->copied);
+    switch (hit.action) {
+    case RESULTS_OPEN:
+        if (step) overview_push_run(overview, false);
+        break;
+    case CURVE_WITHOUT:
+        if (step && step->injection.fault) overview_push_run(overview, true);
+        else results_page_warn(&overview->page, "This step is not an injected fault", "");
+        break;
+    case CURVE_SHRINK: text_append(&shell->copied, "%s", text_chars(&curve->shrink)); break;
+    case CURVE_CHOOSE: curve->chosen = (uint32_t)hit.argument; break;
+    case RESULTS_STEP: curve_step(curve, (int)hit.argument); break;
+    case RESULTS_COPY: curve_command(curve, &shell->copied); break;
+    default: results_page_act(&overview->page, hit); break;
+    }
+    if (hit.action != RESULTS_STEP && hit.action != CURVE_CHOOSE) return;
+    results_page_warn(&overview->page, "", "");
+    overview->page.first = 0; /* where the step is described */
 }
 
 static bool input(void *self, Shell *shell, const Input *event)
 {
-    Curve *curve = &((Overview *)self)->curve;
     (void)shell;
-    if (event->kind == INPUT_MOUSE_MOVE) curve->mouse = event->at;
-    if (event->kind == INPUT_LEAVE) curve->mouse = (Point){-10000, -10000};
-    curve->dirty = true;
-    return false;
+    return overview_turn_wheel(self, event);
+}
+
+static void frame(void *self, Shell *shell)
+{
+    Overview *overview = self;
+    (void)shell;
+    overview_begin_page(overview);
+    curve_frame(&overview->curve, &overview->page);
+    overview_finish_page(overview);
 }
 
 const ScreenKind odds_screen_kind = {.title = "An odds curve",
-                                     .keys = {keys, quit_keys},
-                                     .frame = overview_curve_frame,
+                                     .keys = {keys, overview_scroll_keys, quit_keys},
+                                     .unfocused = {RUN_NOTHING},
+                                     .frame = frame,
                                      .input = input,
                                      .act = act,
+                                     .back = overview_close_banner,
                                      .resume = overview_resume,
                                      .close = overview_close_run};
 
