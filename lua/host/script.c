@@ -260,7 +260,8 @@ static void tell_mistake(Script *script, int status, const Text *source)
     SourceProblem better;
     if (status == LUA_ERRMEM) {
         host_fail(script, 0, "the scenario exceeds the memory limit");
-    } else if (sentence && hints_find((Slice){text_chars(source), source->size}, line, &better)) {
+    } else if (sentence &&
+               hints_find((Slice){text_chars(source), source->size}, line, sentence, &better)) {
         fail_syntax(script, source, better.line, better.what.text);
     } else if (sentence) {
         fail_syntax(script, source, line, sentence + 2);

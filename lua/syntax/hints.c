@@ -21,7 +21,7 @@ typedef struct Place {
     uint32_t at, next, last; /* a token, and those behind and before it that are no comments */
     const Token *token;
     Slice rest;    /* the source from that token on */
-    bool is_error; /* Lua has reported the error on its line */
+    Slice message; /* Lua's error message, if it is about this token's line; otherwise empty */
     Error *what;
 } Place;
 
@@ -39,7 +39,7 @@ static bool is_word(const Tokens *tokens, uint32_t index)
 static bool is_number(const Tokens *tokens, uint32_t index)
 {
     return index != NO_TOKEN && tokens->items[index].kind == KIND_VALUE &&
-           scan_is_in(tokens->items[index].chars[0], SCAN_DIGITS);
+           scan_is_digit(tokens->items[index].chars[0]);
 }
 
 static bool is_string(const Tokens *tokens, uint32_t index)
@@ -127,23 +127,18 @@ static bool hint_sign(const Place *place)
                                                size_of(token), token->chars, tokens_meaning(token));
 }
 
-/* // and # are operators in Lua, so a comment is assumed only where Lua fails, and where words or nothing follow. */
+/* // and # are operators in Lua, so a comment is assumed only if Lua fails at the sign, or if words follow it. */
 static bool hint_comment(const Place *place)
 {
     const Tokens *tokens = place->tokens;
     bool is_slashes = token_is(tokens, place->at, "//");
-    if (!is_slashes && !token_is(tokens, place->at, "#")) return false;
+    bool is_hash =
+        token_is(tokens, place->at, "#") && !scan_at(place->rest, 1, SCAN_ALNUM "_({\"'");
+    if (place->message.size == 0 || (!is_slashes && !is_hash)) return false;
     uint32_t second = token_after(tokens, place->next);
-    bool is_spaced = !scan_at(place->rest, 1, SCAN_ALNUM "_(");
     bool is_prose = is_word(tokens, place->next) && on_line(place, second) &&
                     (is_word(tokens, second) || is_string(tokens, second));
-    bool follows_operator =
-        token_is_binary(tokens, place->last) || token_is(tokens, place->last, "=");
-    bool is_comment = is_slashes
-                          ? !on_line(place, place->last) || is_prose ||
-                                !(is_word(tokens, place->last) || is_number(tokens, place->last))
-                          : is_spaced && !follows_operator;
-    return place->is_error && is_comment &&
+    return (is_prose || scan_ends(place->message, is_slashes ? "near '//'" : "near '#'")) &&
            !error_set(place->what, "%.*s does not begin a comment in Lua; write --",
                       size_of(place->token), place->token->chars);
 }
@@ -222,8 +217,7 @@ static bool hint_call(const Place *place)
     const Tokens *tokens = place->tokens;
     const Token *next = place->next != NO_TOKEN ? &tokens->items[place->next] : NULL;
     if (!is_word(tokens, place->at) || token_is(tokens, place->at, "to")) return false;
-    if (is_number(tokens, place->next) &&
-        !scan_at((Slice){next->chars, next->size}, next->size - 1, SCAN_DIGITS))
+    if (is_number(tokens, place->next) && !scan_is_digit(next->chars[next->size - 1]))
         return false; /* hint_word explains the unit */
     bool is_wait = token_is(tokens, place->at, "wait");
     int size = size_of(place->token);
@@ -328,7 +322,9 @@ static bool hint_statement(const Place *place)
     bool is_own = token_is(place->tokens, place->next, "=") ||
                   token_is(place->tokens, place->next, ".") ||
                   token_is(place->tokens, place->next, ":");
-    for (size_t i = 0; i < ARRAY_LENGTH(rows) && begins && !is_own; i++) {
+    bool is_suspect = place->message.size > 0 || is_word(place->tokens, place->next) ||
+                      token_is(place->tokens, place->next, "{"); /* not a function called const */
+    for (size_t i = 0; i < ARRAY_LENGTH(rows) && begins && is_suspect && !is_own; i++) {
         if (token_is(place->tokens, place->at, rows[i].word))
             return !error_set(place->what, "Lua has no %s; write %s", rows[i].word, rows[i].says);
     }
@@ -346,7 +342,7 @@ static uint32_t pass_long_line(const Tokens *tokens, uint32_t index)
     return end - index > LINE_TOKENS_MAX ? end : index;
 }
 
-bool hints_find(Slice source, int line, SourceProblem *problem)
+bool hints_find(Slice source, int line, const char *message, SourceProblem *problem)
 {
     static bool (*const rules[])(const Place *place) = {
         hint_character, hint_quote, hint_comment, hint_statement, hint_block, hint_sign,
@@ -365,7 +361,7 @@ bool hints_find(Slice source, int line, SourceProblem *problem)
                        .last = token_before(&tokens, i),
                        .token = &tokens.items[i],
                        .rest = scan_from(source, (uint32_t)(tokens.items[i].chars - source.chars)),
-                       .is_error = tokens.items[i].line == line,
+                       .message = slice_of(tokens.items[i].line == line ? message : ""),
                        .what = &problem->what};
         if (tokens.items[i].kind == KIND_COMMENT) continue;
         for (size_t rule = 0; rule < ARRAY_LENGTH(rules) && !found; rule++)

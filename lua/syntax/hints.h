@@ -5,7 +5,7 @@
 
 #include "lua/syntax/source_text.h"
 
-/* For a syntax error at `line`, seeks a known mistake up to that line. If found, sets *problem and returns true. */
-bool hints_find(Slice source, int line, SourceProblem *problem);
+/* For Lua's `message` about `line`, seeks a known mistake up to that line. If found, sets *problem and returns true. */
+bool hints_find(Slice source, int line, const char *message, SourceProblem *problem);
 
 #endif

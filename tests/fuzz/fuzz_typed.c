@@ -12,7 +12,7 @@ static void seek_hints(const Text *source)
 {
     for (int line = 1; line <= 20; line++) {
         SourceProblem problem = {0};
-        if (hints_find((Slice){text_chars(source), source->size}, line, &problem))
+        if (hints_find((Slice){text_chars(source), source->size}, line, "near '//'", &problem))
             SIM_ASSERT(problem.what.text[0] != '\0' && problem.line <= line);
     }
 }
