@@ -3,6 +3,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/text/scan.h"
+#include "sim/base/text/utf8.h"
 
 #include <errno.h>
 #include <iconv.h>
@@ -96,11 +97,20 @@ static bool convert(const char *encoding, Slice bytes, Text *out, SourceProblem 
                            "the encoding of this line is not %s; save the file as UTF-8", encoding);
 }
 
+static bool has_multibyte_utf8(Slice bytes)
+{
+    for (uint32_t at = 0, code; at < bytes.size; at++)
+        if (utf8_decode(bytes, at, &code) > 1) return true;
+    return false;
+}
+
+/* Text that is partly UTF-8 does not get the fallback, which would garble that part. */
 static bool decode(Slice bytes, const char *fallback, Text *out, SourceProblem *problem)
 {
     const char *marked = take_mark(&bytes);
     return convert(marked ? marked : "UTF-8", bytes, out, problem) ||
-           (!marked && fallback && convert(fallback, bytes, out, problem));
+           (!marked && fallback && !has_multibyte_utf8(bytes) &&
+            convert(fallback, bytes, out, problem));
 }
 
 bool source_text_read(Slice bytes, Text *out, SourceProblem *problem)

@@ -17,7 +17,7 @@ typedef struct SourceProblem {
 bool source_text_read(Slice bytes, Text *out, SourceProblem *problem);
 /* The same for the pasted description of a cluster, which may be HTML. */
 bool source_text_read_pasted(Slice bytes, Text *out, SourceProblem *problem);
-/* The same for a table. If it has no mark and is not UTF-8, it is Windows-1252, which Excel writes. */
+/* The same for a table. If it has no mark and no part of it is UTF-8, it is Windows-1252, which Excel writes. */
 bool source_text_read_table(Slice bytes, Text *out, SourceProblem *problem);
 
 #endif

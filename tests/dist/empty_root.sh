@@ -58,9 +58,8 @@ mkdir -p "$root$place"
 tar -xf "$release"/slotscope-*-linux-*.tar.gz -C "$root$place" --strip-components 1
 cp "$3" "$work/client"
 cp tests/scenarios/scripts/good/arithmetic.lua tests/scenarios/scripts/good/eval_order.lua scenarios/examples/nodes.txt "$work/"
-for encoding in UTF-16 WINDOWS-1252; do
-    echo 'say "Größe: 5 €"' | iconv -f UTF-8 -t $encoding >"$work/$encoding.lua"
-done
+echo 'say "Größe: 5 €"' | iconv -f UTF-8 -t UTF-16 >"$work/UTF-16.lua"
+printf 'name,predictions\nAnna Müller,bca\n' | iconv -f UTF-8 -t WINDOWS-1252 >"$work/class.csv"
 chmod -R a+rX "$root"
 chmod a+w "$work"
 
@@ -80,7 +79,8 @@ grep -q createSlotscope "$work/site/player.js" || fail "the site does not contai
 [ -s "$work/site/lesson-09.png" ] || fail "the site does not contain the picture of a guide"
 expect '^hello from Lua 5.1' serve -- /client 'SET b hello' "EVAL \"return redis.call('GET', KEYS[1]) .. ' from ' .. _VERSION\" 1 b"
 expect 'Größe: 5 €' run UTF-16.lua
-expect 'Größe: 5 €' run WINDOWS-1252.lua
+expect '^1 student' grade 11 --answers class.csv
+grep -q '^Anna Müller' "$work/marks/marks.csv" || fail "a table in Windows-1252 is misread"
 
 expect 'ready to upload' grade --zip 10 -o autograder.zip
 autograder_grades || fail "the autograder does not grade"

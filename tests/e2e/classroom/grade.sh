@@ -59,6 +59,11 @@ printf 'Name\tanswers\tlost\nAnna M\303\274ller\tyn\t33\n' | iconv -f UTF-8 -t U
 wants 0 grade quiz.lua --answers wide.csv -o wide
 holds "UTF-16 is not read" grep -q '^Anna Müller	2	1	3	3' wide/marks.csv
 
+# A table that mixes two encodings is refused, because either would garble a name.
+printf 'Zo\353,yn,33\nAnna M\303\274ller,yn,33\n' >mixed.csv
+wants 2 grade quiz.lua --answers mixed.csv -o mixed
+holds "two encodings are mixed" grep -q '^slotscope: mixed.csv:1: the encoding of this line is not UTF-8' err
+
 # A mistake concerns its line alone.
 printf 'Anna,yn,33\nBen,yx,33\nCleo,yn,many\nDora,yn,33\n' >class.csv
 wants 2 grade quiz.lua --answers class.csv -o some
