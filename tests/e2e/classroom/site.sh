@@ -141,4 +141,7 @@ holds "the assignment is graded as a lesson" test "$(grep -c client out)" = 0
 echo 'ask "PING"' >class/changed.lua
 mistake 'changed.lua' ":1: changed tests a program"
 
+wants 0 page "$root/tests/viz/folders/sweep/" --allow-secrets --player ./
+holds "the page is not named after its folder" test -s sweep.html
+
 verdict "the site of a course file"

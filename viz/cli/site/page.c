@@ -6,6 +6,7 @@
 #include "viz/cli/site/page.h"
 
 #include "lua/syntax/source_text.h"
+#include "sim/base/text/scan.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/site/html.h"
 #include "viz/cli/site/secrets.h"
@@ -366,10 +367,15 @@ static bool build_page(const Page *page, const CommandLine *line, Text *html, Er
 /* "lessons/09-x.lua" is written to 09-x.html, here. */
 static void name_output(const char *path, Text *output)
 {
-    const char *base = text_file_name(path);
+    Text name = {};
+    Slice trimmed = scan_trim(slice_of(path), "/"); /* a folder is often written as out/ */
+    text_append_bytes(&name, trimmed.chars, trimmed.size);
+    const char *base = text_file_name(text_chars(&name));
+    if (base[strspn(base, ".")] == '\0') base = "results";
     const char *dot = strrchr(base, '.');
     text_append_bytes(output, base,
                       (uint32_t)(dot && dot > base ? (size_t)(dot - base) : strlen(base)));
+    text_deinit(&name);
     text_append(output, ".html");
 }
 
