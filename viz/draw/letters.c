@@ -6,7 +6,6 @@
 
 #include <utf8proc.h>
 
-#include <ctype.h>
 #include <string.h>
 
 #define NO_LETTER 0xFFFDu /* U+FFFD, the replacement character */
@@ -197,15 +196,6 @@ uint32_t letters_fit(const char *chars, uint32_t count, uint32_t columns)
         if (used > columns && at > 0) return at;
     }
     return count;
-}
-
-uint32_t letters_before_ligature(Slice code)
-{
-    for (uint32_t i = 1; i < code.size; i++) {
-        if (ispunct((unsigned char)code.chars[i - 1]) && ispunct((unsigned char)code.chars[i]))
-            return i;
-    }
-    return code.size;
 }
 
 uint32_t letters_count_words(const char *text)

@@ -37,9 +37,6 @@ void letters_mark(const char *chars, uint32_t count, uint8_t *marks);
 uint32_t letters_fit(const char *chars, uint32_t count, uint32_t columns);
 /* Computes the Unicode bidirectional level of each byte (odd: right to left), for texts without directional marks. */
 void letters_level(const char *chars, uint32_t count, bool is_leftward, uint8_t *levels);
-/* Returns the length of `code` up to the middle of its first pair of signs, such as `->` or `::`, which the monospaced
- * font might join into one. */
-uint32_t letters_before_ligature(Slice code);
 
 uint32_t letters_count_words(const char *text); /* as separated by spaces */
 

@@ -7,7 +7,6 @@
 #include "sim/base/assert.h"
 #include "sim/base/bytes.h"
 #include "sim/base/mem.h"
-#include "viz/draw/letters.h"
 #include "viz/os/output.h"
 #include "viz/sdl/canvas.h"
 #include "viz/sdl/font.h"
@@ -142,34 +141,6 @@ static void pop_clip(Painter *painter)
     set_clip(painter, painter->clips[--painter->clip_count]);
 }
 
-static void paint_piece(Painter *painter, const DrawItem *item, Slice piece, float x)
-{
-    Canvas *canvas = &painter->canvas;
-    int left = canvas_snap(canvas, x), baseline = canvas_snap(canvas, item->rect.y);
-    float size = item->size * canvas->scale;
-    if (canvas_is_vector(canvas)) {
-        cairo_save(canvas->cairo);
-        cairo_translate(canvas->cairo, left, baseline);
-        canvas_source(canvas, item->fill);
-        font_show(painter->fonts, item->face, size, piece.chars, piece.size, canvas->cairo);
-        cairo_restore(canvas->cairo);
-        return;
-    }
-    const Mask *mask = font_mask(painter->fonts, item->face, size, piece.chars, piece.size);
-    canvas_mask(canvas, mask, left, baseline, item->fill);
-}
-
-static bool has_leftward_letter(const char *chars, uint32_t count)
-{
-    for (uint32_t at = 0, code; at < count;) {
-        at += letter_next(chars + at, count - at, &code);
-        if (code >= 0x80 && letter_is_leftward(code)) return true;
-    }
-    return false;
-}
-
-/* Code must look as it is typed, so it has no ligatures. It is painted in pieces, unless some of it
- * runs from right to left, which would put them in the wrong order. */
 static void paint_text(Painter *painter, const DrawItem *item, const char *chars)
 {
     if (item->count == 0 || (item->fill & 0xFF) == 0) return;
@@ -178,17 +149,19 @@ static void paint_text(Painter *painter, const DrawItem *item, const char *chars
         float width = font_width(painter->fonts, item->face, item->size, chars, item->count);
         x -= item->align == ALIGN_CENTER ? width / 2 : width;
     }
-    bool is_mono = item->face == FONT_MONO || item->face == FONT_MONO_MEDIUM ||
-                   item->face == FONT_MONO_SEMIBOLD;
-    bool is_split = is_mono && !has_leftward_letter(chars, item->count);
-    for (uint32_t at = 0; at < item->count;) {
-        Slice piece = {chars + at, item->count - at};
-        if (is_split) piece.size = letters_before_ligature(piece);
-        paint_piece(painter, item, piece, x);
-        at += piece.size;
-        if (at < item->count)
-            x += font_width(painter->fonts, item->face, item->size, piece.chars, piece.size);
+    Canvas *canvas = &painter->canvas;
+    int left = canvas_snap(canvas, x), baseline = canvas_snap(canvas, item->rect.y);
+    float size = item->size * canvas->scale;
+    if (canvas_is_vector(canvas)) {
+        cairo_save(canvas->cairo);
+        cairo_translate(canvas->cairo, left, baseline);
+        canvas_source(canvas, item->fill);
+        font_show(painter->fonts, item->face, size, chars, item->count, canvas->cairo);
+        cairo_restore(canvas->cairo);
+        return;
     }
+    const Mask *mask = font_mask(painter->fonts, item->face, size, chars, item->count);
+    canvas_mask(canvas, mask, left, baseline, item->fill);
 }
 
 static void paint_cells(Canvas *canvas, const DrawItem *item, const Color *colors)

@@ -28,6 +28,7 @@ struct Shaper {
     PangoFontMap *map;
     PangoContext *context;
     PangoFontDescription *fonts[FONT_FACE_COUNT]; /* NULL: stroke_font.h draws this face */
+    PangoAttrList *no_ligatures;                  /* for code, which must look as it is typed */
     char *text;                                   /* the last one, as valid UTF-8 */
     FontFace face;                                /* of that text */
     ARRAY_OF(Stretch) stretches;                  /* of that text, from left to right */
@@ -46,7 +47,7 @@ static void set_options(PangoContext *context)
     pango_context_set_round_glyph_positions(context, FALSE);
 }
 
-/* The family of the face comes first, so that Latin words in such a text look as everywhere. */
+/* The family of the face comes first, and the others supply the characters that it lacks. */
 static PangoFontDescription *describe(FontFace face, const char *family)
 {
     PangoFontDescription *font = pango_font_description_new();
@@ -67,6 +68,8 @@ Shaper *shaper_create(const char *const families[FONT_FACE_COUNT])
     set_options(shaper->context);
     /* No language: else Pango looks for fonts anew for each script. That of the user still counts. */
     pango_context_set_language(shaper->context, pango_language_from_string("xx"));
+    shaper->no_ligatures = pango_attr_list_new();
+    pango_attr_list_insert(shaper->no_ligatures, pango_attr_font_features_new("liga 0, calt 0"));
     for (int face = 0; face < FONT_FACE_COUNT; face++)
         if (families[face] != NULL) shaper->fonts[face] = describe((FontFace)face, families[face]);
     return shaper;
@@ -90,6 +93,7 @@ void shaper_destroy(Shaper *shaper)
         pango_font_description_free(shaper->fonts[face]);
     clear(shaper);
     array_deinit(NULL, &shaper->stretches);
+    pango_attr_list_unref(shaper->no_ligatures);
     g_object_unref(shaper->context);
     g_object_unref(shaper->map);
     mem_free(NULL, shaper, sizeof(*shaper));
@@ -128,9 +132,10 @@ static void lay_out(Shaper *shaper, FontFace face, const char *chars)
     shaper->face = face;
     if (shaper->fonts[face] == NULL) return;
     pango_context_set_font_description(shaper->context, shaper->fonts[face]);
+    bool is_mono = face == FONT_MONO || face == FONT_MONO_MEDIUM || face == FONT_MONO_SEMIBOLD;
     GList *items = pango_itemize_with_base_dir(
         shaper->context, is_leftward ? PANGO_DIRECTION_RTL : PANGO_DIRECTION_LTR, valid, 0, size,
-        NULL, NULL);
+        is_mono ? shaper->no_ligatures : NULL, NULL);
     GList *seen = pango_reorder_items(items);
     for (GList *next = seen; next != NULL; next = next->next)
         shape(shaper, next->data, valid, size);
