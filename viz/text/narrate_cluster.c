@@ -247,19 +247,11 @@ static void tell_atomic(Narrator *narrator, const TraceRecord *record)
         narrator_add_peer(narrator, record, LINE_PAUSES_WRITES, told->peer, "");
 }
 
-static bool has_words(TraceText text, const char *words)
-{
-    for (; text.size > 0; text.chars++, text.size--) {
-        if (scan_starts(text, words)) return true;
-    }
-    return false;
-}
-
 /* Each step of an atomic slot migration has a line in the log; its reason to end is news (tell_atomic). */
 static bool is_step_log(TraceText text)
 {
-    return scan_starts(text, "Slot migration ") && !has_words(text, ": failed") &&
-           !has_words(text, ": cancelled");
+    return scan_starts(text, "Slot migration ") && !scan_has(text, ": failed") &&
+           !scan_has(text, ": cancelled");
 }
 
 /* Its first line is enough, unless it says what is wrong with a redis.conf. */

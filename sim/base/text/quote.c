@@ -7,11 +7,6 @@
 
 #include <string.h>
 
-static bool is_one_of(char c, const char *set)
-{
-    return c != '\0' && strchr(set, c) != NULL;
-}
-
 static bool is_word_character(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || scan_is_digit(c) || c == '_';
@@ -85,7 +80,7 @@ void quote_lua_key(Text *out, Slice text)
 static bool is_plain_word(Slice text)
 {
     for (uint32_t at = 0; at < text.size; at++)
-        if (!is_word_character(text.chars[at]) && !is_one_of(text.chars[at], "%+,-./:=@"))
+        if (!is_word_character(text.chars[at]) && !scan_is_in(text.chars[at], "%+,-./:=@"))
             return false;
     return text.size > 0 && text.chars[0] != '='; /* zsh expands =name */
 }
@@ -132,37 +127,30 @@ void quote_shell_setting(Text *out, const char *name, const char *value)
 
 /* --- CSV --- */
 
-/* Returns the position after the digits at `at`. */
-static uint32_t skip_digits(Slice text, uint32_t at)
-{
-    while (at < text.size && scan_is_digit(text.chars[at])) at++;
-    return at;
-}
-
 /* Returns whether the text is a signed number such as -1, +2.5 or -3e-05, which CSV must not escape as a formula. */
 static bool is_signed_number(Slice text)
 {
-    if (text.size < 2 || !is_one_of(text.chars[0], "+-") || !scan_is_digit(text.chars[1]))
+    if (text.size < 2 || !scan_is_in(text.chars[0], "+-") || !scan_is_digit(text.chars[1]))
         return false;
-    uint32_t at = skip_digits(text, 1);
-    if (at < text.size && text.chars[at] == '.') at = skip_digits(text, at + 1);
-    if (at + 2 < text.size && text.chars[at] == 'e' && is_one_of(text.chars[at + 1], "+-"))
-        at = skip_digits(text, at + 2);
+    uint32_t at = scan_over(text, 1, SCAN_DIGITS);
+    if (at < text.size && text.chars[at] == '.') at = scan_over(text, at + 1, SCAN_DIGITS);
+    if (at + 2 < text.size && text.chars[at] == 'e' && scan_is_in(text.chars[at + 1], "+-"))
+        at = scan_over(text, at + 2, SCAN_DIGITS);
     return at == text.size;
 }
 
 static bool needs_apostrophe(Slice text)
 {
     uint32_t at = 0;
-    while (at < text.size && is_one_of(text.chars[at], "' \n")) at++;
-    return at < text.size && is_one_of(text.chars[at], "=+-@|\t\r") && !is_signed_number(text);
+    while (at < text.size && scan_is_in(text.chars[at], "' \n")) at++;
+    return at < text.size && scan_is_in(text.chars[at], "=+-@|\t\r") && !is_signed_number(text);
 }
 
 void quote_csv(Text *out, Slice text)
 {
     bool is_guarded = needs_apostrophe(text), is_quoted = is_guarded;
     for (uint32_t at = 0; at < text.size && !is_quoted; at++)
-        is_quoted = is_one_of(text.chars[at], "\",;\t\r\n");
+        is_quoted = scan_is_in(text.chars[at], "\",;\t\r\n");
     if (is_quoted) text_append(out, is_guarded ? "\"'" : "\"");
     for (uint32_t at = 0; at < text.size; at++) {
         if (text.chars[at] == '"') text_append(out, "\"");
