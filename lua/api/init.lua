@@ -38,12 +38,6 @@ local DEFERRED_METHODS = { -- methods of a cluster whose modules are loaded on t
     "spread_zones" },
   { modules = { "guarantees.check" }, "guarantees" },
 }
--- A scenario may not assign these globals. Any other name may be in use in an existing scenario, so never extend this list.
-local RESERVED = {}
-for name in ([[at bus_bytes client cluster cut duration every exercise expect fault find heal isolate link node now on one_way predict print
-  profile report say seed setting slot_of spawn step title wait wait_until zone_link]]):gmatch "%S+" do
-  RESERVED[name] = true
-end
 
 local UNAVAILABLE = {
   os = "scenarios cannot access the operating system; now() returns the virtual time",
@@ -58,7 +52,7 @@ local UNAVAILABLE = {
 }
 local REMOVED = { ["math.randomseed"] = "set the seed with --seed", ["string.dump"] = "scenarios cannot load code" }
 
--- The API's globals are kept apart from the scenario's own globals, so that an assignment to a reserved name can be refused.
+-- The API's globals are kept apart from the scenario's own globals, which may replace them.
 ---@type table<string, any>
 local builtins = { picture = require "picture" } -- the built-in names; lua/host later adds `seed` to this table
 for name, value in next, scenario do builtins[name], scenario[name] = value, nil end
@@ -107,8 +101,10 @@ setmetatable(builtins, { __index = function(_, key)
   fail("undefined variable %s%s", shown(key), suggestions.hint("global", key, names))
 end })
 
+-- These two assignments look like settings, so the scenario would silently test another run.
+local NOT_SETTINGS = { seed = "set the seed with --seed", profile = "select a profile with --profile or cluster { profile = ... }" }
 setmetatable(scenario, { __metatable = false, __index = builtins, __newindex = function(_, key, value)
-  if RESERVED[key] then fail("\"%s\" is a built-in name and cannot be assigned; choose another name", key) end
+  if NOT_SETTINGS[key] and type(value) ~= "function" then fail("assigning to %s has no effect; %s, or write local %s", key, NOT_SETTINGS[key], key) end
   rawset(scenario, key, value)
 end })
 

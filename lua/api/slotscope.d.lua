@@ -2072,7 +2072,7 @@ A scenario can use the libraries `string`, `table`, `math` and `utf8`, and basic
 - Files, the clock, `load`, `require`, coroutines, `xpcall`, finalisers and weak tables are not available.
 - `pairs` visits keys in a fixed order, `table.sort` is stable, and `math` gives the same results on every machine.
 - `tostring`, `print` and `%s` show the contents of a table.
-- Reading an undefined global variable or an unknown field of a result is an error, and so is assigning to built-in names such as `seed`.
+- Reading an undefined global variable or an unknown field of a result is an error, and so is assigning a value to `seed` or `profile`.
 
 | Limit | Value |
 |---|---|

@@ -5,7 +5,6 @@ for _, name in ipairs { "os", "io", "load", "loadstring", "dofile", "require", "
   expect(not ok and why:find(name .. "\" is not available", 1, true), "%s: %s", name, tostring(why))
 end
 for _, try in ipairs {
-  function() wait = nil end, function() print = 3 end, function() cluster = 1 end, function() seed = 5 end,
   function() setmetatable(_ENV, {}) end, function() setmetatable(string, {}) end,
   function() string.nonsense() end, function() math.randomseed(1) end, function() string.dump(print) end,
   function() setmetatable({}, { __gc = print }) end, function() setmetatable({}, { __mode = "k" }) end,
@@ -46,6 +45,6 @@ late.__mode = "v"
 for _ = 1, 100 do local _ = ("x"):rep(1e6) end
 expect(strong[1] ~= nil and late.__mode == "v", "__mode after setmetatable makes no weak table")
 
--- A scenario may replace the other globals, and the API keeps its own.
-beat, pairs, string = 1, 2, 3
-expect(beat + pairs + string == 6 and c.n1:call "PING" == "PONG", "replaced globals")
+-- A scenario may replace any global, and the API keeps its own.
+wait, pairs, string = 1, 2, 3
+expect(wait + pairs + string == 6 and c.n1:call "PING" == "PONG", "replaced globals")
