@@ -269,6 +269,7 @@ static void stage_shows_the_selected_run(void)
     open_window(&window, DURING);
     const Overview *overview = &window.overview;
     const Diagram *figure = &overview->page.figure;
+    CU_ASSERT_EQUAL(draw_occurs(&figure->list, "refused by n2"), 1); /* the first finding */
     for (uint32_t i = 0; i < 4 + overview->board.drill.places.count; i++) {
         const char *fault = drill_screen_example(&overview->board)->fault;
         uint32_t crashed = 0;

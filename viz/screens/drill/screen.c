@@ -273,7 +273,8 @@ static void draw_stage_title(const DrillScreen *board, ResultsPage *page, Rect r
     if (kind != DRILL_UNDISTURBED && kind != DRILL_TOOL)
         text_append(&text, " (%.*s)", (int)strcspn(example->fault, " "), example->fault);
     if (kind != DRILL_UNDISTURBED) text_append(&text, " at %.1f s", example->at);
-    text_append(&text, ", seed %" PRIu64, example->seed);
+    text_append(&text, ", seed %" PRIu64 "%s", example->seed,
+                drill_screen_shows_end(board) ? ": the end of the run" : "");
     diagram_label(&page->surface.page, (Point){row.x + FIGURE_BLEED, rect_center(row).y},
                   (TextStyle){18, WEIGHT_SEMIBOLD, .width = row.w}, "%s", text_chars(&text));
     description_add_text(&page->figure.description, TOPIC_OVERVIEW, "%s", text_chars(&text));
@@ -392,6 +393,12 @@ const DrillExample *drill_screen_example(const DrillScreen *board)
     if (board->selection.action == DRILL_SCREEN_PLACE)
         return drill_place_example(drill, &drill->places.items[board->selection.index]);
     return &drill->faults.items[drill_screen_chosen(board)].example;
+}
+
+bool drill_screen_shows_end(const DrillScreen *board)
+{
+    return board->selection.action == DRILL_SCREEN_PLACE &&
+           board->drill.places.items[board->selection.index].kind == PLACE_OUTAGE;
 }
 
 bool drill_screen_is_marked(const DrillScreen *board, uint32_t node)

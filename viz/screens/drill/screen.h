@@ -73,7 +73,9 @@ void drill_screen_step(DrillScreen *board, int direction);
 uint32_t drill_screen_pair_at(const DrillScreen *board, Point at);
 /* Returns the selected failure, whose run the user can open, or DRILL_NONE. */
 uint32_t drill_screen_chosen(const DrillScreen *board);
-const DrillExample *drill_screen_example(const DrillScreen *board); /* the run of that failure */
+const DrillExample *drill_screen_example(const DrillScreen *board);
+/* Whether the selection is an outage that lasts, which only the end of its run shows. */
+bool drill_screen_shows_end(const DrillScreen *board); /* the run of that failure */
 /* Appends the command that repeats the chosen run, such as "slotscope run x.lua --seed 3 --set 'fault=n6'". */
 void drill_screen_command(const DrillScreen *board, Text *out);
 bool drill_screen_can_repair(const DrillScreen *board);

@@ -66,9 +66,10 @@ static bool reload(Overview *overview)
 /* --- the stage of a drill during an operation --- */
 
 /* Returns a moment within the operation: just after the run's failure, or else when another run has its failure.
- * Without any, it is the end of the script. */
+ * Without any, or for a lasting outage, it is the end of the script. */
 static SimTime stage_time(const DrillScreen *board)
 {
+    if (drill_screen_shows_end(board)) return SIM_TIME_MAX;
     double at = drill_screen_example(board)->at;
     for (uint32_t i = 0; i < board->drill.faults.count && at <= 0; i++)
         at = board->drill.faults.items[i].example.at;
