@@ -270,6 +270,10 @@ holds "a table ignores --rules silently" grep -q "no exam is graded" err
 printf 'cause 2\ncause frozen n1\nrepair c.n4:thaw()\n' | "$program" exam --seed 5 --name '=A/<b>' -o named.txt >out 2>err
 holds "the wrong node passes" grep -q '^Points: 46 of 100, failed' out
 holds "the attempt is not counted" test "$(head -3 named.txt | tr '\n' ';')" = 'seed 5 rules 2 attempt 3;name =A/<b>;cause frozen n1;'
+holds "the replaced exam is lost" grep -q '^seed 5 rules 2 attempt 2' 'named.txt.~1~'
+mkdir backups && cp named.txt* backups
+wants 0 grade backups -o backups.out
+holds "a backup is graded" test "$(wc -l <backups.out/marks.csv)" = 2
 wants 2 exam --name "$(printf 'A\ncause 1')"
 mkdir -p lms/Ann_123
 printf 'seed 5 rules 2\nname m\ncause frozen n4\nrepair c.n4:thaw()\nname mia\n' >lms/Ann_123/e.txt

@@ -75,6 +75,32 @@ static bool begin_record(Sitting *sitting, const ExamHeader *header, Error *err)
     return true;
 }
 
+/* Copies an exam that the new record would replace to a numbered backup, such as mia.txt.~1~. */
+static bool keep_earlier_exam(const char *path, Error *err)
+{
+    Text earlier = {0}, backup = {0};
+    ExamRecord record;
+    if (path) file_read_head(path, (uint32_t)SCRIPT_SIZE_MAX, &earlier);
+    exam_record_read(&record, text_chars(&earlier));
+    bool has_step = false, ok = true;
+    for (uint32_t i = 0; record.seed_line > 0 && i < record.lines.count; i++) {
+        ExamLine read;
+        has_step |= exam_line_read(text_chars(&record.lines.items[i].text), &read, NULL) &&
+                    read.kind != EXAM_LINE_EMPTY && read.kind != EXAM_LINE_SEED &&
+                    read.kind != EXAM_LINE_NAME;
+    }
+    for (uint32_t n = 1; has_step && (n == 1 || access(text_chars(&backup), F_OK) == 0); n++) {
+        text_clear(&backup);
+        text_append(&backup, "%s.~%u~", path, n);
+    }
+    if (has_step) ok = file_write(text_chars(&backup), earlier.chars, earlier.size, err);
+    if (has_step && ok) report_line("the exam in %s is kept as %s", path, text_chars(&backup));
+    exam_record_deinit(&record);
+    text_deinit(&backup);
+    text_deinit(&earlier);
+    return ok;
+}
+
 /* --- lines --- */
 
 static void wait_for_beat(const Sitting *sitting)
@@ -288,6 +314,8 @@ int cmd_exam(const CommandLine *line)
     Error err = {{0}};
     OutFile trace_file = {0};
     const char *trace = line->values[OPTION_TRACE].text;
+    if (!keep_earlier_exam(line->values[OPTION_RECORD].text, &err))
+        return cli_refuse("%s", err.text);
     if (line->values[OPTION_VIEW].given)
         return trace ? cli_refuse("--trace is for the terminal; in the window, R replays the night")
                      : cli_start_view(line);

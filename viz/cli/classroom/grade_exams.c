@@ -203,11 +203,14 @@ static bool add_folder(Submissions *submissions, const char *folder, const Comma
     for (uint32_t i = 0; i < found.count; i++)
         array_push(NULL, &is_skipped, is_attachment(&found, i));
     for (uint32_t i = 0; i < found.count; i++) {
-        if (!is_skipped.items[i]) {
+        const Text *path = &found.items[i].path;
+        bool is_backup = path->chars[path->size - 1] == '~';
+        if (!is_skipped.items[i] && !is_backup) {
             array_push(NULL, submissions, found.items[i]);
             continue;
         }
-        report_line("%s is not a recorded exam; skipped", text_chars(&found.items[i].path));
+        report_line("%s is %s; skipped", text_chars(path),
+                    is_backup ? "a backup" : "not a recorded exam");
         submission_deinit(&found.items[i]);
     }
     array_deinit(NULL, &is_skipped);
