@@ -48,7 +48,9 @@ local UNAVAILABLE = {
   debug = "use print to show values", collectgarbage = "garbage collection is automatic", xpcall = "use pcall",
   next = "use pairs, which visits keys in order", rawget = "use t[key]", rawset = "use t[key] = value",
   rawequal = "use ==", rawlen = "use #", package = "a scenario is a single file", arg = "setting(\"name\", default) reads --set",
-  sleep = "use wait(\"5s\")", null = "use nil", self = "define a method with a colon, as in function t:f()",
+  sleep = "use wait(\"5s\")", self = "define a method with a colon, as in function t:f()",
+  null = "use nil", NULL = "use nil", None = "use nil", True = "use true", False = "use false",
+  range = "write a numeric loop as for i = 1, 3 do", len = "use #",
 }
 local REMOVED = { ["math.randomseed"] = "set the seed with --seed", ["string.dump"] = "scenarios cannot load code" }
 

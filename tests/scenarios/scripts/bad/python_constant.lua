@@ -1,0 +1,2 @@
+-- expect: :2: "True" is not available: use true
+expect(True)
