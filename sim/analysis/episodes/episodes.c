@@ -72,6 +72,7 @@ static bool advance(Episodes *self, SimTime time)
         self->timers[next] = SIM_TIME_NEVER;
         if (next == TIMER_CONDITIONS) node_events_read_conditions(self);
         else if (next == TIMER_HANDOVER) node_events_expire_handovers(self);
+        else if (next == TIMER_REFUSALS) node_events_confirm_refusals(self, false);
         else if (next == TIMER_ASSESS) harm_assess(self);
         else harm_confirm(self);
     }

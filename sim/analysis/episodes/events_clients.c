@@ -60,6 +60,7 @@ static void take_map(Episodes *self, const TraceRecord *record)
 static void note_affected(Episodes *self, HostId client, SimSpan took)
 {
     HostTrack *track = &self->hosts.items[client];
+    if (self->timers[TIMER_REFUSALS] != SIM_TIME_NEVER) node_events_confirm_refusals(self, true);
     SimTime last = self->events.items[self->events.count - 1].at.time;
     if (!track->is_affected && self->now.time > last + FLAP_TIME + took &&
         harm_at(self, self->now)->slots == 0)

@@ -288,6 +288,30 @@ static void take_acceptance(Episodes *self, HostId host)
     self->outage_verbs = 0;
 }
 
+/* A node can hear that a source has become a replica just before it hears who has that source's last slot. If a run has
+ * clients, its verdict counts so brief a CLUSTERDOWN only if a request fails, and so does the story. */
+static bool may_be_unnoticed(const Episodes *self, Reason reason)
+{
+    const SlotMigration *last = migrations_last(&self->facts->migrations, self->now.seq);
+    if (reason.id != REASON_UNCOVERED || !last ||
+        (last->end.seq > 0 && self->now.time > last->end.time + EPISODES_DELAY))
+        return false;
+    for (uint32_t i = 0; i < self->hosts.count; i++)
+        if (self->hosts.items[i].role == HOST_CLIENT) return true;
+    return false;
+}
+
+void node_events_confirm_refusals(Episodes *self, bool has_failed_request)
+{
+    for (uint32_t i = 0; i < self->hosts.count; i++) {
+        HostTrack *track = &self->hosts.items[i];
+        if (!track->defers_refusal) continue;
+        track->defers_refusal = false;
+        if (track->is_down || has_failed_request) take_refusal(self, (HostId)i, HOST_NONE);
+        if (!track->is_down && has_failed_request) take_acceptance(self, (HostId)i);
+    }
+}
+
 /* Follows a node's cluster_state. The reason for `fail` is REASON_NONE if the trace records none. */
 static void take_state(Episodes *self, HostId host, bool is_ok, Reason reason)
 {
@@ -296,11 +320,14 @@ static void take_state(Episodes *self, HostId host, bool is_ok, Reason reason)
     const RunEvent *opener = groups_opener(self, self->groups.count - 1);
     bool is_fixing = reason.id != REASON_MINORITY && reason.id != REASON_FAILED_OWNER &&
                      opener->verb == VERB_FIX && self->now.time < opener->at.time + SIM_SEC;
-    if (is_ok && track->is_down) take_acceptance(self, host);
+    if (is_ok && track->is_down && !track->defers_refusal) take_acceptance(self, host);
     track->reason = reason;
     track->is_down = !is_ok && (track->is_down || (track->is_ok && !is_fixing));
-    if (track->is_down && track->is_ok)
-        take_refusal(self, host, state_host_of(&self->facts->outline, reason.peer));
+    if (track->is_down && track->is_ok) {
+        track->defers_refusal = may_be_unnoticed(self, reason);
+        if (track->defers_refusal) set_timer(self, TIMER_REFUSALS, self->now.time + EPISODES_DELAY);
+        else take_refusal(self, host, state_host_of(&self->facts->outline, reason.peer));
+    }
     track->is_ok = is_ok;
 }
 

@@ -112,7 +112,8 @@ typedef struct HostTrack {
     bool is_down;  /* the node has had cluster_state:ok, or has restarted, and now has `fail` */
     bool is_ok;    /* the node has cluster_state:ok */
     Reason reason; /* for its last cluster_state:fail */
-    bool syncs;    /* the node is loading, or has, the data of its primary */
+    bool defers_refusal; /* that state has no event yet; see node_events_confirm_refusals */
+    bool syncs;          /* the node is loading, or has, the data of its primary */
     /* It has won the same election again after a demotion. With that old epoch, it replaces no primary. */
     bool has_old_votes;
     HostId shard, primary;
@@ -164,6 +165,7 @@ typedef struct PlannedOperation {
 typedef enum EpisodeTimer {
     TIMER_CONDITIONS,
     TIMER_HANDOVER,
+    TIMER_REFUSALS,
     TIMER_ASSESS,
     TIMER_CONFIRM,
     TIMER_COUNT
@@ -246,6 +248,8 @@ void roles_at(const Episodes *self, uint64_t seq, uint8_t roles[HOSTS_MAX]);
 void node_events_take(Episodes *self, const TraceRecord *record);
 void node_events_read_conditions(Episodes *self);
 void node_events_expire_handovers(Episodes *self);
+/* Adds the deferred events of the nodes that still reply CLUSTERDOWN, or of all if a request has failed. */
+void node_events_confirm_refusals(Episodes *self, bool has_failed_request);
 void loss_events_take(Episodes *self, const TraceRecord *record);
 void admin_events_take(Episodes *self, const TraceRecord *record);
 /* Returns the operation that began with record `seq`, or NULL if it has no list of steps. */
