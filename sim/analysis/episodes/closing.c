@@ -319,18 +319,6 @@ static bool say_stopped_migration(const Captioning *self)
                           &self->out->effect);
 }
 
-/* Returns whether a later operation has taken over all that a failed one had left to do. */
-static bool is_taken_over(const Captioning *self, uint64_t operation)
-{
-    const Migrations *migrations = &self->episodes->facts->migrations;
-    const SlotMigration *migration = migrations_of_operation(migrations, operation);
-    const PlannedOperation *plan = admin_events_operation(self->episodes, operation);
-    return migration && !(plan && plan->has_late_steps) &&
-           migration_count(migrations_last_part(migrations, migration, self->at.seq), self->at)
-                   .status == MIGRATION_FINISHED &&
-           migration->resumed_at > 0;
-}
-
 /* An unfinished operation is harm that no request shows. */
 static void say_unfinished(const Captioning *self, const Verdict *verdict)
 {
@@ -342,7 +330,7 @@ static void say_unfinished(const Captioning *self, const Verdict *verdict)
         captioning_say(self, SENTENCE_ROLL_UNFINISHED,
                        (Clause){.n = hosts_count(&plan->restarted), .m = plan->restarts},
                        &self->out->effect);
-    else if (failed && !has_stopped && !is_taken_over(self, failed->run.seq))
+    else if (failed && !has_stopped)
         captioning_say(self, SENTENCE_NOT_FINISHED, (Clause){.state = failed->run.name},
                        &self->out->effect);
     say_open_slots(self, verdict);

@@ -146,10 +146,8 @@ static void take_steps(Episodes *self, const TraceRecord *record)
     if (operation.seq == 0 || operation.seq >= record->seq ||
         admin_events_operation(self, operation.seq))
         return;
-    for (uint32_t number = 1; steps_at(steps, number, &step); number++) {
+    for (uint32_t number = 1; steps_at(steps, number, &step); number++)
         operation.restarts += step.kind == STEP_RESTART;
-        operation.has_late_steps = step.kind != STEP_MOVE;
-    }
     trace_get(self->trace, operation.seq, &begun);
     if (begun.type != TRACE_OPERATION_BEGUN) return;
     TraceText name = begun.u.OPERATION_BEGUN.name;

@@ -159,7 +159,6 @@ typedef struct PlannedOperation {
     uint32_t restarts; /* the nodes in the first plan of a rolling restart; else 0 */
     HostBits restarted;
     bool has_failed;
-    bool has_late_steps; /* its last step moves no slots, as when it removes the emptied nodes */
 } PlannedOperation;
 
 typedef enum EpisodeTimer {

@@ -169,17 +169,29 @@ static OperationFailure read_failure(const Trace *trace, uint64_t seq)
     return failure;
 }
 
-static void judge_operations(Verdict *out, const Trace *trace, const RunOperations *all,
+static bool is_taken_over(const RunOperation *run, const Migrations *migrations, Moment at)
+{
+    const SlotMigration *migration = migrations_of_operation(migrations, run->seq);
+    if (!migration || run->has_late_steps) return false;
+    const SlotMigration *last = migrations_last_part(migrations, migration, at.seq);
+    return last != migration && migration_count(last, at).status == MIGRATION_FINISHED;
+}
+
+static void judge_operations(Verdict *out, const Trace *trace, const RunFacts *facts,
                              uint64_t first_seq)
 {
+    const RunOperations *all = &facts->operations;
     for (const RunOperation *run = all->items; run < all->items + all->count; run++) {
         if (run->begin > out->period.to || (run->end.seq > 0 && run->end.seq <= first_seq))
             continue;
         VerdictOperation operation = {.run = *run};
         if (run->end.seq > 0 && run->end.time <= out->period.to)
             operation.status = run->has_failed ? OPERATION_HAS_FAILED : OPERATION_HAS_SUCCEEDED;
-        if (operation.status == OPERATION_HAS_FAILED)
+        if (operation.status == OPERATION_HAS_FAILED) {
+            Moment end = {trace_last_at(trace, out->period.to), out->period.to};
             operation.failure = read_failure(trace, run->end.seq);
+            operation.is_taken_over = is_taken_over(run, &facts->migrations, end);
+        }
         array_push(nullptr, &out->operations, operation);
     }
 }
@@ -229,7 +241,7 @@ static void judge_measured(Verdict *out, const VerdictSubject *subject, const Me
     judge_outages(out, metrics, start->stopped_at);
     judge_data(out, subject, state, start);
     if (!subject->sim) out->has_evicted = facts->has_evicted && facts->evicted_at <= out->period.to;
-    judge_operations(out, subject->trace, &facts->operations, start->seq);
+    judge_operations(out, subject->trace, facts, start->seq);
     if (parts & VERDICT_LAST_WRITES)
         out->last = verdict_last_writes(subject, facts, out->period.from);
     if (parts & VERDICT_BASELINE && out->impact.evicted > EVICTIONS_FEW)
@@ -295,7 +307,8 @@ const VerdictOperation *verdict_failed_operation(const Verdict *verdict)
 {
     for (uint32_t i = verdict->operations.count; i-- > 0;) {
         const VerdictOperation *operation = &verdict->operations.items[i];
-        if (operation->status == OPERATION_HAS_FAILED && !has_succeeded_later(verdict, operation))
+        if (operation->status == OPERATION_HAS_FAILED && !operation->is_taken_over &&
+            !has_succeeded_later(verdict, operation))
             return operation;
     }
     return nullptr;

@@ -71,6 +71,7 @@ typedef struct VerdictOperation {
     RunOperation run;
     OperationStatus status;
     OperationFailure failure;
+    bool is_taken_over; /* it has failed, but a later migration has done all that it had left */
 } VerdictOperation;
 
 /* A zero-initialized Verdict is empty. */
@@ -117,7 +118,7 @@ void verdict_deinit(Verdict *verdict);
 
 /* Returns whether there is an outage, a failed request, missing or evicted data, an open slot or a failed operation. */
 bool verdict_has_harm(const Verdict *verdict);
-/* Returns the last operation that has failed, unless one of the same kind has succeeded after it; else nullptr. */
+/* Returns the last failed operation that was neither taken over nor repeated successfully; else nullptr. */
 const VerdictOperation *verdict_failed_operation(const Verdict *verdict);
 /* Returns the least harmful repair that has worked on a branch, or nullptr. Among equals, a riskless one wins. */
 const Repair *verdict_repair(const Verdict *verdict);

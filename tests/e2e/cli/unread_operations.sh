@@ -53,4 +53,14 @@ scenario 0 'c.n1:setslot(0, "migrating", c.n3) c:check()'
 scenario 0 'terminal("redis-cli --cluster reshard 10.0.0.1:6379 --cluster-from all --cluster-slots 50 --cluster-yes --cluster-to " .. c.n2:id())'
 scenario 0 'replay { actions = { { "1ms", function() spawn(function() c:reshard(full) end) end } } }'
 
+# The summary counts a stopped operation as failed until another one has done all that it has left.
+stopped='local op = c:scale { primaries = 4, pace = "1ms", background = true } wait_until(function() return c.n1:slots() < 5400 end) op:kill() c:fix()'
+scenario 0 "$stopped"
+holds "the summary lacks the stopped scale-out" grep -q 'scale failed' out
+scenario 0 "$stopped c:rebalance { use_empty = true, threshold = 0.001 }"
+holds "the summary has a scale-out that was completed" test "$(grep -c 'scale failed' out)" = 0
+scenario 0 'c.n2:call "CONFIG SET maxmemory 0" local op = c:scale { primaries = 2, background = true } wait "1s"
+  op:kill() c:fix() c:rebalance { weights = { [c.n3] = 0 } }'
+holds "the summary lacks a scale-in that has not removed its nodes" grep -q 'scale failed' out
+
 verdict "unread operations"
