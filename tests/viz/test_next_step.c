@@ -168,9 +168,28 @@ static void a_resumed_range_consists_of_the_chosen_slots(void)
     bench_close(&bench);
 }
 
+/* The target's successor first gets a new replica, so the resumed scale-in plans its slots only after some seconds. */
+static void a_running_resumption_is_not_offered_again(void)
+{
+    bench_open_at(
+        &bench,
+        "local c = cluster { primaries = 5, replicas = 1, node_timeout = '2s', keys = 90 } "
+        "local op = c:scale { primaries = 3, background = true } "
+        "wait_until(function() return c.n4:slots() < 500 end) "
+        "op:kill() c:fix() c.n3:kill() wait '6s'",
+        12 * SIM_SEC);
+    Text pressed = {};
+    press_offered_buttons(3, &pressed);
+    CU_ASSERT_STRING_EQUAL(text_chars(&pressed), "[Resume the reshard] ");
+    CU_ASSERT(is_balanced(3));
+    text_deinit(&pressed);
+    bench_close(&bench);
+}
+
 void test_next_step_suite(void)
 {
     CU_pSuite suite = CU_add_suite("the next safe step", nullptr, nullptr);
     CU_ADD_TEST(suite, the_offered_buttons_finish_a_reshard);
     CU_ADD_TEST(suite, a_resumed_range_consists_of_the_chosen_slots);
+    CU_ADD_TEST(suite, a_running_resumption_is_not_offered_again);
 }

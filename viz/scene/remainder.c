@@ -124,6 +124,7 @@ void remainder_read(const Model *model, const RunIndex *index, Remainder *out)
     Moment now = {model->state.seq, model->time};
     const SlotMigration *migration = index->facts ? last_planned(model, index) : nullptr;
     *out = (Remainder){.target = HOST_NONE};
+    out->has_operation = index->facts && operations_any_running(&index->facts->operations, now.seq);
     if (!migration || migration_status(migration, now) != MIGRATION_STOPPED) return;
     MigrationProgress progress = {};
     migration_progress(migration, now, &progress);
@@ -165,7 +166,8 @@ bool remainder_is_stuck(const Model *model, const Remainder *remainder)
     const AtomicModel *atomic = &operation->atomic;
     if (operation->seq == 0) return false;
     if (operation->ended > 0)
-        return remainder->slots > 0 || model->open_slots.count > 0 || has_lost_owner(model);
+        return !remainder->has_operation &&
+               (remainder->slots > 0 || model->open_slots.count > 0 || has_lost_owner(model));
     return atomic->is_there && atomic->taken == SIM_TIME_NEVER &&
            (!runs(model, atomic->source) || !runs(model, atomic->target) ||
             atomic->takes >= ATOMIC_FAILED);

@@ -9,6 +9,8 @@
 typedef struct Remainder {
     uint32_t slots; /* 0 if the migration runs, or has nothing left to move */
     bool is_atomic;
+    /* An operation runs. A resumed `scale` has no migration yet while it replaces a lost replica. */
+    bool has_operation;
     uint32_t
         scale_in; /* the final number of primaries if a `scale` has some left to empty; else 0 */
     /* No slot is open, all slots have a running owner, and so can the remaining ones. */
