@@ -180,6 +180,18 @@ static void a_request_stops_at_a_partition(void)
     bench_close(&bench);
 }
 
+static void a_request_does_not_outlive_backstage(void)
+{
+    Bench bench;
+    bench_open(&bench, SIX "beat 'Write.' conn:call 'SET cart:mia tea'\n"
+                           "beat 'A comment.'\n"
+                           "backstage(function() c:call('DEL', 'cart:mia') end)\n"
+                           "beat 'Again.'\n");
+    CU_ASSERT_EQUAL(still_count(still_of_beat(&bench, 2), OBJECT_PILL), 2);
+    CU_ASSERT_EQUAL(still_count(still_of_beat(&bench, 3), OBJECT_PILL), 0);
+    bench_close(&bench);
+}
+
 static void a_blocked_port_is_named_on_request(void)
 {
     Bench bench;
@@ -418,6 +430,7 @@ void test_figure_cluster_suite(void)
     CU_ADD_TEST(suite, a_request_stops_at_a_partition);
     CU_ADD_TEST(suite, pills_stand_on_their_arrows_in_a_partition);
     CU_ADD_TEST(suite, a_side_that_is_down_keeps_its_zone_and_values_can_be_hidden);
+    CU_ADD_TEST(suite, a_request_does_not_outlive_backstage);
     CU_ADD_TEST(suite, a_blocked_port_is_named_on_request);
     CU_ADD_TEST(suite, zones_are_rows_and_each_island_is_a_side);
     CU_ADD_TEST(suite, a_large_cluster_is_drawn_whole);

@@ -50,13 +50,14 @@ static bool sends_again(const RecordLists *lists, const Beat *before, const Beat
 
 /* Appends `beat`, which ends at `end`, and decides from which record on its figure draws messages. The previous beat's
  * messages stay visible if this beat answers its question without a new request of the same client, or takes no
- * virtual time and injects no fault. */
+ * virtual time and injects no fault. They never outlive backstage(), which may have undone them. */
 static void finish(Beats *beats, const RecordLists *lists, Beat beat, Moment end)
 {
     const Beat *before = beats->count > 0 ? &beats->items[beats->count - 1] : NULL;
     beat.end = end;
     beat.messages = beat.begin.seq;
-    if (beats->count > 0 && before->figure == beat.figure) {
+    if (beats->count > 0 && before->figure == beat.figure &&
+        records_between(lists, TRACE_BACKSTAGE, before->begin.seq, beat.begin.seq).count == 0) {
         if (is_comment(lists, &beat) && beat.kind != BEAT_QUESTION)
             beat.messages = before->messages;
         else if (before->kind == BEAT_QUESTION && beat.kind != BEAT_QUESTION &&
