@@ -145,7 +145,8 @@ function turns.knob(options)
   local try = given and tries.read(asked, given, "--set " .. name) or { setting = values.start, value = values.text(values.start), forecast = forecast }
   add_row(rows, "label", options.label or name)
   add_row(rows, "control", values.control)
-  add_row(rows, "solution", values.text(values.solution))
+  asked.solution = values.text(values.solution)
+  add_row(rows, "solution", asked.solution)
   for _, stop in ipairs(values.stops(try.setting)) do add_row(rows, "choice", values.text(stop), values.label(stop)) end
   local tried = announce(asked, rows)
   if tried then try = tries.read(asked, tried, name) end
@@ -191,11 +192,11 @@ function turns.challenge(options)
   local challenge = { kind = "challenge", type = "try", name = name, text = options[2], most = 1, forecast = options.forecast,
     choices = { labels = tables.map(moves, function(move) return move[1] end) },
     limit = check.integer(options.limit or #moves, 1, #moves, rows.what .. ": limit") }
-  local solution = tries.read_moves(challenge, options.solution, rows.what .. ": solution")
+  challenge.solution = tries.read_moves(challenge, options.solution, rows.what .. ": solution")
   add_row(rows, "label", options.label)
   add_row(rows, "limit", challenge.limit)
   add_row(rows, "hint", options.hint)
-  add_row(rows, "solution", solution)
+  add_row(rows, "solution", challenge.solution)
   add_forecast(rows, options.forecast)
   local tried = announce(challenge, rows)
   if tried then

@@ -177,18 +177,31 @@ void answer_grade_deinit(AnswerGrade *grade)
     array_deinit(NULL, &grade->cards);
 }
 
-bool script_check_solvable(Script *script, Error *err)
+/* Calls the function `check` of the grader for each question of one kind. */
+static bool check_each(Script *script, QuestionKind kind, const char *check, Error *err)
 {
     for (uint32_t i = 0; i < script->questions.count; i++) {
-        if (script->questions.items[i].kind != QUESTION_EXERCISE) continue;
+        if (script->questions.items[i].kind != kind) continue;
         Error why;
         lua_pushinteger(script->L, (lua_Integer)i + 1);
         lua_pushinteger(script->L, ANSWER_SIZE_MAX);
-        bool ok = host_call_grader(script, "check_solvable", 2, &why);
+        bool ok = host_call_grader(script, check, 2, &why);
         lua_pop(script->L, 1);
         if (!ok) return error_set(err, "%s: %s", script->name, why.text);
     }
     return true;
+}
+
+bool script_check_solvable(Script *script, Error *err)
+{
+    return check_each(script, QUESTION_EXERCISE, "check_solvable", err);
+}
+
+bool script_check_solutions(Script *script, Error *err)
+{
+    return script->options.setting_count > 0 ||
+           (check_each(script, QUESTION_KNOB, "check_solution", err) &&
+            check_each(script, QUESTION_CHALLENGE, "check_solution", err));
 }
 
 /* --- for lua/api --- */

@@ -69,5 +69,8 @@ void answer_grade_deinit(AnswerGrade *grade);
 
 /* Returns false and sets *err if some exercise has no answer that earns all its points. */
 [[nodiscard]] bool script_check_solvable(Script *script, Error *err);
+/* Plays the solution of each knob and challenge; returns false and sets *err if one loses. A run with settings passes,
+ * because it is not the lesson that the solutions were written for. */
+[[nodiscard]] bool script_check_solutions(Script *script, Error *err);
 
 #endif

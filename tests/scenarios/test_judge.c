@@ -219,6 +219,26 @@ static void an_unsolvable_exercise_runs_but_is_not_graded(void)
     }
 }
 
+static void a_solution_that_loses_is_an_error(void)
+{
+    static const Row rows[] = {
+        {moves, NULL, ""},
+        {"beat 'a' challenge { 'x', 'G', solution = 'b', moves = { { 'A', now }, { 'B', now } },"
+         " judge = function(letters) return 'Not A.', letters == 'a' end }",
+         NULL, "challenge \"x\": its solution \"b\" loses (Not A.)"},
+        {"beat 'a' knob { 'x', 'G', start = 3, from = 1, to = 3, solution = 1,"
+         " run = function(x) return 'Too low.', x > 1 end }",
+         NULL, "knob \"x\": its solution \"1\" loses (Too low.)"}};
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++) {
+        ScriptRun run = script_run_whole(rows[i].source, 1);
+        Error err = {{0}};
+        CU_ASSERT_FATAL(run.status == SCRIPT_FINISHED);
+        CU_ASSERT_EQUAL(script_check_solutions(run.script, &err), rows[i].want[0] == '\0');
+        CU_ASSERT_PTR_NOT_NULL(strstr(err.text, rows[i].want));
+        script_run_close(&run);
+    }
+}
+
 static void a_button_answers_one_card(void)
 {
     ScriptRun run = script_run_whole(cards, 1);
@@ -246,5 +266,6 @@ void test_judge_suite(void)
     CU_ADD_TEST(suite, a_try_is_written_as_it_was_shown);
     CU_ADD_TEST(suite, feedback_is_the_same_for_another_key);
     CU_ADD_TEST(suite, an_unsolvable_exercise_runs_but_is_not_graded);
+    CU_ADD_TEST(suite, a_solution_that_loses_is_an_error);
     CU_ADD_TEST(suite, a_button_answers_one_card);
 }

@@ -1,6 +1,7 @@
 /* common.c -- what all commands share: refusing, the terminal, the program's own place. */
 #include "viz/cli/cli.h"
 
+#include "lua/host/judge.h"
 #include "lua/host/replay_block.h"
 #include "lua/syntax/beats.h"
 #include "lua/run/replay.h"
@@ -39,6 +40,13 @@ ScriptOptions cli_run_options(const CommandLine *line)
                            .level = (uint8_t)line->values[OPTION_LEVEL].number,
                            .settings = line->settings.items,
                            .setting_count = line->settings.count};
+}
+
+RunStatus cli_check_solutions(Script *script, const char *path, RunStatus status, Error *err)
+{
+    bool is_own_lesson =
+        status == RUN_FINISHED && script_has_beats(script) && scenario_origin(path) == SCENARIO_OWN;
+    return is_own_lesson && !script_check_solutions(script, err) ? RUN_FAILED : status;
 }
 
 bool cli_find_seed(const CommandLine *line, const ByteWriter *source, uint64_t *seed)

@@ -327,6 +327,7 @@ static int run_opened(Run *run, const CommandLine *line, Error *err)
     interrupt_catch();
     RunGoal goal = {.until = run->until, .observe = print_step, .state = run, .step = SLICE};
     RunStatus status = runner_advance(run->script, &goal, err);
+    status = cli_check_solutions(run->script, run->path, status, err);
     progress_clear(&run->progress);
     if (status != RUN_FAILED) return finish(run, status, err);
     if (!run->quiet) finish_narration(run);

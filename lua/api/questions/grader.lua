@@ -68,6 +68,13 @@ function grader.check_solvable(number, size_max)
     or is_blank and "its key is blank; give it an answer" or "its key is not a valid answer; correct it")
 end
 
+---@param number integer of a knob or a challenge
+function grader.check_solution(number)
+  local asked = list.all[number]
+  local has_won, verdict = asked.play(asked.solution)
+  if not has_won then errors.fail("%s \"%s\": its solution \"%s\" loses (%s); correct the solution", asked.kind, asked.name, asked.solution, verdict) end
+end
+
 -- Whether the scenario read a student's answer with setting() before all correct answers were computed, so that these may depend on it.
 function grader.reads_answers()
   for _, asked in ipairs(list.all) do

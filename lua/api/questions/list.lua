@@ -23,6 +23,7 @@ local core = require "core"
 ---@field label string? of a knob
 ---@field values KnobValues? of a knob
 ---@field limit integer? of the moves
+---@field solution string? of a knob or a challenge, as a try
 ---@field forecast TurnForecast?
 ---@field play (fun(try: string): boolean, string)? returns the verdict
 

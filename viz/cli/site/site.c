@@ -85,6 +85,7 @@ static bool check_lesson(const CourseScenario *scenario, SiteRun *run, Error *er
                     .remedy = "it was checked only that far"};
     bool has_end_card = script_has_end_card(script);
     RunStatus status = has_end_card ? runner_advance(script, &goal, err) : RUN_STOPPED;
+    status = cli_check_solutions(script, text_chars(&scenario->path), status, err);
     if (!has_end_card)
         error_set(err, "%s has no beat or goal, so it gives no points and is never marked as done",
                   text_chars(&scenario->path));

@@ -62,6 +62,7 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *r
         goal = (RunGoal){
             .until = SIM_TIME_MAX, .limit = RUN_LIMIT_ANALYSIS, .remedy = RUN_REMEDY_UNTIL};
     RunStatus status = runner_advance(script, &goal, &err);
+    status = cli_check_solutions(script, runs->path, status, &err);
     Sim *sim = script_sim(script);
     runs_protect_folder(runs, sim_trace(sim));
     if (status == RUN_LIMITED) line_write_end(group, seed, "endless", err.text, result);
