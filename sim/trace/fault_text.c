@@ -17,12 +17,12 @@ static const struct {
 };
 
 /* Appends value / unit as a decimal without trailing zeros. `unit` is a power of ten. */
-static void append_decimal(uint32_t value, uint32_t unit, Text *out)
+static void append_decimal(uint64_t value, uint32_t unit, Text *out)
 {
-    text_append(out, "%" PRIu32 "%s", value / unit, value % unit > 0 ? "." : "");
+    text_append(out, "%" PRIu64 "%s", value / unit, value % unit > 0 ? "." : "");
     for (value %= unit; value > 0; value %= unit) {
         unit /= 10;
-        text_append(out, "%" PRIu32, value / unit);
+        text_append(out, "%" PRIu64, value / unit);
     }
 }
 
@@ -43,7 +43,11 @@ void fault_link_quality(const NetRuleState *rule, NameStyle style, Text *out)
     if (rule->jitter > 0)
         text_append(&parts[2], "jitter %s%s", plus,
                     duration_text(rule->jitter, DURATION_EXACT).chars);
-    if (rule->bytes_per_s > 0) text_append(&parts[3], "at most %" PRIu64 " B/s", rule->bytes_per_s);
+    if (rule->bytes_per_s > 0) {
+        text_append(&parts[3], "bandwidth ");
+        append_decimal(rule->bytes_per_s, 1000, &parts[3]);
+        text_append(&parts[3], " kB/s");
+    }
     uint32_t start = out->size;
     for (size_t i = 0; i < ARRAY_LENGTH(parts); i++) {
         bool is_first = out->size == start;

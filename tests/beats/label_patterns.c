@@ -85,7 +85,7 @@ static const LabelPattern patterns[] = {
     NODE("client port closed", has_link_fault, LINK_CLIENT_PORT),
     NODE("loss #%", has_link_fault, LINK_LOSS),
     NODE("latency +# ms", has_link_fault, LINK_LATENCY),
-    NODE("at most # B/s", has_link_fault, LINK_BANDWIDTH),
+    NODE("bandwidth # kB/s", has_link_fault, LINK_BANDWIDTH),
     {"# write at risk|# writes at risk|#* only here", ~0U, SOME, has_writes_at_risk, 0, NULL},
     {"# write lost|# writes lost", ~0U, SOME, has_lost_writes, 0, NULL},
     ARROW("MIGRATE", has_decided, DECISION_BLOCK),

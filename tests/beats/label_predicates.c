@@ -373,7 +373,7 @@ bool has_link_fault(const Claim *claim, HostId host)
                                 [LINK_CLIENT_PORT] = rule->port == PORT_CLIENTS,
                                 [LINK_LOSS] = is_number(claim, 0, rule->loss_ppm / 10000),
                                 [LINK_LATENCY] = is_number(claim, 0, rule->latency / SIM_MS),
-                                [LINK_BANDWIDTH] = is_number(claim, 0, rule->bytes_per_s)};
+                                [LINK_BANDWIDTH] = is_number(claim, 0, rule->bytes_per_s / 1000)};
         if (matches[claim->argument] &&
             (bitset_has(rule->from, host) || bitset_has(rule->to, host)))
             return true;

@@ -385,7 +385,7 @@ static bool has_quality(Slice text, const NetRule *rule)
     if (rule->jitter > 0)
         text_append(&words, ", jitter +%s", duration_text(rule->jitter, DURATION_EXACT).chars);
     if (rule->bytes_per_s > 0)
-        text_append(&words, ", at most %llu B/s", (unsigned long long)rule->bytes_per_s);
+        text_append(&words, ", bandwidth %.15g kB/s", (double)rule->bytes_per_s / 1000);
     bool is_equal = words.size > 0 && text_is(text, "%s", text_chars(&words) + 2);
     text_deinit(&words);
     return is_equal;
