@@ -1,6 +1,8 @@
 /* paragraph.c -- wraps and draws texts of several lines in figures; see paragraph.h. */
 #include "viz/figures/diagram/paragraph.h"
 
+#include "viz/draw/letters.h"
+
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -10,14 +12,21 @@
 /* Copies to `line` as many words as fit into style.width, but at least one. Returns their size in bytes. */
 static size_t take_words(const Diagram *diagram, TextStyle style, const char *text, char *line)
 {
+    size_t length = strlen(text);
+    uint8_t marks[PARAGRAPH_LINE_SIZE];
+    uint32_t count = letters_whole(
+                 text, (uint32_t)(length < PARAGRAPH_LINE_SIZE ? length : PARAGRAPH_LINE_SIZE - 1)),
+             size = 0;
     float room = style.width;
-    size_t size = strcspn(text, " ");
     style.width = 0;
-    while (text[size] != '\0') {
-        size_t next = size + 1 + strcspn(text + size + 1, " ");
-        snprintf(line, PARAGRAPH_LINE_SIZE, "%.*s", (int)next, text);
-        if (diagram_text_width(diagram, style, line) > room) break;
-        size = next;
+    letters_mark(text, count, marks);
+    for (uint32_t next = 1; next <= count; next++) {
+        if (next < count && !(marks[next] & LETTER_BREAKS)) continue;
+        uint32_t end = next;
+        while (end > 0 && text[end - 1] == ' ') end--;
+        snprintf(line, PARAGRAPH_LINE_SIZE, "%.*s", (int)end, text);
+        if (size > 0 && diagram_text_width(diagram, style, line) > room) break;
+        size = end;
     }
     snprintf(line, PARAGRAPH_LINE_SIZE, "%.*s", (int)size, text);
     return size;

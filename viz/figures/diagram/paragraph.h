@@ -1,4 +1,4 @@
-/* paragraph.h -- A Paragraph is a text of a figure that is wrapped at spaces. Wrapping is separate from drawing, so
+/* paragraph.h -- A Paragraph is a text of a figure that is wrapped to a width. Wrapping is separate from drawing, so
  * that a layout can measure the text first. */
 #ifndef DIAGRAM_PARAGRAPH_H
 #define DIAGRAM_PARAGRAPH_H

@@ -70,7 +70,7 @@ typedef struct FigureText {
     char chars[OBJECT_TEXT_SIZE];
 } FigureText;
 
-/* Copies the text, and truncates it at a character boundary if it is too long. */
+/* Copies the text, and ends it in an ellipsis if it is too long. */
 FigureText figure_text(TraceText text);
 /* Reads value number `index` of an option, such as "key". Returns false if the option has fewer values. */
 bool figure_option(const FigureInput *input, const char *name, uint32_t index, TraceText *value);

@@ -15,10 +15,11 @@
 FigureText figure_text(TraceText text)
 {
     FigureText word = {{0}};
-    uint32_t most = sizeof(word.chars) - 1;
-    if (text.size > 0)
-        memcpy(word.chars, text.chars,
-               text.size <= most ? text.size : letters_whole(text.chars, most));
+    bool is_cut = text.size >= sizeof(word.chars);
+    uint32_t size =
+        is_cut ? letters_whole(text.chars, sizeof(word.chars) - sizeof("…")) : text.size;
+    if (size > 0) memcpy(word.chars, text.chars, size);
+    if (is_cut) memcpy(word.chars + size, "…", sizeof("…"));
     return word;
 }
 
