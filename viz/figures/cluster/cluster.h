@@ -227,6 +227,8 @@ bool cluster_place_rows(Cluster *self); /* false if the rows do not fit */
 /* Whether a node takes the height of all rows of nodes. That happens only in a narrow figure of a partition: to a node
  * that shows keys and has no node above or below it, and in portrait also to nodes of a side with one row. */
 bool cluster_spans_rows(const Cluster *self, const NodeBox *node);
+/* Whether the card of a replica may reach into the row above, because its primary is on another side. */
+bool cluster_rises(const Cluster *self, const NodeBox *node);
 
 /* --- columns.c --- */
 

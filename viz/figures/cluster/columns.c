@@ -254,9 +254,10 @@ static void place_nodes(Cluster *self, const Column *column)
             if (node->row != row) continue;
             float height =
                 node->is_open ? cluster_card_height(self, self->key_rows) : self->node_size;
+            float spare = rows->height[row] - height;
             float y = row == 0 || cluster_spans_rows(self, node)
                           ? rows->y[0]
-                          : rows->y[row] + (rows->height[row] - height) / 2;
+                          : rows->y[row] + (cluster_rises(self, node) ? spare : spare / 2);
             node->rect = (Rect){roundf(x), y, node_width(self, node, card), height};
             x += node->rect.w + NODE_GAP;
         }

@@ -58,6 +58,12 @@ bool cluster_spans_rows(const Cluster *self, const NodeBox *node)
     return cluster_is_vertical(self);
 }
 
+bool cluster_rises(const Cluster *self, const NodeBox *node)
+{
+    return node->is_open && node->row > 0 && self->side_count > 1 &&
+           !has_two_rows(self, &self->columns[node->column]);
+}
+
 /* Measures the rows of nodes of `count` partition sides. Where sides are stacked, empty rows get no height. */
 static Heights measure(const Cluster *self, uint32_t first, uint32_t count)
 {
@@ -69,7 +75,8 @@ static Heights measure(const Cluster *self, uint32_t first, uint32_t count)
         uint32_t side = cluster_side_of(self, node);
         if (side < first || side >= first + count) continue;
         float height = node->is_open ? cluster_card_height(self, self->key_rows) : self->node_size;
-        float *own = cluster_spans_rows(self, node) ? &heights.tallest : &rows->height[node->row];
+        bool is_tall = cluster_spans_rows(self, node) || cluster_rises(self, node);
+        float *own = is_tall ? &heights.tallest : &rows->height[node->row];
         *own = fmaxf(*own, height);
         heights.has_card = heights.has_card || node->is_open;
         if (node->writes.is_detached) heights.fields++;

@@ -254,6 +254,11 @@ static void draw_candidate(const Race *self, const Candidate *candidate)
                             "%.2f s", (double)delay.u.ELECTION_DELAYED.delay / SIM_SEC);
 
     if (figure_is_narrow(self->input)) {
+        const Candidate *rival = &self->candidates[candidate == self->candidates];
+        TraceRecord other = last_record(self, TRACE_ELECTION_DELAYED, rival->host);
+        if (delay.seq && other.seq && figure_lists(self->input, "show", "delays") &&
+            delay.u.ELECTION_DELAYED.rank < other.u.ELECTION_DELAYED.rank)
+            diagram_label(diagram, (Point){left.x, y + 28}, style, "higher offset");
         /* There is room for the votes or for the key. The votes matter more while the election is open. */
         bool is_open = candidate->election.seq && !has_won;
         if ((is_open || !draw_copy(self, candidate->host, right)) && candidate->election.seq)

@@ -132,6 +132,13 @@ static uint32_t target_of(const Sequence *self, uint32_t client, const Dot *dot)
     return sequence_track(self, dot->node);
 }
 
+static bool is_stale(const Sequence *self, const Dot *dot)
+{
+    for (const Call *call = self->calls; call < self->calls + self->call_count; call++)
+        if (call->sent.order == dot->sent.order) return sequence_shows_stale(self, call);
+    return false;
+}
+
 /* States each change in the results of a client's requests, or in the node that answers them. */
 static void describe_requests(const Sequence *self, uint32_t client, const Dot *dots)
 {
@@ -178,7 +185,8 @@ static void draw_requests(const Sequence *self, uint32_t client)
         if (!dot->has_ended || dot->end == CLIENT_REDIRECT)
             draw_disc(&diagram->list, center, DOT_RADIUS - 1, diagram->background,
                       stroke_solid(diagram->colors.text, 2.5f));
-        else if (dot->end == CLIENT_OK) symbol_success(diagram, center, DOT_RADIUS);
+        else if (dot->end == CLIENT_OK && !is_stale(self, dot))
+            symbol_success(diagram, center, DOT_RADIUS);
         else symbol_error(diagram, center, DOT_RADIUS);
     }
 }

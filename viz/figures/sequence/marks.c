@@ -242,7 +242,9 @@ static void draw_mark(const Sequence *self, uint32_t index, Instant at, Color co
     sequence_state_event(self, track, at, "%s", event);
     TextStyle style = {.weight = WEIGHT_BOLD, .color = color};
     float x = sequence_x(self, at), half = track->breadth / 2;
-    float side = sequence_marks_below(self, index) ? 1 : -1;
+    bool has_node_before = index > 0 && !track[-1].is_client; /* a cut may lie between the two */
+    float side =
+        sequence_marks_below(self, index) || (self->has_columns && has_node_before) ? 1 : -1;
     /* Start at the edge of the host's timeline, clear of the text on it; cross it if requests are drawn unlabelled. */
     Point from = {x, track->y + side * (self->detail == DETAIL_BULK ? -half : half)},
           to = {x, track->y + side * (half + (self->has_columns ? 12.0f : 30.0f))};

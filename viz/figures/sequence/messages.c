@@ -194,7 +194,7 @@ static void draw_link(const Sequence *self, const SlowLink *link)
 
 /* --- calls --- */
 
-static bool shows_stale(const Sequence *self, const Call *call)
+bool sequence_shows_stale(const Sequence *self, const Call *call)
 {
     return call->is_stale && !self->tracks[call->node].is_unknown &&
            sequence_has_passed(self, call->ended) && !figure_lists(self->input, "hide", "stale");
@@ -262,7 +262,7 @@ typedef struct CallPath {
 static PillLook compact_pill(const Sequence *self, const Call *call, char *text)
 {
     PillLook look = reply_pill(self, call, text);
-    if (shows_stale(self, call)) look.kind = PILL_ERROR;
+    if (sequence_shows_stale(self, call)) look.kind = PILL_ERROR;
     if (!sequence_has_passed(self, call->ended)) {
         look = request_pill(self, call);
         snprintf(text, COMPACT_SIZE, "%s",
@@ -343,7 +343,7 @@ static void describe_reply(const Sequence *self, const Call *call)
     }
     char verb[COMPACT_SIZE], tail[OBJECT_TEXT_SIZE] = "";
     snprintf(verb, sizeof(verb), "replies \"%s\" to", exchange->reply);
-    if (shows_stale(self, call)) snprintf(tail, sizeof(tail), ", which is stale");
+    if (sequence_shows_stale(self, call)) snprintf(tail, sizeof(tail), ", which is stale");
     else if (call->is_held)
         snprintf(tail, sizeof(tail), "after %s",
                  rounded_span_text(call->ended.time - call->sent.time).chars);
@@ -385,7 +385,8 @@ static void draw_call_arrows(const Sequence *self, const Call *call)
 {
     const Theme *colors = &self->diagram->colors;
     CallPath path = path_of(self, call);
-    ArrowStyle style = {.color = shows_stale(self, call) ? colors->danger_text : colors->text};
+    ArrowStyle style = {.color =
+                            sequence_shows_stale(self, call) ? colors->danger_text : colors->text};
     Transfer request = {call->client, call->node, call->sent, call->sent, {0}, false};
     if (sequence_cut(self, call->client, call->node, call->sent))
         request.arrived = call->is_stuck ? INSTANT_NEVER : call->arrived;
@@ -480,7 +481,7 @@ static void draw_call_labels(const Sequence *self, const Call *call)
     CallPath path = path_of(self, call);
     PillLook request = request_pill(self, call), reply = reply_pill(self, call, text);
     bool has_ended = sequence_has_passed(self, call->ended) && !has_timed_out(call);
-    if (shows_stale(self, call)) {
+    if (sequence_shows_stale(self, call)) {
         reply.kind = PILL_ERROR;
         draw_stale(self, call, path);
     }

@@ -265,6 +265,7 @@ void sequence_draw_signals(const Sequence *self);
 
 /* Draws the client's slot map entry for the slot of the first request. */
 void sequence_draw_map(const Sequence *self, const Track *track);
+bool sequence_shows_stale(const Sequence *self, const Call *call);
 /* Returns when the node of lane `track` is promoted, or INSTANT_NEVER if no promotion is shown. */
 Instant sequence_promotion(const Sequence *self, uint32_t track);
 /* If the replica of lane `track` was promoted by `instant`, returns the last write that never reached it, or NULL. */
