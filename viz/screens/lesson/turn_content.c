@@ -65,9 +65,18 @@ static void add_challenge(LessonScreen *screen, Content *content)
     bool has_try =
         turn->verdict > 0 || turn->is_working || turn->message.size > 0 || turn->needs_forecast;
     const char *retry = turn->needs_forecast ? TURN_CHANGE_LABEL : TURN_RETRY_LABEL;
+    /* As buttons, the moves would look like further forecasts. */
+    ContentItem *recalled = turn->needs_forecast
+                                ? content_add(content, CONTENT_NOTE, trace_text("Your moves: "))
+                                : NULL;
     for (uint32_t place = 0; has_try && turn->moves[place]; place++) {
         uint32_t index = turn_find_choice(&turn->turn, (TraceText){&turn->moves[place], 1});
         if (index == UINT32_MAX) continue;
+        if (recalled) {
+            TraceText label = turn->turn.choices.items[index].label;
+            text_append(&recalled->text, "%s%.*s", place ? "; " : "", (int)label.size, label.chars);
+            continue;
+        }
         ContentItem *move = add_choice(content, CONTENT_MOVE, &turn->turn, index);
         move->number = place + 1;
         move->mark = CONTENT_CHOSEN;
@@ -81,7 +90,8 @@ static void add_challenge(LessonScreen *screen, Content *content)
     }
     ContentItem *button = has_try ? add_command(content, retry, TURN_RETRY, 0)
                                   : add_command(content, TURN_RUN_LABEL, TURN_SUBMIT, 0);
-    if (!turn_is_done(screen) && !turn->needs_forecast) button->mark = CONTENT_PRIMARY;
+    if (!turn_is_done(screen) && !turn->needs_forecast && !turn_is_playing(screen))
+        button->mark = CONTENT_PRIMARY;
     if (turn->is_working || (!has_try && !turn->moves[0])) button->action = 0;
     add_command(content, TURN_SOLVE_LABEL, TURN_SOLVE, 0);
 }

@@ -211,7 +211,8 @@ static void draw_moves(LessonScreen *screen, Rect row)
     const TurnScreen *turn = &screen->turn;
     take_button(screen, &row, BUTTON_OUTLINED, TURN_SOLVE_LABEL, TURN_SOLVE);
     if (turn->verdict > 0 || turn->message.size > 0)
-        take_button(screen, &row, BUTTON_FILLED, TURN_RETRY_LABEL, TURN_RETRY);
+        take_button(screen, &row, turn_is_playing(screen) ? BUTTON_OUTLINED : BUTTON_FILLED,
+                    TURN_RETRY_LABEL, TURN_RETRY);
     else
         take_button(screen, &row,
                     turn->moves[0] && !turn->needs_forecast ? BUTTON_FILLED : BUTTON_DISABLED,
