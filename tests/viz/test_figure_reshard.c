@@ -433,7 +433,7 @@ static void an_atomic_migration_shows_its_copy_and_its_slow_link(void)
         draw(&play, FIGURE_CLUSTER, (Moment){event->seq, event->time}, FIGURE_AREA, THEME_DARK);
         snprintf(text, sizeof(text), "%s of ", count_text(event->keys).chars);
         CU_ASSERT(still_has_text(&play.still, text) && still_has_text(&play.still, "keys copied"));
-        CU_ASSERT_EQUAL(still_has_text(&play.still, "at most"), has_link);
+        CU_ASSERT_EQUAL(still_has_text(&play.still, "bandwidth"), has_link);
         draw(&play, FIGURE_CLUSTER, play.slides.result, FIGURE_AREA, THEME_DARK);
         CU_ASSERT_FALSE(still_has_text(&play.still, "keys copied"));
         play_close(&play);
