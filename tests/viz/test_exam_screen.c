@@ -88,7 +88,7 @@ static void the_window_records_what_is_done(void)
     CU_ASSERT_FALSE(exam_is_over(desk.session.exam));
     click(&desk, EXAM_SCREEN_REPAIR, 0); /* asks */
     CU_ASSERT_FALSE(exam_is_over(desk.session.exam));
-    click(&desk, EXAM_SCREEN_REPAIR, 0);
+    click(&desk, EXAM_SCREEN_CONFIRM, 0);
     CU_ASSERT_TRUE(exam_is_over(desk.session.exam));
 
     CU_ASSERT_STRING_EQUAL(
@@ -208,13 +208,16 @@ static void a_failed_repair_is_explained_and_replayed(void)
     ExamScreen desk;
     open_desk(&desk, 3, EXAM_RULES_1);
     CU_ASSERT_TRUE(shows(&desk, "CLUSTERDOWN"));
-    type(&desk, "1rab");
+    type(&desk, "1r"); /* before the end, R begins a repair */
+    press(&desk, KEY_BACKSPACE);
+    press(&desk, KEY_ESCAPE);
+    type(&desk, "ab");
     draw_at_every_size(&desk);
     CU_ASSERT_FALSE(desk.wants_replay);
     CU_ASSERT_EQUAL(exam_chosen(desk.session.exam), EXAM_CHOICES);
     type(&desk, "b\nc.n4:firewall { bus = 'open' }\nPING");
     click(&desk, EXAM_SCREEN_REPAIR, 0);
-    click(&desk, EXAM_SCREEN_REPAIR, 0);
+    click(&desk, EXAM_SCREEN_CONFIRM, 0);
 
     CU_ASSERT_STRING_EQUAL(text_chars(&desk.record),
                            "seed 3\ninfo n1\ncause 2\nrepair\nc.n4:firewall { bus = 'open' }\n"
@@ -264,13 +267,65 @@ static void a_named_student_selects_cause_and_node(void)
     click(&desk, EXAM_SCREEN_CAUSE, 7 * EXAM_HOSTS + 2);
     CU_ASSERT_TRUE(shows(&desk, "TRYAGAIN"));
     click(&desk, EXAM_SCREEN_REPAIR, 0);
-    click(&desk, EXAM_SCREEN_REPAIR, 0);
+    click(&desk, EXAM_SCREEN_CONFIRM, 0);
 
     CU_ASSERT_STRING_EQUAL(text_chars(&desk.record),
                            "seed 17 rules 2 attempt 1\nname Mia Berg\nnodes n3\n"
                            "cause open-slot n3\nrepair\nc:fix()\n.\n");
     CU_ASSERT_TRUE(shows(&desk, "passed") && shows(&desk, "taught"));
     exam_screen_close(&desk);
+}
+
+static void double_click(ExamScreen *desk, uint32_t action, int64_t argument)
+{
+    show(desk);
+    const Hit *hit = hit_find(&desk->surface.hits, action, argument);
+    CU_ASSERT_PTR_NOT_NULL_FATAL(hit);
+    Input input = {.kind = INPUT_MOUSE_UP, .button = BUTTON_LEFT, .at = rect_center(hit->rect)};
+    for (input.clicks = 1; input.clicks <= 2; input.clicks++) give(desk, input);
+}
+
+static void slips_cost_nothing(void)
+{
+    ExamScreen desk;
+    open_desk(&desk, 107, EXAM_RULES_1);
+
+    double_click(&desk, EXAM_SCREEN_LOOK, EXAM_INFO);
+    click(&desk, EXAM_SCREEN_TRY, 0);
+    CU_ASSERT_STRING_EQUAL(desk.message.text, "the repair is empty; type a command first");
+    double_click(&desk, EXAM_SCREEN_REPAIR, 0);
+
+    CU_ASSERT_TRUE(shows(&desk, "The repair is empty"));
+    CU_ASSERT_STRING_EQUAL(text_chars(&desk.record), "seed 107\ninfo n1\n");
+    exam_screen_close(&desk);
+}
+
+static void a_recorded_empty_trial_keeps_its_cost(void)
+{
+    ExamScreen desk;
+    Error err;
+    open_desk(&desk, 107, EXAM_RULES_1);
+    uint32_t points = exam_points(desk.session.exam);
+
+    CU_ASSERT_TRUE(exam_play_record(&desk, "seed 107\ntry\n\n.\n", &err));
+
+    CU_ASSERT_EQUAL(exam_points(desk.session.exam), points - EXAM_PRICE_TRY);
+    exam_screen_close(&desk);
+}
+
+static void a_repair_typed_without_the_focus_is_no_shortcut(void)
+{
+    static const char *const scripts[] = {"c.n2:thaw()", "redis-cli -h n3 PING", "wait '1s'"};
+    for (size_t i = 0; i < ARRAY_LENGTH(scripts); i++) {
+        ExamScreen desk;
+        open_desk(&desk, 7, EXAM_RULES_2);
+
+        type(&desk, scripts[i]);
+
+        CU_ASSERT_STRING_EQUAL(desk.editor.lines.items[0].chars, scripts[i]);
+        CU_ASSERT_STRING_EQUAL(text_chars(&desk.record), "seed 7 rules 2 attempt 1\n");
+        exam_screen_close(&desk);
+    }
 }
 
 /* In seed 4, n3 is down, and n4 may not replace it. */
@@ -294,6 +349,11 @@ void test_exam_screen_suite(void)
                 a_failed_repair_is_explained_and_replayed);
     CU_add_test(suite, "a named student selects cause and node",
                 a_named_student_selects_cause_and_node);
+    CU_add_test(suite, "slips cost nothing", slips_cost_nothing);
+    CU_add_test(suite, "a recorded empty trial keeps its cost",
+                a_recorded_empty_trial_keeps_its_cost);
+    CU_add_test(suite, "a repair typed without the focus is no shortcut",
+                a_repair_typed_without_the_focus_is_no_shortcut);
     CU_add_test(suite, "nofailover is no failure", nofailover_is_no_failure);
     CU_add_test(suite, "all faults begin with the same content",
                 all_faults_begin_with_the_same_content);

@@ -11,9 +11,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define LOOK_TIME (30 * SIM_SEC)      /* whatever a node answers, and whether it does */
-#define RECENT    (10 * SIM_SEC)      /* what the alarm covers */
-#define LONGEST   (15 * 60 * SIM_SEC) /* of a repair */
+#define RECENT  (10 * SIM_SEC)      /* what the alarm covers */
+#define LONGEST (15 * 60 * SIM_SEC) /* of a repair */
 
 static_assert(EXAM_CHOICES == EXAM_CAUSES * EXAM_HOSTS, "a choice is a cause with a node");
 
@@ -75,7 +74,7 @@ static bool look(Script *script, const ExamStep *step, Error *err)
     char line[40];
     snprintf(line, sizeof(line), "look(%d, \"%s\")", step->host + 1, words[step->look]);
     return script_do(script, line, err) &&
-           run_to(script, sim_now(script_sim(script)) + LOOK_TIME, err);
+           run_to(script, sim_now(script_sim(script)) + EXAM_LOOK_TIME, err);
 }
 
 /* Nothing in the night is left to chance. */

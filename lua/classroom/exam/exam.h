@@ -48,6 +48,8 @@ enum {
 #define EXAM_ARRIVAL ((SimTime)300 * SIM_SEC)   /* 03:02: the student starts to work */
 #define EXAM_MORNING ((SimTime)1980 * SIM_SEC)  /* 03:30: the exam ends */
 
+#define EXAM_LOOK_TIME (30 * SIM_SEC) /* whatever a node answers, and whether it does */
+
 typedef enum ExamLook { EXAM_INFO, EXAM_NODES, EXAM_LOG, EXAM_LOOKS } ExamLook;
 
 /* The items for which points are deducted or added. */
@@ -61,6 +63,7 @@ typedef enum ExamItem {
     EXAM_NEEDLESS,
     EXAM_UNREPAIRED,
     EXAM_CAUSE,
+    EXAM_LIMIT, /* what keeps the sum between 0 and EXAM_MOST */
     EXAM_ITEMS
 } ExamItem;
 
@@ -70,7 +73,8 @@ typedef struct ExamOutcome {
     SimSpan after;  /* time from the start of the repair to the end of the errors */
     uint32_t lost, actions;
     uint32_t needless; /* how many of the repair's actions were on healthy nodes */
-    Error trouble;     /* the error that ended the script; "" if there was none */
+    Error
+        trouble; /* the error that ended the script, or a server's first refusal; "" if there was none */
 } ExamOutcome;
 
 typedef struct Exam Exam; /* one student's exam; defined in exam_internal.h */

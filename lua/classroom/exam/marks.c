@@ -27,6 +27,14 @@ static uint32_t loss_price(uint32_t lost)
     return loss_prices[i].price;
 }
 
+static int unlimited_points(const Exam *exam)
+{
+    int sum = EXAM_MOST;
+    uint32_t count;
+    for (ExamItem item = 0; item < EXAM_LIMIT; item++) sum += exam_item(exam, item, &count);
+    return sum;
+}
+
 int exam_item(const Exam *exam, ExamItem item, uint32_t *count)
 {
     uint32_t sum = 0;
@@ -57,6 +65,11 @@ int exam_item(const Exam *exam, ExamItem item, uint32_t *count)
         *count = exam->chosen < EXAM_CHOICES || (exam->is_over && exam->rules == EXAM_RULES_2);
         if (*count == 0 || !exam->is_over) return 0;
         return exam->chosen == exam->right ? EXAM_CAUSE_RIGHT : -exam_wrong_price(exam);
+    case EXAM_LIMIT: {
+        int correction = (int)exam_points(exam) - unlimited_points(exam);
+        *count = correction != 0;
+        return correction;
+    }
     case EXAM_ITEMS: break;
     }
     SIM_ASSERT(false);
@@ -65,9 +78,7 @@ int exam_item(const Exam *exam, ExamItem item, uint32_t *count)
 
 uint32_t exam_points(const Exam *exam)
 {
-    int sum = EXAM_MOST;
-    uint32_t count;
-    for (ExamItem item = 0; item < EXAM_ITEMS; item++) sum += exam_item(exam, item, &count);
+    int sum = unlimited_points(exam);
     return sum < 0 ? 0 : sum > EXAM_MOST ? EXAM_MOST : (uint32_t)sum;
 }
 
@@ -80,7 +91,8 @@ void exam_item_text(const Exam *exam, ExamItem item, Text *out)
                                                      {"repair action", "repair actions"},
                                                      {"on a healthy node", "on healthy nodes"},
                                                      {"errors continue", "errors continue"},
-                                                     {"diagnosis", "diagnosis"}};
+                                                     {"diagnosis", "diagnosis"},
+                                                     {"limit of 0 to 100", "limit of 0 to 100"}};
     uint32_t count;
     exam_item(exam, item, &count);
     if (item <= EXAM_NEEDLESS) text_append(out, "%u ", count);

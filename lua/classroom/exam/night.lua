@@ -196,6 +196,7 @@ end
 -- What a repair may do ---------------------------------------------------------------------------------------------------------------
 
 local begun, acted = nil, 0 -- when the repair began; how many actions it had so far
+local typed = ""            -- the repair's text, in lower case and without backslashes
 local is_involved = {}      -- the nodes that a repair has a reason to change, and `c` if c:fix() applies
 local anywhere = {}         -- how the actions begin that a repair has a reason to apply to every node
 
@@ -294,7 +295,15 @@ end)
 action("setslot", function(node, number, state, other) return node:setslot(number, state, other and other_of(other, "setslot")) end)
 action("addslotsrange", function(node, low, high) return node:addslotsrange(low, high) end)
 
--- Commands that only read are free: nothing that they answer leaves the script.
+-- Whether a command's error may be shown: it can quote only what the student has typed, and no server-side script has worded it.
+local function may_show_error(words)
+  for _, word in ipairs(words) do
+    if not typed:find(word, 1, true) then return false end
+  end
+  return words[1] and not words[1]:find "^eval" and not words[1]:find "^fcall"
+end
+
+-- Commands that only read are free: nothing that they answer leaves the script. The first refusal is shown, and the script goes on.
 function methods.call(self, ...)
   local node, words = node_of(self, "call"), {}
   for word in table.concat({ ... }, " "):lower():gmatch "%S+" do words[#words + 1] = word end
@@ -303,7 +312,9 @@ function methods.call(self, ...)
     wait "5s"
     return nil, "no answer within 5 s"
   end
-  return try(node.call, node, ...)
+  local answer, why = try(node.call, node, ...)
+  if trouble == "" and tostring(why):find "^ERR " and may_show_error(words) then trouble = node.name .. " replied: " .. why end
+  return answer, why
 end
 
 local cluster_words = { nodes = {} }
@@ -358,7 +369,7 @@ local function tell_trouble(message, source)
 end
 
 function repair(fn, source)
-  begun = now()
+  begun, typed = now(), source:lower():gsub("\\", "")
   spawn(function()
     local ok, why = pcall(fn)
     if not ok then tell_trouble(why, source) end

@@ -224,11 +224,18 @@ static bool do_cause(Session *session, const ExamLine *line, Text *out, Error *e
     return true;
 }
 
+bool session_is_empty_script(const char *script)
+{
+    return script[strspn(script, " \t\n")] == '\0';
+}
+
 static bool do_script(Session *session, SessionScript kind, const char *text, Text *out, Error *err)
 {
     ExamOutcome outcome;
     bool is_real = kind == SESSION_REPAIR;
     SimTime time = exam_now(session->exam);
+    if (session->is_live && !is_real && session_is_empty_script(text))
+        return error_set(err, "the repair is empty; type a command first");
     bool fine = is_real ? exam_repair(session->exam, text, &outcome, err)
                         : exam_try(session->exam, text, &outcome, err);
     if (!fine) return refuse_untranslated(session->exam, text, exam_translate_script, err);

@@ -29,6 +29,7 @@ typedef struct SessionRepair {
 typedef struct Session {
     Exam *exam;          /* owned by the caller */
     SessionScript reads; /* whether the next lines continue a `try` or a `repair` script */
+    bool is_live;        /* an empty trial is refused; in a record, it keeps its cost */
     Text script;
     Text name; /* of the student */
     ARRAY_OF(SessionLook) looks;
@@ -46,6 +47,7 @@ void session_end(Session *session, Text *out);
 void session_debrief(const Session *session, Text *out);
 void session_deinit(Session *session);
 
+bool session_is_empty_script(const char *script);
 /* Appends "Points: 75 of 100", and a line for each kind of reward or penalty that applies. */
 void session_points(const Exam *exam, Text *out);
 

@@ -33,7 +33,7 @@ export async function testOwnCourse(setup: Setup): Promise<void> {
     readdirSync(site).filter((name) => /^(internals|protocol|howto-homework)/.test(name)),
     [],
   );
-  for (const page of ["reference-glossary", "accessibility", "howto-exam"])
+  for (const page of ["reference-glossary", "accessibility", "reference-exam"])
     assert.ok(filesWith(site, new RegExp(`${page}\\.html`)).includes("search.js"), page);
   for (const folder of [site, join(setup.build, "site")]) assert.deepEqual(filesWith(folder, PAPER_ANSWER), []);
 

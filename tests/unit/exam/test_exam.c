@@ -203,6 +203,11 @@ static void a_mistake_tells_nothing_of_a_reply(void)
     Exam *exam = begin(1);
     CU_ASSERT_TRUE_FATAL(exam_try(exam, "wait(c.n1:call 'CLUSTER MYID')", &outcome, &err));
     CU_ASSERT_PTR_NOT_NULL(strstr(outcome.trouble.text, "\"...\""));
+    CU_ASSERT_TRUE_FATAL(exam_try(exam, "c.n1:call(c.n1:call 'CLUSTER MYID')", &outcome, &err));
+    CU_ASSERT_STRING_EQUAL(outcome.trouble.text, "");
+    CU_ASSERT_TRUE_FATAL(exam_try(exam, "c.n1:call 'PNG' c.n1:restart()", &outcome, &err));
+    CU_ASSERT_PTR_NOT_NULL(strstr(outcome.trouble.text, "n1 replied: ERR unknown command"));
+    CU_ASSERT_TRUE(outcome.actions > 0); /* the script goes on */
     CU_ASSERT_TRUE_FATAL(exam_try(exam, "wait 'soon'", &outcome, &err));
     CU_ASSERT_PTR_NOT_NULL(strstr(outcome.trouble.text, "\"soon\""));
     CU_ASSERT_TRUE_FATAL(exam_try(exam, "while true do end", &outcome, &err));

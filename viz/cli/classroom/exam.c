@@ -140,6 +140,7 @@ static bool submit(Sitting *sitting, const char *line)
     if (!sitting->is_terminal && *line) text_append(&out, "> %s\n", line);
     show(&out);
     uint32_t looks = sitting->session.looks.count;
+    sitting->session.is_live = sitting->is_live;
     bool fine = session_line(&sitting->session, line, &out, &err);
     if (sitting->session.looks.count > looks)
         sitting->host = sitting->session.looks.items[looks].host;

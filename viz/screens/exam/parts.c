@@ -85,8 +85,11 @@ static void describe_alarm(const ExamScreen *desk, Content *content)
 
 static void describe_nodes(const ExamScreen *desk, Content *content)
 {
-    text_append(&content_format(content, CONTENT_TITLE, "Inspect a node")->value,
-                "Each inspection costs points and 30 s.%s",
+    const Exam *exam = desk->session.exam;
+    bool is_last = !exam_is_over(exam) && exam_now(exam) + EXAM_LOOK_TIME >= EXAM_MORNING;
+    text_append(&content_format(content, CONTENT_TITLE, "Inspect a node")->value, "%s%s",
+                is_last ? "The next inspection ends the exam."
+                        : "Each inspection costs points and 30 s.",
                 desk->is_page ? "" : " Keys: Tab, and 1, 2 or 3");
     add_hosts(content, EXAM_SCREEN_NODE, desk->host);
     for (ExamLook look = 0; look < EXAM_LOOKS; look++)
@@ -231,17 +234,27 @@ static void describe_problem(const ExamScreen *desk, Content *content)
     add_plain(content, CONTENT_WARNING, desk->message.text);
 }
 
+/* The confirmation has a row of its own, so that neither a double click nor a repeated key reaches it. */
 static void describe_buttons(const ExamScreen *desk, Content *content)
 {
-    int repair = until_over(desk, EXAM_SCREEN_REPAIR);
-    if (desk->asks) content_add_button(content, "Cancel", EXAM_SCREEN_CANCEL, 0);
-    else
-        text_append(
-            &content_add_button(content, "Try it on a copy", until_over(desk, EXAM_SCREEN_TRY), 0)
-                 ->text,
-            " (-%d)", EXAM_PRICE_TRY);
-    content_add_button(content, desk->asks ? "Confirm and finish" : "Apply the repair", repair, 0)
-        ->mark = repair ? CONTENT_PRIMARY : CONTENT_UNMARKED;
+    int repair = desk->asks ? 0 : until_over(desk, EXAM_SCREEN_REPAIR);
+    Text script = {};
+    editor_text(&desk->editor, &script);
+    text_append(
+        &content_add_button(content, "Try it on a copy", until_over(desk, EXAM_SCREEN_TRY), 0)
+             ->text,
+        " (-%d)", EXAM_PRICE_TRY);
+    content_add_button(content, "Apply the repair", repair, 0)->mark =
+        repair && !exam_screen_asks_cause(desk) ? CONTENT_PRIMARY : CONTENT_UNMARKED;
+    if (desk->asks) {
+        content_format(content, CONTENT_WARNING,
+                       "%sThis ends the exam. If the errors continue, you lose %d points.",
+                       session_is_empty_script(text_chars(&script)) ? "The repair is empty. " : "",
+                       EXAM_PRICE_UNREPAIRED);
+        content_add_button(content, "Confirm and finish", EXAM_SCREEN_CONFIRM, 0);
+        content_add_button(content, "Cancel", EXAM_SCREEN_CANCEL, 0);
+    }
+    text_deinit(&script);
 }
 
 static void describe_results(const ExamScreen *desk, Content *content)
@@ -300,6 +313,7 @@ static void describe_debriefing(const ExamScreen *desk, Content *content)
     if (debriefing->reason.size > 0)
         content_format(content, CONTENT_HEADING, "Why the errors continue");
     add_plain(content, CONTENT_TEXT, text_chars(&debriefing->reason));
+    add_plain(content, CONTENT_WARNING, exam_outcome(exam)->trouble.text);
     if (debriefing->script.size > 0) {
         content_format(content, CONTENT_HEADING, "A repair that would have worked");
         add_lines(content, text_chars(&debriefing->script), NULL);

@@ -132,6 +132,7 @@ static void carry_out(ExamScreen *desk, const char *word)
     editor_text(&desk->editor, &script);
     text_append(&lines, "%s\n%s\n.\n", word, text_chars(&script));
     desk->message = (Error){{0}};
+    desk->session.is_live = true;
     bool fine = check_dots(&desk->editor, &desk->message) &&
                 session_line(&desk->session, word, &out, &desk->message);
     for (const char *at = text_chars(&script); fine; at++) {
@@ -178,10 +179,11 @@ void exam_screen_act(ExamScreen *desk, uint32_t action, int64_t argument)
         break;
     case EXAM_SCREEN_TRY: carry_out(desk, "try"); break;
     case EXAM_SCREEN_REPAIR:
+        desk->asks = !exam_is_over(desk->session.exam) &&
+                     exam_check_diagnosed(desk->session.exam, &desk->message);
+        break;
+    case EXAM_SCREEN_CONFIRM:
         if (asked) carry_out(desk, "repair");
-        else
-            desk->asks = !exam_is_over(desk->session.exam) &&
-                         exam_check_diagnosed(desk->session.exam, &desk->message);
         break;
     case EXAM_SCREEN_REPLAY: desk->wants_replay = exam_is_over(desk->session.exam); break;
     default: break;

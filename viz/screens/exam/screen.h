@@ -21,7 +21,8 @@ enum {
     EXAM_SCREEN_LOOK = 1, /* inspects the selected node; argument: an ExamLook */
     EXAM_SCREEN_CAUSE,    /* submits the diagnosis; argument: the result of exam_screen_drafted */
     EXAM_SCREEN_TRY,
-    EXAM_SCREEN_REPAIR,
+    EXAM_SCREEN_REPAIR, /* asks for confirmation */
+    EXAM_SCREEN_CONFIRM,
     EXAM_SCREEN_CANCEL, /* declines to confirm the repair */
     EXAM_SCREEN_REPLAY,
     EXAM_SCREEN_NODE,   /* selects a node; argument: its host */
@@ -64,11 +65,12 @@ typedef struct ExamScreen {
     uint32_t draft;  /* the cause that is selected but not yet submitted; EXAM_CAUSES if none */
     uint32_t blamed; /* the host that is selected with it; EXAM_HOSTS if none */
     Editor editor;
-    uint32_t host; /* the chosen node */
-    ExamLook read; /* the kind of query whose reply is shown; EXAM_LOOKS for the latest */
-    bool types;    /* the editor of the repair script has the keyboard focus */
-    bool asks;     /* the repair waits for the student's confirmation */
-    char letter;   /* the letter key just pressed to select a cause, or 0; twice submits it */
+    uint32_t host;  /* the chosen node */
+    ExamLook read;  /* the kind of query whose reply is shown; EXAM_LOOKS for the latest */
+    bool types;     /* the editor of the repair script has the keyboard focus */
+    bool asks;      /* the repair waits for the student's confirmation */
+    char letter;    /* the letter key just pressed to select a cause, or 0; twice submits it */
+    char typed[32]; /* what that key has typed, in case it turns out to begin a repair */
     Debriefing debriefing;
     bool is_debriefed;
     /* Asks the caller to replay the exam on the run screen; the caller resets it. */

@@ -1,10 +1,10 @@
 // exam.ts -- the exam in a page (docs/howto/exam.md). viz/screens/exam/parts.c describes its texts and buttons, and
 // site_exam.ts has their places.
-import { readAddress } from "./address";
+import { readAddress, unpackText } from "./address";
 import { type Item, ItemList } from "./content";
 import { setText } from "./dom";
 import { download } from "./download";
-import { chooseSeed, emptyExam, loadExam, randomSeed, saveExam } from "./exam_saved";
+import { chooseSeed, emptyExam, loadExam, randomSeed, type Saved, saveExam } from "./exam_saved";
 import { readJson, type Slotscope, withText } from "./module";
 import { Painter } from "./painter";
 import { Progress } from "./progress";
@@ -17,6 +17,7 @@ enum Action {
   Cause,
   Try,
   Repair,
+  Confirm,
   Cancel,
   Replay,
 }
@@ -36,17 +37,20 @@ interface ExamFacts {
   replayFrom: number; // in virtual seconds
 }
 
+const DOUBLE_CLICK_MS = 600; // the confirmation must not scroll under the pointer before this
 const NIGHT_HEIGHT = 100; // in the px in which the timeline is drawn
 
-/** Shows a trace on the run screen, from a virtual time. */
-export type Replay = (trace: Uint8Array, from: number) => void;
+/** Shows the trace of a recorded exam on the run screen, from a virtual time. */
+export type Replay = (trace: Uint8Array, from: number, record: string) => void;
 
 const part = <T extends HTMLElement = HTMLButtonElement>(id: string): T => document.getElementById(id) as T;
 const pause = (ms: number): Promise<void> => new Promise((next) => setTimeout(next, ms));
+/** These actions cost points. Each blocks the page for half a second, which also absorbs a double click. */
 const busyTexts: Partial<Record<Action, string>> = {
   [Action.Look]: "Waiting for the node.",
+  [Action.Cause]: "Submitting the diagnosis.",
   [Action.Try]: "Simulating the repair on a copy.",
-  [Action.Repair]: "Simulating the repair.",
+  [Action.Confirm]: "Simulating the repair.",
 };
 
 /** Shows a status text and waits until it is painted, because a simulation then blocks the page. The timeout is for
@@ -65,6 +69,7 @@ export class Exam {
   private readonly lists = new Map<string, ItemList>();
   private facts!: ExamFacts;
   private isBusy = false;
+  private stored: Saved | null = null; // what this tab has last seen in the browser's storage
 
   constructor(
     private readonly slotscope: Slotscope,
@@ -72,12 +77,14 @@ export class Exam {
   ) {}
 
   async start(): Promise<void> {
-    const { slotscope, seed } = this,
-      saved = loadExam(seed),
+    const { seed } = this,
       isMistyped = /[#&]seed=/.test(location.hash) && readAddress(location.hash).seed === null;
     new Progress(); // its constructor makes this page's links carry the course progress
     await showBusy("Preparing the exam.");
-    const problem = slotscope.UTF8ToString(withText(slotscope, saved.record, (at) => slotscope._page_exam_open(at)));
+    const { work } = readAddress(location.hash);
+    if (work !== null) return this.replayLink(work);
+    const saved = loadExam(seed),
+      problem = this.open(saved.record);
     this.script.value = saved.draft;
     part<HTMLInputElement>("seed").value = String(seed);
     this.read();
@@ -91,7 +98,24 @@ export class Exam {
         `The seed in the address is not a whole number below 2^64. This exam has seed ${seed}.`;
   }
 
+  /** Returns an error message, or "". */
+  private open(record: string): string {
+    const { slotscope } = this;
+    return slotscope.UTF8ToString(withText(slotscope, record, (at) => slotscope._page_exam_open(at)));
+  }
+
+  /** Shows the replay in a link, and leaves the reader's own exam as it is. */
+  private async replayLink(packed: string): Promise<void> {
+    const record = await unpackText(packed, "record"),
+      problem = "problem" in record ? record.problem : this.open(record.text);
+    if (problem === "") this.facts = readJson<ExamFacts>(this.slotscope, this.slotscope._page_exam());
+    window.addEventListener("popstate", () => location.reload());
+    if (problem === "" && this.facts.isOver) this.replay();
+    else part("busy").textContent = problem || "The exam in this link is not finished, so it has no replay.";
+  }
+
   private listen(): void {
+    window.addEventListener("storage", () => this.followOtherTab());
     const onClick = (id: string, act: () => unknown): void => part(id).addEventListener("click", act);
     for (const id of ["download", "submit"]) onClick(id, () => this.download());
     onClick("another", () => location.assign(`#seed=${randomSeed()}`));
@@ -118,12 +142,15 @@ export class Exam {
   // --- actions ---
 
   private async act(action: Action, argument = 0): Promise<void> {
-    if (this.isBusy) return;
-    if (action === Action.Replay) return this.replay();
+    if (this.isBusy || this.followOtherTab()) return;
+    if (action === Action.Replay) {
+      history.pushState(history.state, "", location.hash);
+      return this.replay();
+    }
     const { slotscope, script } = this,
       typed = script.value,
       needsScript = action === Action.Try || action === Action.Repair;
-    const busyText = action === Action.Repair && !this.facts.asks ? undefined : busyTexts[action];
+    const busyText = busyTexts[action];
     this.isBusy = true;
     if (busyText) await showBusy(busyText);
     const begun = performance.now(),
@@ -138,6 +165,8 @@ export class Exam {
     this.show();
     if (action === Action.Look) part("answer").scrollIntoView({ block: "nearest" });
     if (action === Action.Try) part("results").scrollIntoView({ block: "nearest" });
+    if (action === Action.Repair)
+      setTimeout(() => part("buttons").scrollIntoView({ block: "nearest" }), DOUBLE_CLICK_MS);
     if (action === Action.Cause) script.focus();
     if (step > 0 && this.facts.isOver) part("end").focus();
   }
@@ -148,8 +177,24 @@ export class Exam {
     this.save();
   }
 
+  /** Takes over what another tab has saved. Returns true if the page reloads, because that tab has taken an action. */
+  private followOtherTab(): boolean {
+    if (!this.stored) return false;
+    const { record, draft } = loadExam(this.seed);
+    if (draft !== this.stored.draft) {
+      this.script.value = this.stored.draft = draft;
+      if (this.facts.asks) void this.act(Action.Cancel);
+    }
+    if (record === this.stored.record) return false;
+    location.reload();
+    return true;
+  }
+
   private save(): void {
-    const isStored = saveExam(this.seed, { record: this.facts.record, draft: this.script.value });
+    if (this.followOtherTab()) return;
+    const saved = { record: this.facts.record, draft: this.script.value },
+      isStored = saveExam(this.seed, saved);
+    this.stored = isStored ? saved : null;
     const where = isStored ? "The exam is saved in this browser." : "The exam is lost when you close this tab.";
     setText(part("saved"), `${where} To submit it, download the record.`);
   }
@@ -174,10 +219,9 @@ export class Exam {
       bytes = slotscope._page_exam_trace(size);
     const trace = slotscope.HEAPU8.slice(bytes, bytes + slotscope.HEAPU32[size >> 2]!);
     slotscope._free(size);
-    history.pushState(history.state, "", location.hash);
     document.body.replaceChildren();
     document.querySelector("link[href='site.css']")?.remove();
-    this.showTrace(trace, this.facts.replayFrom);
+    this.showTrace(trace, this.facts.replayFrom, this.facts.record.replace(/^name [^=].*\n/gm, ""));
   }
 
   // --- the page ---

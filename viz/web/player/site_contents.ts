@@ -10,7 +10,7 @@ export const STUDENT_PAGES = [
   "howto-install",
   "howto-free-play",
   "howto-recipes",
-  "howto-exam",
+  "reference-exam",
   "reference-glossary",
   "reference-keys",
   "reference-lua",

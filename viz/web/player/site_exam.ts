@@ -3,7 +3,7 @@ import { htmlPage } from "./site_html";
 
 const body = `<nav aria-label="Course">
 <a href="index.html">All lessons</a>
-<a href="howto-exam.html">Rules of the exam</a>
+<a href="reference-exam.html">Rules of the exam</a>
 <a href="accessibility.html">Accessibility</a>
 </nav>
 <noscript>This page requires JavaScript.</noscript>
@@ -33,8 +33,8 @@ const body = `<nav aria-label="Course">
 <section>
 <div id="repair" class="items"></div>
 <textarea id="script" rows="7" spellcheck="false" autocapitalize="off" autocomplete="off" autocorrect="off" aria-labelledby="repair"></textarea>
+<div id="buttons" class="items" aria-live="polite"></div>
 <div id="problem" role="alert"></div>
-<div id="buttons" class="items"></div>
 <div id="results" aria-live="polite"></div>
 </section>
 </div>

@@ -9,6 +9,7 @@
 #include "viz/os/files.h"
 #include "viz/os/output.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -203,13 +204,35 @@ static void act(void *self, Shell *shell, Hit hit)
     if (desk->wants_replay) push_replay(player, shell);
 }
 
-static void prepare_click(ExamScreen *desk, const Input *input)
+/* Returns whether to ignore the click: a double click must neither pay twice, nor answer the question that it raises. */
+static bool prepare_click(ExamScreen *desk, const Input *input)
 {
     const Hit *hit = hit_at(&desk->surface.hits, input->at);
+    if (input->clicks > 1 && (!hit || hit->action <= EXAM_SCREEN_CONFIRM)) return true;
     desk->letter = 0;
     finish_name(desk);
     if (!hit) desk->types = desk->asks = false;
     else if (hit->action == EXAM_SCREEN_SCRIPT) exam_screen_place_cursor(desk, input->at);
+    return false;
+}
+
+/* A character that is no shortcut at present begins a repair, together with a cause's letter just before it. Otherwise
+ * the rest of a command such as c.n2:thaw() would act as shortcuts. */
+static void notice_repair(ExamScreen *desk, const Input *input)
+{
+    uint32_t key = binding_key(input);
+    bool is_cause = exam_screen_asks_cause(desk) && key - 'a' < exam_screen_cause_count(desk);
+    if (is_cause) snprintf(desk->typed, sizeof(desk->typed), "%s", input->text);
+    if (is_cause || key - '1' < EXAM_LOOKS || key == '?' || key == ' ' ||
+        (key == 'n' && !desk->letter) || exam_is_over(desk->session.exam))
+        return;
+    if (desk->letter) {
+        editor_insert(&desk->editor, desk->typed);
+        desk->draft = EXAM_CAUSES;
+        desk->blamed = EXAM_HOSTS;
+    }
+    desk->letter = 0;
+    exam_screen_act(desk, EXAM_SCREEN_SCRIPT, 0);
 }
 
 static bool input(void *self, Shell *shell, const Input *event)
@@ -219,13 +242,14 @@ static bool input(void *self, Shell *shell, const Input *event)
     bool is_command =
         key & KEY_CTRL ? event->key != KEY_PASTE : event->key >= KEY_F1 && event->key < KEY_PASTE;
     bool is_typed = event->kind == INPUT_TEXT || (event->kind == INPUT_KEY && !is_command);
+    if (event->kind == INPUT_TEXT && !desk->types_name && !desk->types) notice_repair(desk, event);
     bool is_used = is_typed && (desk->types_name || desk->types || event->key == KEY_PASTE);
-    if (event->kind == INPUT_MOUSE_UP) prepare_click(desk, event);
+    bool is_ignored = event->kind == INPUT_MOUSE_UP && prepare_click(desk, event);
     if (is_used && desk->types_name && event->key != KEY_PASTE) type_name(desk, event);
     else if (is_used && event->kind == INPUT_TEXT) editor_insert(&desk->editor, event->text);
     else if (is_used) type_key(desk, event);
     save(self, shell, recorded);
-    return is_used;
+    return is_used || is_ignored;
 }
 
 /* Leaving the exam loses nothing, because the screen below it keeps it open. */
