@@ -53,6 +53,14 @@ async function testSearch(setup: Setup, site: string): Promise<void> {
   await tab.checkAccessibility("the results of a search");
   await page.keyboard.press("Escape");
   await page.locator("[role=search] a").first().waitFor({ state: "detached" });
+  for (const query of ["ASK", "what is ASK", "What does ASK mean?"]) {
+    await field.fill(query);
+    assert.equal(await page.locator("[role=search] a").first().innerText(), "Definition: ASK", query);
+  }
+  await page.getByRole("link", { name: "Definition: ASK" }).click();
+  await page.locator("tr:target", { hasText: "A redirect for one request" }).waitFor();
+  await page.goBack();
+  await page.getByRole("link", { name: "Definition: ASK" }).waitFor();
   await field.fill(heading);
   await page.keyboard.press("Enter");
   await page.keyboard.press("Enter");

@@ -8,6 +8,7 @@ import { escaped, htmlPage, inWholeCourse, type Page, type Scenario, type Sectio
 
 export const COURSE_GUIDE = "docs/guide/README.md";
 const CONTENTS = "docs/README.md";
+const GLOSSARY = "docs/reference/glossary.md";
 const PAPER_EXAM = "docs/guide/paper-exam.md";
 const OPENING_COMMAND = /^(# .*\n\n) {4}\S*slotscope view \S+\n/;
 
@@ -79,6 +80,25 @@ function sectionsOf(name: string, html: string): Section[] {
   }));
 }
 
+/** Gives each row of the glossary an anchor. */
+const withTermAnchors = (html: string): string =>
+  html.replace(
+    /<tr>(?=\s*<td[^>]*>(.*?)<\/td>)/g,
+    (_, term: string) => `<tr id="term.${plainText(term).replace(/\W+/g, "-")}">`,
+  );
+
+/** Each term of the glossary is a result of its own. */
+function termsOf(name: string, html: string): Section[] {
+  return [...html.matchAll(/<tr id="([^"]*)">\s*<td[^>]*>(.*?)<\/td>(.*?)<\/tr>/gs)].map(
+    ([, anchor, term, meaning]) => ({
+      address: `${name}.html#${anchor}`,
+      page: "Definition",
+      heading: plainText(term!),
+      text: plainText(meaning!),
+    }),
+  );
+}
+
 /** Returns the HTML of a Markdown file, and the pictures and other files that it needs. `names` has all pages by path. */
 function convert(path: string, names: Map<string, string>): { title: string; html: string; needed: string[] } {
   const source = readFileSync(path, "utf8").replace(OPENING_COMMAND, "$1"),
@@ -99,7 +119,11 @@ function convert(path: string, names: Map<string, string>): { title: string; htm
       linkTo(join(dirname(path), link), anchor, text),
     );
   const title = /^# (.*)/m.exec(source)?.[1] ?? basename(path);
-  return { title: withOptionalNumbers(title), html: withOptionalNumbers(html), needed };
+  return {
+    title: withOptionalNumbers(title),
+    html: withOptionalNumbers(path === GLOSSARY ? withTermAnchors(html) : html),
+    needed,
+  };
 }
 
 function withPlayButton(html: string, scenario?: Scenario): string {
@@ -138,7 +162,7 @@ export function renderManual(output: string, scenarios: Scenario[]): Record<stri
       files: needed.map((file) => basename(file)),
       guideOf: scenario?.name,
       only: path === PAPER_EXAM ? "answers" : STUDENT_PAGES.includes(name) ? undefined : "course",
-      sections: path === CONTENTS ? [] : sectionsOf(name, html),
+      sections: path === CONTENTS ? [] : [...sectionsOf(name, html), ...termsOf(name, html)],
     };
   }
   return pages;

@@ -9,8 +9,10 @@ declare global {
 
 const RESULTS_MAX = 10;
 const PHRASE_BOOST = 4; // for a section that has the words in the order of the query
+const HEADING_BOOST = 16; // for one whose heading is the query
 const EXCERPT_BEFORE = 30; // characters
 const EXCERPT_LENGTH = 110;
+const QUESTION = /^what(?:'s| is| are| does| do) (?:an? |the )?(.+?)(?: mean)?\??$/i; // only its subject is searched
 const SEPARATOR = /[^\p{L}\p{N}]+/u;
 
 /** A word of the query. */
@@ -84,13 +86,19 @@ function statusText(count: number): string {
 
 /** Lists the sections that have all words of the query, or else those that have some. */
 function show(): void {
-  const query = input.value.trim(),
+  history.replaceState({ query: input.value }, ""); // for site_sidebar.ts
+  const query = input.value.trim().replace(QUESTION, "$1"),
     phrase = phraseOf(query),
     words = [...new Set(phrase.split(" ").filter(Boolean))].map(lookUp),
     wanted = new Set(words.flatMap(({ terms }) => terms));
   // MiniSearch skips a match whose boost is 0.
-  const boostDocument = (id: number, term: string) =>
-    wanted.has(term) ? (phrases[id]!.includes(phrase) ? PHRASE_BOOST : 1) : 0;
+  const boostOf = (id: number): number =>
+    phraseOf(slotscopeSections[id]!.heading) === phrase
+      ? HEADING_BOOST
+      : phrases[id]!.includes(phrase)
+        ? PHRASE_BOOST
+        : 1;
+  const boostDocument = (id: number, term: string) => (wanted.has(term) ? boostOf(id) : 0);
   const complete = index.search(query, { combineWith: "AND", boostDocument }),
     found = complete.length > 0 ? complete : index.search(query, { boostDocument }),
     listed = found.slice(0, RESULTS_MAX);

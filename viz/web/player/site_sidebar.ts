@@ -38,5 +38,9 @@ export function startSidebar(): void {
     form.querySelector("a")?.focus();
   });
   loadSearchOnInput(form);
+  // The reader has come back from a result.
+  const query = (history.state as { query?: string } | null)?.query;
+  if (query)
+    Object.assign(form.querySelector("input")!, { value: query }).dispatchEvent(new Event("input", { bubbles: true }));
   startContents(document.querySelector(".sidebar nav")!);
 }
