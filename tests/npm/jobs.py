@@ -238,6 +238,13 @@ class Package(unittest.TestCase):
                 self.assertRegex(self.slotscope(*words, status=2), r"^slotscope: [^\n]*npm package[^\n]*; [^\n]+\n$")
         self.assertEqual(files_of(self.folder), {})
 
+    def test_help_has_only_what_the_package_runs(self) -> None:
+        self.assertIn("follow the link Manual", self.slotscope("--help"))
+        self.assertNotRegex(self.slotscope("--help"), r"slotscope (render|plot)")
+        for command, option in (("view", "--lens"), ("exam", "--view"), ("serve", "--view"), ("fork", "--show"), ("grade", "--zip")):
+            with self.subTest(command):
+                self.assertNotIn(f"\n  {option} ", self.slotscope("help", command))
+
     def test_limits_of_a_grader(self) -> None:
         records = {
             "fine": "seed 7\n",
@@ -295,14 +302,17 @@ class Package(unittest.TestCase):
         self.assertIn("browser", self.slotscope("new", "my.lua"))
         scenario = self.folder / "my.lua"
         scenario.write_text('cluster { primaries = 3, requirepass = "Pr0dSecret" }\n')  # a local view never refuses
-        with self.running("view", "my.lua", BROWSER="no-such-browser") as process:
+        with self.running("view", "--theme=light", "my.lua", "--scale", "1.5", BROWSER="no-such-browser") as process:
             self.await_from(process, "the first page", lambda: "in a browser" in self.output())
             (name,) = re.findall(r"open (.*) in a browser", self.output())
             page = Path(subprocess.check_output(["winepath", name], text=True).strip() if OPTIONS.wine else name)
+            self.assertRegex(page.read_text(encoding="utf-8")[:200], r'<html data-viewed="\d+" [^>]*1\.50[^>]*-theme="light"')
             scenario.write_text("error(")
             self.await_from(process, "the syntax error", lambda: "my.lua:1" in self.output())
+            self.await_from(process, "the error in the page", lambda: b"my.lua:1" in page.read_bytes())
             scenario.write_text('title "A second title"\ncluster { primaries = 3 }\nwait "1s"\n')
             self.await_from(process, "the second page", lambda: b"<title>A second title" in page.read_bytes())
+            self.assertNotIn(b"my.lua:1", page.read_bytes())
             if os.name != "nt" and not OPTIONS.wine:
                 self.interrupt(process)
                 self.assertFalse(page.parent.exists())

@@ -78,16 +78,15 @@ static bool is_command(const CommandLine *line, const char *name)
 
 static bool read_size(const CommandLine *line, Options *o, Error *err)
 {
-    const char *size = line->values[OPTION_SIZE].text, *scale = line->values[OPTION_SCALE].text;
-    char rest, *end;
+    const char *size = line->values[OPTION_SIZE].text;
+    char rest;
     if (size && (sscanf(size, "%dx%d%c", &o->width, &o->height, &rest) != 2 || o->width < 320 ||
                  o->width > 7680 || o->height < 240 || o->height > 4320))
         return error_set(err, "--size %s: expected WIDTHxHEIGHT from 320x240 to 7680x4320", size);
-    if (!scale) return true;
-    o->scale = strtof(scale, &end);
+    if (!line->values[OPTION_SCALE].text) return true;
+    if (!cli_scale(line, &o->scale, err)) return false;
     o->app.enlargement = fminf(fmaxf(o->scale - 1, 0), ENLARGEMENT_MAX);
-    return (*end == '\0' && o->scale >= 0.5f && o->scale <= 4) ||
-           error_set(err, "--scale %s: expected a number from 0.5 to 4", scale);
+    return true;
 }
 
 static bool read_branch(const CommandLine *line, Options *o, Error *err)

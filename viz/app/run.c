@@ -627,7 +627,7 @@ static void restore_saved_actions(App *app)
     if (continues) return;
     script_warnings(app->source.script, &app->run.warning_count);
     app->run.screen.is_restored = true;
-    run_notify(app, "Your earlier actions are restored.%s",
+    run_notify(app, "This run's actions are restored.%s",
                app->run.screen.setup[0] && run_screen_is_upright(&app->run.screen)
                    ? " The setup starts a new run."
                    : "");

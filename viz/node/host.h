@@ -44,8 +44,8 @@ int js_child(void (*work)(void *state, Text *result), void *state, bool is_silen
 int js_capture(const char *const *words, uint32_t count, const char *input, uint32_t input_size,
                uint32_t seconds, Text *output, Text *errors);
 /* After this program has ended, the host runs `words` (page or site), opens the result, and repeats that whenever the
- * file `path` is saved. */
-void js_view(const char *const *words, uint32_t count, const char *path);
+ * file `path` is saved. Each page gets the `attributes` in its <html> tag. */
+void js_view(const char *const *words, uint32_t count, const char *path, const char *attributes);
 
 /* --- pool.ts --- */
 

@@ -111,9 +111,31 @@ const CliCommand *cli_find_command(const char *name, Error *err)
 #define HELP_WIDTH  80
 #define HELP_INDENT 22 /* the column of an option's description */
 
+#ifdef SLOTSCOPE_NPM
+/* The npm package has no window and draws no images (viz/node/view.c). Its help omits these commands and options. */
+static const char absent[] =
+    ",render,plot,exam --view,serve --view,grade --zip,fork --view,fork -o,fork --show,"
+    "fork --size,fork --scale,fork --theme,view --level,view --select,view --as,view --lens,"
+    "view --tab,view --size,";
+static const char manual_note[] =
+    "\nThe npm package shows runs in a browser. To read the manual, including the pages\n"
+    "named docs/..., run `slotscope view` and follow the link Manual.\n";
+#else
+static const char absent[] = "", manual_note[] = "";
+#endif
+
+/* `option` is "" for the command itself. */
+static bool is_available(const char *command, const char *option)
+{
+    char entry[64];
+    snprintf(entry, sizeof(entry), ",%s%s%s,", command, *option ? " " : "", option);
+    return strstr(absent, entry) == NULL;
+}
+
 /* Prints the line of a command in the overview, with only its first operand. */
 static void print_summary(const char *name, const char *operands, const char *summary)
 {
+    if (!is_available(name, "")) return;
     printf("  slotscope %s %-*.*s  %s\n", name, 14 - (int)strlen(name), (int)strcspn(operands, " "),
            operands, summary);
 }
@@ -134,6 +156,7 @@ void cli_print_commands(void)
          "  slotscope view 9\n"
          "  slotscope new my.lua\n"
          "  slotscope view my.lua");
+    fputs(manual_note, stdout);
 }
 
 /* Continues the help of an option at this column. .ci/cli_docs.py and the completions join the lines that begin with
@@ -156,6 +179,7 @@ void cli_print_help(const CliCommand *command)
            command->name, has_options ? " [options]" : "", *command->operands ? " " : "",
            command->operands, command->summary, command->text, has_options ? "\n" : "");
     for (const Option *option = command->options; option->name; option++) {
+        if (!is_available(command->name, option->name)) continue;
         printf("  %s %-*s  %s", option->name, 17 - (int)strlen(option->name),
                option->value ? option->value : "", option->help);
         if (option->choices)
@@ -163,7 +187,7 @@ void cli_print_help(const CliCommand *command)
         if (option->fallback) printf(" (default %s)", option->fallback);
         puts(option->is_required ? " (required)" : "");
     }
-    printf("\nExample:\n%s", command->examples);
+    printf("\nExample:\n%s%s", command->examples, manual_note);
 }
 
 /* --- derived values --- */
@@ -178,6 +202,15 @@ bool cli_beat(const CommandLine *line, bool allows_all, uint32_t *beat, Error *e
     if (digits <= 6 && text[digits] == '\0') *beat = (uint32_t)strtoul(text, NULL, 10);
     return *beat > 0 || error_set(err, "--beat %s: expected the number of a beat, from 1%s", text,
                                   allows_all ? ", all, or end" : "");
+}
+
+bool cli_scale(const CommandLine *line, float *scale, Error *err)
+{
+    const char *text = line->values[OPTION_SCALE].text;
+    char *end = NULL;
+    *scale = text ? strtof(text, &end) : 0;
+    return !text || (*end == '\0' && *scale >= 0.5F && *scale <= 4) ||
+           error_set(err, "--scale %s: expected a number from 0.5 to 4", text);
 }
 
 void cli_describe_missing_beat(const char *path, uint32_t beat, uint32_t count, Error *err)

@@ -28,6 +28,8 @@ bool cli_gives_seed(const CommandLine *line);
 #define CLI_END_CARD UINT32_MAX /* the result for "--beat end", accepted only with allows_all */
 /* Parses the option --beat, which counts from 1. *beat is 0 without the option, and for "all" if `allows_all`. */
 [[nodiscard]] bool cli_beat(const CommandLine *line, bool allows_all, uint32_t *beat, Error *err);
+/* Parses the option --scale. *scale is 0 without it. */
+[[nodiscard]] bool cli_scale(const CommandLine *line, float *scale, Error *err);
 void cli_describe_missing_beat(const char *path, uint32_t beat, uint32_t count, Error *err);
 
 #endif

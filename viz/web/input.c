@@ -4,12 +4,11 @@
 /* The bits of page_input's `flags`, as in viz/web/player/input.ts. */
 enum { FLAG_REPEAT = 1, FLAG_DRAG = 2, FLAG_POSITIONAL = 4 };
 
-/* The browser moves the focus, fills the screen and closes the page. A page has no blank screen, and has a show of
- * hands only in a lesson. */
+/* The browser moves the focus, fills the screen and closes the page. A page has a show of hands only in a lesson. */
 static bool is_for_window(uint32_t action)
 {
     return action == SHELL_FOCUS || action == RUN_SELECT_NEXT || action == SHELL_FULL_SCREEN ||
-           action == SHELL_QUIT || action == SHELL_BLANK ||
+           action == SHELL_QUIT ||
            (action == LESSON_HANDS && !app_shows(web_app(), &lesson_screen_kind));
 }
 
@@ -70,6 +69,12 @@ EXPORT void page_activate(int action, int argument)
     if (action == WEB_TO_FOLDER) web_return_to_folder();
     else if (action != 0 && app->shell->stack.count > 0)
         shell_act(app->shell, (Hit){.action = (uint32_t)action, .argument = argument});
+}
+
+/* Whether the user has blanked the screen, until the next key. */
+EXPORT bool page_is_blank(void)
+{
+    return web_app()->shell->is_blank;
 }
 
 /* --- the list of keys --- */

@@ -27,10 +27,10 @@ WEB_LINK := $(if $(SMALLEST),-O2 -s BINARYEN_EXTRA_PASSES=-Oz,-O1) -s ALLOW_MEMO
   -s EXPORTED_FUNCTIONS=_malloc,_free -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
 WEB_OS := child.c files.c interrupt.c output.c place.c progress.c report.c
 # A page has no command line, start screen or child processes.
-WEB_APP_OMITTED := $(patsubst %,viz/app/%.c,course_entry options warnings reload progress_file work_folder) \
+WEB_APP_OMITTED := $(patsubst %,viz/app/%.c,course_entry options reload progress_file work_folder) \
   viz/screens/start/% viz/screens/drill/control/repair.c
 WEB_SRC := $(SIM_SRC) $(filter-out viz/screens/start/% viz/course/case_fold.c,$(VIZ_SRC)) $(filter-out %.a,$(LUA_SRC)) \
-  $(call under,viz/web) $(addprefix viz/os/,$(WEB_OS)) $(TEXT_SRC) \
+  $(call under,viz/web) viz/app/render_shots.c $(addprefix viz/os/,$(WEB_OS)) $(TEXT_SRC) \
   $(filter-out $(WEB_APP_OMITTED),$(APP_LOGIC_SRC))
 WEB_OBJ := $(call objects,$(WEB_SRC),$(WEB)/obj)
 NOTICES := LICENSE docs/notices/program.txt docs/notices/player.txt

@@ -5,7 +5,8 @@ import { testAccessibility } from "./accessibility_test";
 import { launch } from "./chromium";
 import { testCourse } from "./course_test";
 import { testDiagnosis } from "./diagnosis_test";
-import { testExam } from "./exam_test";
+import { testDrafts } from "./drafts_test";
+import { testExam, testExamSlips } from "./exam_test";
 import { testFolders } from "./folder_test";
 import { testHomework } from "./homework_test";
 import { testLabs } from "./lab_test";
@@ -14,6 +15,7 @@ import { testManual } from "./manual_test";
 import { testOwnCourse } from "./own_course_test";
 import { testParts } from "./parts_test";
 import { testPlayground, testWalkthrough } from "./playground_test";
+import { testPrint } from "./print_test";
 import { testRequest } from "./request_test";
 import { testRestore } from "./restore_test";
 import { testRun, testShapes } from "./run_test";
@@ -54,6 +56,9 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   homework: testHomework,
   restore: testRestore,
   exam: testExam,
+  "exam-slips": testExamSlips,
+  drafts: testDrafts,
+  print: testPrint,
   course: testCourse,
 };
 

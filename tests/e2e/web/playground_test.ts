@@ -129,7 +129,7 @@ async function checkLimits(page: Page, address: string): Promise<void> {
   await shows(page, ".sentence", "It runs.");
   // That was an edit of the script of a link, which leaves the earlier edit in the menu.
   await page.getByText("Examples", { exact: true }).click();
-  await press(page, "partition.lua");
+  await page.getByRole("button", { name: /^partition\.lua/ }).click();
   await shows(page, ".cm-content", "partition:heal()");
 }
 

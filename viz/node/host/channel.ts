@@ -16,9 +16,10 @@ export type Request =
   | { kind: "endCommand" } // reply: 1 if a process was left
   | { kind: "temporary"; path: string; exists: boolean }
   | { kind: "print"; descriptor: number; bytes: Uint8Array } // reply: nothing
+  | { kind: "error"; bytes: Uint8Array } // a copy of what is written to standard error
   | { kind: "prompt" } // reply: the bytes that were typed
   | { kind: "columns"; descriptor: number } // reply: the width of the terminal
-  | { kind: "view"; words: string[]; path: string }
+  | { kind: "view"; words: string[]; path: string; attributes: string }
   | { kind: "exit"; status: number };
 
 export interface Reply {

@@ -79,6 +79,7 @@ export class Files {
   private move(file: OpenFile, part: Buffer, writes: boolean): number {
     const { descriptor, position } = file;
     if (writes && descriptor === 2 && this.isSilent) return part.length;
+    if (writes && descriptor === 2) this.channel?.send({ kind: "error", bytes: Uint8Array.from(part) });
     if (this.channel && descriptor <= 2 && (IS_WINDOWS || !writes) && isatty(descriptor)) {
       if (!writes) return this.readTerminal(this.channel, part);
       this.channel.ask({ kind: "print", descriptor, bytes: Uint8Array.from(part) }); // the console needs UTF-16

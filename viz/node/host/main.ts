@@ -16,7 +16,7 @@ function convertPaths(words: string[]): string[] {
 
 async function main(): Promise<void> {
   const result = await runCommandLine(convertPaths(process.argv.slice(2)));
-  process.exit(result.view ? await view(result.view.words, result.view.path) : result.status);
+  process.exit(result.view ? await view(result.view) : result.status);
 }
 
 const data = workerData as RunData | PoolData;

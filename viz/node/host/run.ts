@@ -16,6 +16,7 @@ import { describeStartFailure, startThread, type ThreadData } from "./thread.ts"
 
 export const SIGNALS: NodeJS.Signals[] = ["SIGINT", "SIGTERM", "SIGHUP"];
 const REPEAT_MS = 1000; // a second signal ends the program only after this time, as viz/os/interrupt.h says
+const ERRORS_KEPT = 2000; // bytes
 const EXIT_BAD_INPUT = 2; // as when the native program cannot start a process
 
 export interface RunData extends ThreadData {
@@ -27,7 +28,8 @@ export interface RunData extends ThreadData {
 /** `view` is set if the command was view: the command line that writes the page, and the file to watch. */
 export interface RunResult {
   status: number;
-  view?: { words: string[]; path: string };
+  errors: string; // the end of its standard error
+  view?: { words: string[]; path: string; attributes: string };
 }
 
 /** Runs the program in the thread that runCommandLine has started. */
@@ -39,8 +41,13 @@ export function serveProgram({ commandLine, words, port }: RunData): void {
     ...new Pool(code, memory, channel).imports(),
     js_catch_signals: () => void Atomics.store(words, CATCHES, 1),
     js_signal: () => channel.signal,
-    js_view: (list: number, count: number, path: number) =>
-      channel.send({ kind: "view", words: memory.texts(list, count), path: memory.text(path) }),
+    js_view: (list: number, count: number, path: number, attributes: number) =>
+      channel.send({
+        kind: "view",
+        words: memory.texts(list, count),
+        path: memory.text(path),
+        attributes: memory.text(attributes),
+      }),
   });
   channel.send({ kind: "started" });
   channel.send({ kind: "exit", status: program.run(["slotscope", ...commandLine]) });
@@ -62,6 +69,7 @@ class Run {
   private phase: "starting" | "running" | "ended" = "starting";
   private firstSignalAt = 0;
   private cancelPrompt?: () => void;
+  private errors = Buffer.alloc(0);
   private view: RunResult["view"];
 
   constructor(
@@ -114,7 +122,7 @@ class Run {
     this.cleanUp();
     this.ports.port1.close();
     for (const signal of SIGNALS) process.off(signal, this.listener);
-    this.onEnd({ status, view: this.view });
+    this.onEnd({ status, errors: this.errors.toString(), view: this.view });
   }
 
   private onSignal(signal: NodeJS.Signals): void {
@@ -156,6 +164,7 @@ class Run {
     else if (request.kind === "endCommand") reply(Number(this.command.end()));
     else if (request.kind === "temporary") this.temporaries[request.exists ? "add" : "delete"](request.path);
     else if (request.kind === "print") terminal(request.descriptor).write(request.bytes, () => reply(0));
+    else if (request.kind === "error") this.errors = Buffer.concat([this.errors, request.bytes]).subarray(-ERRORS_KEPT);
     else if (request.kind === "prompt") this.prompt();
     else if (request.kind === "columns") reply(terminal(request.descriptor).columns ?? 0);
     else if (request.kind === "view") this.view = request;

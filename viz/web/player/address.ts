@@ -75,7 +75,9 @@ export function withBeat(hash: string, beat: number): string {
   return `#${[`beat=${beat}`, ...others].join("&")}`;
 }
 
-export const withoutWork = (hash: string): string => hash.replace(/(^#|&)work=[^&]*/, "").replace(/^[#&]?/, "#");
+/** Returns the URL fragment `hash` without the actions of a link and their moment. */
+export const withoutWork = (hash: string): string =>
+  hash.replace(/(^#|&)(work|t|request)=[^&]*/g, "").replace(/^[#&]?/, "#");
 
 export function setAddress(address: string, isNewEntry: boolean): void {
   try {

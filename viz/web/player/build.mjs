@@ -77,7 +77,7 @@ const [dark, light, contrast] = ["dark", "light", "dark"].map((scheme, theme) =>
 const chosen = Object.entries({ dark, light, contrast }).map(([name, rule]) => `:root[data-theme=${name}]${rule}`);
 writeFileSync(
   join(folder, "themes.css"),
-  `:root${dark}@media (prefers-color-scheme:light){:root${light}}${chosen.join("")}`,
+  `:root${dark}@media (prefers-color-scheme:light){:root${light}}${chosen.join("")}.slides${light}`,
 );
 /** @type {(name: string, paths: string[]) => void} */
 const joinStyles = (name, paths) => {
@@ -97,5 +97,6 @@ joinStyles("player.css", [
   "editor.css",
   "playground.css",
   "zoom.css",
+  "print.css",
 ]);
 joinStyles("site.css", ["site.css", "exam.css"]);

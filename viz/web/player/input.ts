@@ -1,4 +1,5 @@
 // input.ts -- translates keyboard and pointer events to the view's Input (viz/sdl/input.h).
+import { element } from "./dom";
 import { showKeys } from "./keys";
 import { type Slotscope, withText } from "./module";
 
@@ -63,7 +64,26 @@ export function sendKey(slotscope: Slotscope, event: KeyboardEvent): boolean {
     key = special ?? character.codePointAt(0)!;
   const isTaken = send(slotscope, isText ? Kind.Text : Kind.Key, key, modifiersOf(event), flags, event.key);
   if (slotscope._page_wants_keys()) showKeys(slotscope);
+  if (slotscope._page_is_blank()) showBlank(slotscope);
   return isTaken;
+}
+
+/** Covers the page until the next key or click, which does nothing else. */
+function showBlank(slotscope: Slotscope): void {
+  const cover = Object.assign(element("dialog", "blank"), { ariaLabel: "Blank screen. Press any key." });
+  const uncover = (event: Event): void => {
+    if (event instanceof KeyboardEvent && (event.repeat || ofBrowser.has(event.key))) return;
+    event.preventDefault();
+    cover.close();
+  };
+  cover.addEventListener("keydown", uncover);
+  cover.addEventListener("click", uncover);
+  cover.addEventListener("close", () => {
+    cover.remove();
+    send(slotscope, Kind.Key, keys.get("Escape")!, 0, 0, "");
+  });
+  document.body.append(cover);
+  cover.showModal();
 }
 
 export function sendPaste(slotscope: Slotscope, text: string): void {

@@ -379,7 +379,8 @@ export class LessonView {
     // Except on a phone, the time of a run stands beside the time bar, and the header keeps what is said before it.
     const clock =
       isRun && this.root.dataset.layout !== "stacked" ? facts.clock.replace(/( \u00b7 )?[\d.]+ s$/, "") : facts.clock;
-    this.header.show({ ...facts, clock, state: facts.state || (isEdited ? "Edited" : "") }, beat);
+    const isExample = this.session.data.examples?.some(({ text }) => text === this.session.run.text);
+    this.header.show({ ...facts, clock, state: facts.state || (isEdited && !isExample ? "Edited" : "") }, beat);
     // The caption of a running cluster changes too often to be read aloud.
     const isQuiet = isRun && !this.slotscope._page_stands();
     this.content.root.setAttribute("aria-live", isQuiet ? "off" : "polite");

@@ -5,6 +5,7 @@ import { Exam } from "./exam";
 import { createMeasure, loadFonts } from "./fonts";
 import { type Slotscope, startModule } from "./module";
 import { Player } from "./player";
+import { printAsSlides } from "./print";
 import { type RunData, Session } from "./session";
 import { StartCluster } from "./start_cluster";
 import { startTheme } from "./theme";
@@ -39,10 +40,11 @@ function reportLoadFailure(error: unknown): never {
 function play(slotscope: Slotscope, session: Session): void {
   const player = new Player(session);
   player.start();
+  printAsSlides(session);
   window.slotscope = Object.assign(slotscope, { player });
 }
 
-function replayExam(slotscope: Slotscope, trace: Uint8Array, from: number): void {
+function replayExam(slotscope: Slotscope, trace: Uint8Array, from: number, examRecord: string): void {
   const seed = String(readAddress(location.hash).seed),
     session = new Session(slotscope, {
       name: "exam",
@@ -50,7 +52,8 @@ function replayExam(slotscope: Slotscope, trace: Uint8Array, from: number): void
       seed,
       settings: {},
       from,
-      plays: true,
+      plays: !readAddress(location.hash).time || undefined,
+      examRecord,
     });
   session.run.trace = trace;
   play(slotscope, session);
@@ -63,7 +66,7 @@ async function begin(): Promise<void> {
   const data = run && (JSON.parse(run.textContent!) as RunData);
   if (data && cluster) new StartCluster(slotscope, data, cluster).start();
   else if (data) play(slotscope, new Session(slotscope, data));
-  else await new Exam(slotscope, (trace, from) => replayExam(slotscope, trace, from)).start();
+  else await new Exam(slotscope, (...replay) => replayExam(slotscope, ...replay)).start();
 }
 
 if (!cluster) startTheme(); // the start page has site.js for that

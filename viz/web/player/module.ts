@@ -5,6 +5,7 @@ import type { WorkStore } from "./work_store";
 /** The module that Emscripten builds: its memory, its helpers and the C entry points. */
 export interface Slotscope {
   work: WorkStore; // stores the learner's work in the browser; session.ts sets it, and viz/web/work.c calls it
+  addSlide(): void; // print.ts sets it, and viz/web/print.c calls it
   HEAPU8: Uint8Array;
   HEAPU16: Uint16Array;
   HEAPU32: Uint32Array;
@@ -74,6 +75,8 @@ export interface Slotscope {
   _page_restart_free_play(): void;
   _page_edits_text(): number;
   _page_is_typing(): number;
+  _page_is_blank(): number;
+  _page_print(hidesAnswers: number): number;
   _page_wants_keys(): number;
   _page_keys(): number;
   _page_trace(size: number): number;
@@ -167,6 +170,13 @@ export async function startModule(host: Host): Promise<Slotscope> {
     host.instantiateWasm = (imports, receive) => WebAssembly.instantiate(code, imports).then(receive, reject);
     createSlotscope(host).then(resolve, reject);
   });
+}
+
+/** Starts a second module at once, for an event that cannot wait. Emscripten builds it into `host`. */
+export function startModuleNow(host: Host): Slotscope {
+  host.instantiateWasm = (imports, receive) => receive(new WebAssembly.Instance(compiled!, imports));
+  void createSlotscope(host);
+  return host as Host & Slotscope;
 }
 
 /** Calls `use` with a pointer to a temporary, NUL-terminated UTF-8 copy of the text. */

@@ -286,7 +286,8 @@ export class Player {
   private followWork(): void {
     const { progress, nameInCourse, scenario } = this.session;
     if (nameInCourse !== "") progress?.recordAnswer(scenario);
-    if (readAddress(location.hash).work !== null) setAddress(withoutWork(location.hash), false);
+    const { work, time } = readAddress(location.hash);
+    if (work !== null || (time !== null && this.session.beat > 0)) setAddress(withoutWork(location.hash), false);
   }
 
   /** Puts the beat into the address. Each beat gets a history entry, except in the playground, in a lab, and in a

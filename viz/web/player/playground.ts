@@ -12,6 +12,7 @@ import { savePage } from "./save";
 import { fileNameOf, titleOf } from "./script_name";
 import type { Session } from "./session";
 import { askForOutput, hasNodeLine, isClusterOutput } from "./twin";
+import { viewedAt } from "./viewed";
 import { currentZoom } from "./zoom";
 
 export interface PlaygroundOwner {
@@ -25,6 +26,8 @@ export interface PlaygroundOwner {
 const hasRoom = (): boolean => innerWidth > 900 && innerHeight > 480 && currentZoom() === 1;
 
 const SAVED_NAME = "my-run.lua"; // of a scenario that free play has written
+
+const DATE_FORMAT = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });
 
 type Tab = "script" | "diagnosis" | "figure";
 const TAB_LABELS: Record<Tab, string> = { script: "Script", diagnosis: "Diagnosis", figure: "Figure" };
@@ -140,7 +143,9 @@ export class Playground {
     }
     const linked = address.script === null ? null : await this.readLink(address, address.script);
     const kept = this.hasDraft ? this.draft : this.drafts.list()[0];
-    const isKept = kept && (this.hasDraft || kept.isEdited || kept.name !== this.session.original.name);
+    // A file that was saved later than the draft takes its place. The draft stays among the earlier edits.
+    const isStale = viewedAt !== null && (kept?.savedAt ?? 0) < viewedAt;
+    const isKept = kept && (this.hasDraft || (!isStale && (kept.isEdited || kept.name !== this.session.original.name)));
     const draft = isKept ? kept : draftOf({ ...this.session.run, text: this.session.original.text });
     const seed = String(address.seed ?? draft.seed),
       settings = { ...draft.settings, ...Object.fromEntries(address.settings) };
@@ -162,13 +167,13 @@ export class Playground {
       return null;
     }
     const { original } = this.session,
-      { text } = result,
-      edits = this.drafts.list().filter((draft) => draft.isEdited),
-      same = edits.find((draft) => draft.text === text);
+      { text } = result;
     const { name, seed, settings } = address;
-    const draft = draftOf({ name: name ?? original.name, text, seed: seed ?? original.seed, settings });
-    if (same) return { ...draft, id: same.id, isEdited: true };
-    if (edits.length > 0) this.owner.announce("This script is from the link. Your own edits are under Examples.");
+    const draft = this.drafts.merged(
+      draftOf({ name: name ?? original.name, text, seed: seed ?? original.seed, settings }),
+    );
+    if (!draft.isEdited && this.drafts.list().some(({ isEdited }) => isEdited))
+      this.owner.announce("This script is from the link. Your own edits are under Examples.");
     return draft;
   }
 
@@ -192,7 +197,7 @@ export class Playground {
   private choose(draft: Draft): void {
     this.keepActions();
     this.load(draft);
-    this.keep(draft);
+    this.keep(draft.isEdited ? this.drafts.merged(draft) : draft);
     this.run(1);
   }
 
@@ -204,8 +209,7 @@ export class Playground {
 
   /** Saves a draft. If the URL names a script, seed, setting or time, it is reset, so a reload opens the draft. */
   private keep(draft: Draft): void {
-    this.draft = draft;
-    this.drafts.keep(draft);
+    this.draft = this.drafts.keep(draft);
     if (/(script|seed|set|t)=/.test(location.hash)) setAddress("#edit", false);
     this.refresh();
   }
@@ -221,8 +225,20 @@ export class Playground {
       ...(isExample ? [] : [button("The original script", () => this.choose(draftOf(original)))]),
       ...examples,
       ...(edits.length > 0 ? [element("h2", "", "Your earlier edits")] : []),
-      ...edits.map((draft) => button(titleOf(draft), () => this.choose(draft))),
+      ...edits.map((draft) => this.editRow(draft)),
     ];
+  }
+
+  private editRow(draft: Draft): HTMLElement {
+    const row = element("div", "edit"),
+      title = titleOf(draft),
+      date = draft.savedAt ? DATE_FORMAT.format(draft.savedAt) : "",
+      open = button(title, () => this.choose(draft));
+    const remove = button("Delete", () => confirm(`Delete "${title}" from this browser?`) && this.drafts.remove(draft));
+    open.append(element("small", "", date));
+    remove.ariaLabel = `Delete ${title} ${date}`;
+    row.append(open, remove);
+    return row;
   }
 
   private diagnose(output: string): true {

@@ -17,6 +17,7 @@ export interface RunData {
   from: number;
   beat?: number; // the beat at which the page opens; if absent, it opens on the run screen, paused at `from`
   plays?: true; // it is not paused at `from`
+  examRecord?: string; // the finished exam whose trace is shown
   guide?: string;
   numbered?: false; // set in a teacher's own course, which hides lesson numbers
   endsTour?: true; // free play as the last page of the tour

@@ -3,8 +3,10 @@
 // A line in the head of each page sets data-theme before the first paint. build.mjs writes the colours.
 import { button } from "./dom";
 import { carry, takeCarried } from "./site_links";
+import { givenTheme } from "./viewed";
 
 const THEMES = ["dark", "light", "contrast"]; // in the order of ThemeName in viz/draw/theme.h
+export const LIGHT_THEME = THEMES.indexOf("light");
 const KEY = "slotscope theme";
 const prefersLight = matchMedia("(prefers-color-scheme: light)");
 const { dataset } = document.documentElement;
@@ -54,6 +56,7 @@ export function startTheme(): void {
   const carried = takeCarried("theme");
   if (carried === null) restore();
   else keep(carried);
+  if (givenTheme) dataset.theme = givenTheme;
   window.addEventListener("storage", ({ key }) => key === KEY && restore());
   window.addEventListener("pageshow", ({ persisted }) => persisted && restore());
   document.querySelector("body > :is(nav, footer)")?.append(themeButton());

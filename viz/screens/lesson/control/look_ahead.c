@@ -69,6 +69,14 @@ static bool is_open(const App *app, uint32_t question)
            !is_revealed(app, question) && is_unfinished(app, question);
 }
 
+bool look_ahead_is_open(const App *app, uint32_t beat)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    if (beat >= screen->beats.count || !app->learner->store.save) return false;
+    BeatKind kind = screen->beats.items[beat].kind;
+    return (kind == BEAT_QUESTION || kind == BEAT_TURN) && is_open(app, beat);
+}
+
 static bool has_begun_to_answer(const WorkRecord *record)
 {
     for (uint32_t i = 0; i < record->entries.count; i++) {

@@ -15,6 +15,8 @@ bool look_ahead_move(App *app, uint32_t beat);
 /* Shows the beat that a link names. If that would give up a point of a learner who has begun to answer, it shows the
  * open question with a warning instead. */
 void look_ahead_follow_link(App *app, uint32_t beat);
+/* Returns whether a beat asks a question, or sets a task, that can still earn a point. */
+bool look_ahead_is_open(const App *app, uint32_t beat);
 /* Call before a frame: removes the warning once its question has been answered. */
 void look_ahead_update(App *app);
 
