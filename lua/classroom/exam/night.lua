@@ -312,9 +312,12 @@ function methods.call(self, ...)
     wait "5s"
     return nil, "no answer within 5 s"
   end
-  local answer, why = try(node.call, node, ...)
-  if trouble == "" and tostring(why):find "^ERR " and may_show_error(words) then trouble = node.name .. " replied: " .. why end
-  return answer, why
+  local function note_refusal(...)
+    local _, why = ...
+    if trouble == "" and tostring(why):find "^ERR " and may_show_error(words) then trouble = node.name .. " replied: " .. why end
+    return ...
+  end
+  return try(function(...) return note_refusal(node:call(...)) end, ...)
 end
 
 local cluster_words = { nodes = {} }

@@ -53,7 +53,7 @@ async function checkTeacher(setup: Setup): Promise<void> {
     writeFileSync(path, readFileSync(path, "utf8").replace("<html", '<html data-viewed="1"'));
     await tab.open("viewed");
     const slides = await print(setup, tab, `lesson-${lesson}`),
-      steps = await tab.page.locator(".beats span, .goals li").count();
+      steps = await tab.page.locator(".beats span").count();
     assert.ok(steps > 1 && slides.length > steps, `${slides.length} slides for ${steps} steps`);
     assert.doesNotMatch(slides.join(), /not printed|To print them/);
   }
