@@ -106,6 +106,7 @@ static void translate_script(ExamScreen *desk)
 {
     Text typed = {0}, script = {0};
     uint32_t host = desk->host;
+    desk->message = (Error){};
     editor_text(&desk->editor, &typed);
     (void)exam_translate_script(desk->session.exam, text_chars(&typed), &host, &script,
                                 &desk->message);

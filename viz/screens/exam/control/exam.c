@@ -208,7 +208,7 @@ static void act(void *self, Shell *shell, Hit hit)
 static bool prepare_click(ExamScreen *desk, const Input *input)
 {
     const Hit *hit = hit_at(&desk->surface.hits, input->at);
-    if (input->clicks > 1 && (!hit || hit->action <= EXAM_SCREEN_CONFIRM)) return true;
+    if (input->clicks > 1 && (desk->asks || (hit && hit->action <= EXAM_SCREEN_TRY))) return true;
     desk->letter = 0;
     finish_name(desk);
     if (!hit) desk->types = desk->asks = false;
