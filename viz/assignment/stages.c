@@ -1,12 +1,14 @@
 /* stages.c -- see stages.h. */
 #include "viz/assignment/stages.h"
 
+#include "sim/base/text/scan.h"
 #include "sim/trace/record.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define LABEL_MAX 12U
+#define MARGIN    6U /* the width of "pass  " */
 
 /* Prints a line of a failure. If two spaces follow its first word, that word is a label in the margin. */
 static void print_row(Printer *printer, const char *line)
@@ -106,4 +108,44 @@ void stages_deinit(Stages *self)
     text_deinit(&self->last_failed);
     text_deinit(&self->name);
     text_deinit(&self->failures);
+}
+
+/* --- reading the printed verdicts --- */
+
+static void add_details(StageVerdict *verdict, Slice line)
+{
+    Text *message = &verdict->message;
+    text_append(&verdict->details, "%.*s\n", (int)line.size, line.chars);
+    if (scan_ends(slice_of(text_chars(message)), ".")) return;
+    uint32_t end = scan_find(line, 0, ". ");
+    text_append(message, "%s%.*s", message->size > 0 ? " " : "", (int)(end + (end < line.size)),
+                line.chars);
+}
+
+bool stages_parse(const char *printed, StageVerdicts *verdicts)
+{
+    for (const char *at = printed; *at; at += *at == '\n') {
+        Slice line = {at, (uint32_t)strcspn(at, "\n")}, rest = scan_from(line, MARGIN);
+        at += line.size;
+        if (line.size == 0) return verdicts->count > 0; /* the summary follows */
+        if (scan_starts(line, " ") && verdicts->count > 0) {
+            add_details(&verdicts->items[verdicts->count - 1], rest);
+            continue;
+        }
+        StageVerdict verdict = {.has_passed = scan_starts(line, "pass ")};
+        rest = scan_from(rest, scan_over(rest, 0, SCAN_DIGITS " "));
+        text_append_bytes(&verdict.name, rest.chars, rest.size);
+        array_push(NULL, verdicts, verdict);
+    }
+    return false;
+}
+
+void stage_verdicts_deinit(StageVerdicts *verdicts)
+{
+    for (uint32_t i = 0; i < verdicts->count; i++) {
+        text_deinit(&verdicts->items[i].name);
+        text_deinit(&verdicts->items[i].details);
+        text_deinit(&verdicts->items[i].message);
+    }
+    array_deinit(NULL, verdicts);
 }

@@ -5,6 +5,7 @@
 #define ASSIGNMENT_STAGES_H
 
 #include "sim/analysis/export/junit.h"
+#include "sim/base/array.h"
 #include "sim/trace/trace.h"
 #include "viz/text/printer.h"
 
@@ -26,5 +27,17 @@ void stages_read(Stages *self, const Trace *trace, Printer *printer);
 /* Ends the last stage. `problem` says why the scenario did not reach its end; it is "" if it did. */
 void stages_finish(Stages *self, const Trace *trace, const char *problem, Printer *printer);
 void stages_deinit(Stages *self);
+
+typedef struct StageVerdict {
+    Text name;    /* without its number */
+    Text details; /* the lines about a failure */
+    Text message; /* the first sentence of those */
+    bool has_passed;
+} StageVerdict;
+typedef ARRAY_OF(StageVerdict) StageVerdicts;
+
+/* Reads the verdicts that another process has printed. Returns false if there is none, or the scenario did not end. */
+[[nodiscard]] bool stages_parse(const char *printed, StageVerdicts *verdicts);
+void stage_verdicts_deinit(StageVerdicts *verdicts);
 
 #endif

@@ -40,9 +40,6 @@ void js_catch_signals(void);
 int js_signal(void);
 /* Runs node_child and then restores the memory. Returns 0, -1 if the work has exited, or the signal of a crash. */
 int js_child(void (*work)(void *state, Text *result), void *state, bool is_silent, Text *result);
-/* Runs a program to its end, and returns a CaptureEnd. */
-int js_capture(const char *const *words, uint32_t count, const char *input, uint32_t input_size,
-               uint32_t seconds, Text *output, Text *errors);
 /* After this program has ended, the host runs `words` (page or site), opens the result, and repeats that whenever the
  * file `path` is saved. Each page gets the `attributes` in its <html> tag. */
 void js_view(const char *const *words, uint32_t count, const char *path, const char *attributes);
@@ -80,6 +77,12 @@ void js_launch(const char *const *words, uint32_t count, const char *const *vari
 int js_command_status(void); /* as launch_poll gives it, or -1 while the command runs */
 int js_command_error(void);  /* the errno with which it could not be started, or 0 */
 bool js_end_command(void);   /* returns whether any of its processes was left */
+
+/* Starts a program of capture.h. A signal to this process ends it. */
+void js_capture(int id, const char *const *words, uint32_t count, const char *folder,
+                const char *input, uint32_t input_size, uint32_t seconds, uint32_t errors_kept);
+int js_await_capture(void);                      /* returns the ID of one that has ended */
+int js_take_capture(Text *output, Text *errors); /* returns the CaptureEnd of that one */
 
 /* --- called by the host --- */
 

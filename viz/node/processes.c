@@ -135,15 +135,30 @@ bool child_try(bool (*step)(void *state), void *state)
 
 /* --- capture.h --- */
 
-void capture_run(Capture *captures, uint32_t count, uint32_t seconds)
+void capture_run(Capture *captures, uint32_t count, const CaptureBatch *batch)
 {
-    for (Capture *each = captures; each < captures + count; each++) {
-        each->end = interrupt_signal
-                        ? CAPTURE_TIMED_OUT
-                        : (CaptureEnd)js_capture(each->arguments.items, each->arguments.count,
-                                                 each->input.chars, each->input.size, seconds,
-                                                 &each->output, &each->errors);
+    uint32_t next = 0, running = 0;
+    while (running > 0 || (next < count && !interrupt_signal)) {
+        int ended = (int)next;
+        if (running < batch->parallel && next < count && !interrupt_signal) {
+            Capture *each = &captures[next++];
+            each->end = CAPTURE_NOT_STARTED;
+            if (!batch->begin || batch->begin(batch->state, (uint32_t)ended, each)) {
+                js_capture(ended, each->arguments.items, each->arguments.count,
+                           each->folder ? each->folder : "", each->input.chars, each->input.size,
+                           batch->seconds, batch->errors_kept);
+                running++;
+                continue;
+            }
+        } else {
+            ended = js_await_capture();
+            Capture *each = &captures[ended];
+            each->end = (CaptureEnd)js_take_capture(&each->output, &each->errors);
+            running--;
+        }
+        if (batch->end) batch->end(batch->state, (uint32_t)ended, &captures[ended]);
     }
+    for (; next < count; next++) captures[next].end = CAPTURE_TIMED_OUT;
 }
 
 void capture_deinit(Capture *capture)

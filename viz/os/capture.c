@@ -7,7 +7,7 @@
 #include <string.h>
 #include <uv.h>
 
-#define PARALLEL 16
+#define GRACE_MS 5000
 #define TICK_MS  20
 
 /* The state of one running program. A Job can be reused once all its libuv handles are closed. */
@@ -18,8 +18,10 @@ typedef struct Job {
     uv_pipe_t input;
     uv_write_t writing;
     uint32_t open_handles;
+    uint32_t errors_kept;
     uint64_t deadline_ms;
-    char buffer[4096];
+    bool is_stopping;
+    char buffer[65536];
 } Job;
 
 static void on_close(uv_handle_t *handle)
@@ -32,11 +34,14 @@ static void close_handle(void *handle)
     if (!uv_is_closing(handle)) uv_close(handle, on_close);
 }
 
-/* Kills the job's program. It also closes the output pipes, which a child of that program might otherwise keep open. */
+/* Ends the job's program. It also closes the output pipes, which a child of that program might otherwise keep open. */
 static void stop(Job *job, CaptureEnd end)
 {
     if (job->capture->end == CAPTURE_EXITED) job->capture->end = end;
-    if (!uv_is_closing((uv_handle_t *)&job->process)) uv_process_kill(&job->process, SIGKILL);
+    if (!uv_is_closing((uv_handle_t *)&job->process))
+        uv_process_kill(&job->process, job->is_stopping ? SIGKILL : SIGTERM);
+    job->is_stopping = true;
+    job->deadline_ms = uv_now(job->input.loop) + GRACE_MS;
     close_handle(&job->input);
     close_handle(&job->pipes[0]);
     close_handle(&job->pipes[1]);
@@ -64,6 +69,9 @@ static void on_read(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffer)
     if (size < 0) close_handle(stream);
     else if (text->size + (size_t)size > CAPTURE_SIZE_MAX) stop(job, CAPTURE_TOO_LARGE);
     else text_append_bytes(text, buffer->base, (uint32_t)size);
+    if (is_output || job->errors_kept == 0 || text->size <= job->errors_kept) return;
+    memmove(text->chars, text->chars + text->size - job->errors_kept, job->errors_kept);
+    text_cut(text, job->errors_kept);
 }
 
 static void on_written(uv_write_t *request, int status)
@@ -101,6 +109,7 @@ static int spawn(uv_loop_t *loop, Job *job)
     uv_process_options_t options = {.exit_cb = on_process_exit,
                                     .file = arguments[0],
                                     .args = arguments,
+                                    .cwd = job->capture->folder,
                                     .stdio_count = 3,
                                     .stdio = stdio};
     int error = uv_spawn(loop, &job->process, &options);
@@ -109,12 +118,12 @@ static int spawn(uv_loop_t *loop, Job *job)
     return error;
 }
 
-static void start(uv_loop_t *loop, Job *job, Capture *capture, uint32_t seconds)
+static void start(uv_loop_t *loop, Job *job, Capture *capture, const CaptureBatch *batch)
 {
-    *job = (Job){.capture = capture, .open_handles = 4};
+    *job = (Job){.capture = capture, .open_handles = 4, .errors_kept = batch->errors_kept};
     int error = spawn(loop, job);
     uv_update_time(loop);
-    job->deadline_ms = uv_now(loop) + (uint64_t)seconds * 1000;
+    job->deadline_ms = uv_now(loop) + (uint64_t)batch->seconds * 1000;
     if (error != 0) {
         text_append(&capture->errors, "%s", uv_strerror(error));
         close_handle(&job->process);
@@ -132,11 +141,11 @@ static void on_tick(uv_timer_t *timer)
     (void)timer;
 }
 
-void capture_run(Capture *captures, uint32_t count, uint32_t seconds)
+void capture_run(Capture *captures, uint32_t count, const CaptureBatch *batch)
 {
     uv_loop_t loop;
     uv_timer_t timer;
-    Job *jobs = mem_alloc(NULL, PARALLEL * sizeof(*jobs));
+    Job *jobs = mem_alloc(NULL, batch->parallel * sizeof(*jobs));
     struct sigaction before;
     sigaction(SIGPIPE, &(struct sigaction){.sa_handler = SIG_IGN}, &before);
     uv_loop_init(&loop);
@@ -145,11 +154,23 @@ void capture_run(Capture *captures, uint32_t count, uint32_t seconds)
     uint32_t next = 0;
     for (bool is_busy = true; is_busy;) {
         is_busy = false;
-        for (Job *job = jobs; job < jobs + PARALLEL; job++) {
-            if (job->open_handles == 0 && next < count && !interrupt_signal)
-                start(&loop, job, &captures[next++], seconds);
-            if (job->open_handles == 0) continue;
-            if (interrupt_signal || uv_now(&loop) > job->deadline_ms) stop(job, CAPTURE_TIMED_OUT);
+        for (Job *job = jobs; job < jobs + batch->parallel; job++) {
+            if (job->open_handles == 0 && job->capture) {
+                if (batch->end)
+                    batch->end(batch->state, (uint32_t)(job->capture - captures), job->capture);
+                job->capture = NULL;
+            }
+            if (!job->capture && next < count && !interrupt_signal) {
+                job->capture = &captures[next];
+                if (batch->begin && !batch->begin(batch->state, next, job->capture))
+                    job->capture->end = CAPTURE_NOT_STARTED;
+                else start(&loop, job, job->capture, batch);
+                next++;
+            }
+            if (!job->capture) continue;
+            if (job->open_handles > 0 &&
+                ((interrupt_signal && !job->is_stopping) || uv_now(&loop) > job->deadline_ms))
+                stop(job, CAPTURE_TIMED_OUT);
             is_busy = true;
         }
         if (is_busy) uv_run(&loop, UV_RUN_ONCE);
@@ -159,7 +180,7 @@ void capture_run(Capture *captures, uint32_t count, uint32_t seconds)
     uv_run(&loop, UV_RUN_DEFAULT);
     uv_loop_close(&loop);
     sigaction(SIGPIPE, &before, NULL);
-    mem_free(NULL, jobs, PARALLEL * sizeof(*jobs));
+    mem_free(NULL, jobs, batch->parallel * sizeof(*jobs));
 }
 
 void capture_deinit(Capture *capture)

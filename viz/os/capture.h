@@ -1,5 +1,5 @@
 /* capture.h -- This module runs other programs, several at a time and never through a shell, and collects their output.
- * `slotscope twin --connect` runs redis-cli with it. */
+ * `slotscope twin --connect` runs redis-cli with it, and `grade` runs `serve`. */
 #ifndef OS_CAPTURE_H
 #define OS_CAPTURE_H
 
@@ -20,13 +20,25 @@ typedef enum CaptureEnd {
 typedef struct Capture {
     ARRAY_OF(const char *) arguments; /* borrowed; the first names the program */
     Slice input;                      /* borrowed; standard input */
+    const char *folder;               /* borrowed; the working folder, or NULL */
     CaptureEnd end;
     Text output, errors; /* standard output and standard error */
 } Capture;
 
-/* Runs each program with this process's environment. A program that runs longer than `seconds` is killed, and its
- * output so far is kept. */
-void capture_run(Capture *captures, uint32_t count, uint32_t seconds);
+typedef struct CaptureBatch {
+    uint32_t parallel;
+    /* A program that runs longer gets SIGTERM, and SIGKILL 5 s later. Its output so far is kept. */
+    uint32_t seconds;
+    uint32_t
+        errors_kept; /* if not 0, standard error has no limit, and only its last bytes are kept */
+    void *state;
+    /* Both may be NULL. If `begin` returns false, the program does not start. `end` follows each `begin`. */
+    bool (*begin)(void *state, uint32_t number, Capture *capture);
+    void (*end)(void *state, uint32_t number, Capture *capture);
+} CaptureBatch;
+
+/* Runs each program with this process's environment. After Ctrl-C, it ends those that run, and starts no other. */
+void capture_run(Capture *captures, uint32_t count, const CaptureBatch *batch);
 void capture_deinit(Capture *capture);
 
 #endif

@@ -21,6 +21,7 @@ static uint32_t blank_size(const char *at, const char *end)
 
 static void trim(Text *cell)
 {
+    if (!cell->chars) return;
     const char *start = text_chars(cell), *end = start + cell->size, *last = start;
     uint32_t size;
     while ((size = blank_size(start, end)) > 0) start += size;
@@ -30,7 +31,7 @@ static void trim(Text *cell)
     }
     uint32_t length = last > start ? (uint32_t)(last - start) : 0;
     if (length > 0) memmove(cell->chars, start, length);
-    if (cell->size > 0) text_cut(cell, length);
+    text_cut(cell, length);
 }
 
 /* What stands between two quotes, with "" for one of them. NULL when there is no second one: a quote in the middle of
@@ -225,4 +226,12 @@ const char *csv_at(const CsvTable *cells, uint32_t row, uint32_t column)
 {
     const CsvRow *found = &cells->rows.items[row];
     return column < found->count ? text_chars(&cells->cells.items[found->first + column]) : "";
+}
+
+void csv_append_verbatim(Text *out, const char *text)
+{
+    const char *quote = strpbrk(text, "\"',;\t\n") ? "\"" : "";
+    text_append(out, "%s", quote);
+    for (; *text; text++) text_append(out, "%s%c", *text == '"' ? "\"" : "", *text);
+    text_append(out, "%s", quote);
 }

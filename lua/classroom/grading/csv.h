@@ -33,5 +33,7 @@ void csv_deinit(CsvTable *cells);
 void csv_set(CsvTable *cells, uint32_t row, uint32_t column, const char *text);
 /* Returns the text of a cell, or "" if the row has no such column. */
 const char *csv_at(const CsvTable *cells, uint32_t row, uint32_t column);
+/* Appends a cell as it is. Unlike quote_csv, it adds no apostrophe to what a spreadsheet would take for a formula. */
+void csv_append_verbatim(Text *out, const char *text);
 
 #endif

@@ -46,6 +46,7 @@ void grade_report_deinit(GradeReport *paper)
     array_deinit(NULL, &paper->marks);
     array_deinit(NULL, &paper->about);
     text_deinit(&paper->student);
+    text_deinit(&paper->account);
     text_deinit(&paper->title);
     text_deinit(&paper->note);
     text_deinit(&paper->errors);
@@ -114,7 +115,8 @@ static const char *plural(uint32_t count)
 /* On one line, although the answer to a grid has one for each card. */
 static void append_given(Text *out, const QuestionGrade *mark)
 {
-    text_append(out, "%s", mark->given.size == 0 ? "No answer." : "Your answer: ");
+    if (!mark->is_verdict)
+        text_append(out, "%s", mark->given.size == 0 ? "No answer." : "Your answer: ");
     for (const char *at = text_chars(&mark->given); *at; at++) {
         if (*at == '\n') text_append(out, "; ");
         else text_append_bytes(out, at, 1);

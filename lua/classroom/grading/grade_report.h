@@ -20,6 +20,7 @@ typedef struct QuestionGrade {
     uint32_t points, most;
     /* The teacher must still grade this answer manually, so its points mean nothing yet. This is not serialised. */
     bool is_open;
+    bool is_verdict; /* `given` and `readable` are the verdict on a program, and not an answer */
     /* The answer in the wording of the choices, so that all spellings of it give one text; "" if it was not graded. */
     Text readable;
     ARRAY_OF(CardMark) cards; /* the result of each item, if the exercise is graded by item */
@@ -27,6 +28,7 @@ typedef struct QuestionGrade {
 
 typedef struct GradeReport {
     Text student;
+    Text account;         /* the ID on a learning platform, in digits; may be "" */
     Text title;           /* of the scenario */
     ARRAY_OF(Text) about; /* the student's table cells that are not answers, such as the name */
     Text note;            /* for the student and the teacher, a sentence per line; may be "" */

@@ -62,6 +62,7 @@ void gradebook_table(const Gradebook *book, Text *out)
     }
     text_append(&table, "points%cof%cnote", separator, separator);
     if (book->has_effort) text_append(&table, "%chints%ctries", separator, separator);
+    if (book->has_accounts) text_append(&table, "%caccount", separator);
     text_append(&table, "\n");
     for (uint32_t i = 0; i < book->papers.count; i++) {
         const GradeReport *paper = &book->papers.items[i];
@@ -80,6 +81,7 @@ void gradebook_table(const Gradebook *book, Text *out)
         append_cell(&table, &paper->note);
         if (book->has_effort)
             text_append(&table, "%c%u%c%u", separator, paper->hints, separator, paper->tries);
+        if (book->has_accounts) text_append(&table, "%c%s", separator, text_chars(&paper->account));
         text_append(&table, "\n");
     }
     gradebook_encode(&table, out);
@@ -92,12 +94,15 @@ uint32_t gradebook_note_column(const Gradebook *book)
     return book->headings.count + questions + 2;
 }
 
-/* Its headings end with "points,of,note", or with "hints,tries" after those. A heading may have several lines. */
+/* Its headings end with "points,of,note", which "hints,tries" and "account" may follow. A heading may have several lines. */
 bool gradebook_is_table(const char *head)
 {
     bool is_quoted = false;
     const char *end = head;
     for (; *end && (is_quoted || (*end != '\n' && *end != '\r')); end++) is_quoted ^= *end == '"';
+    const size_t account = sizeof(",account") - 1;
+    if ((size_t)(end - head) > account && memcmp(end - account + 1, "account", 7) == 0)
+        end -= account;
     const size_t effort = sizeof(",hints,tries") - 1;
     if ((size_t)(end - head) > effort && memcmp(end - effort + 1, "hints", 5) == 0 &&
         memcmp(end - 5, "tries", 5) == 0)
@@ -130,7 +135,7 @@ static void clean_name(const GradeReport *paper, Text *out)
 static bool is_taken(const FolderNames *keys, const char *key)
 {
     static const char *const reserved[] = {GRADEBOOK_TABLE_NAME, GRADEBOOK_MISSED_NAME,
-                                           GRADEBOOK_EARLIER_NAME};
+                                           GRADEBOOK_UPLOAD_NAME, GRADEBOOK_EARLIER_NAME};
     for (size_t i = 0; i < ARRAY_LENGTH(reserved); i++) {
         if (strcmp(key, reserved[i]) == 0) return true;
     }

@@ -4,9 +4,11 @@
 #define GRADING_GRADEBOOK_H
 
 #include "lua/classroom/grading/grade_report.h"
+#include "lua/classroom/grading/roster.h"
 
 #define GRADEBOOK_TABLE_NAME   "marks.csv"
 #define GRADEBOOK_MISSED_NAME  "missed.csv"
+#define GRADEBOOK_UPLOAD_NAME  "upload.csv"
 #define GRADEBOOK_EARLIER_NAME "earlier"
 
 /* The reports of all students. Each report has the same questions, in the same order. */
@@ -19,6 +21,8 @@ typedef struct Gradebook {
     bool is_exam;   /* the grades are for the exam, so no list of missed questions is made */
     /* The table has the columns "hints" and "tries". They come last, since formulas refer to columns by position. */
     bool has_effort;
+    bool has_accounts;    /* the column "account" follows those */
+    const Roster *roster; /* the platform's table to fill in; borrowed, or NULL */
 } Gradebook;
 
 void gradebook_deinit(Gradebook *book);

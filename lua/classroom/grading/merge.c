@@ -201,6 +201,18 @@ static void match_columns(Merge *merge)
     }
 }
 
+/* Returns the column of the platform's accounts if all three tables have it, and otherwise ABSENT. */
+static uint32_t account_column(const Merge *merge, Version version)
+{
+    for (uint32_t i = 0; merge->book->has_accounts && i < merge->columns.count; i++) {
+        const Match *column = &merge->columns.items[i];
+        if (has(column, EDITED) && has(column, FRESH) && has(column, BASE) &&
+            strcmp(heading(merge, column), "account") == 0)
+            return column->at[version];
+    }
+    return ABSENT;
+}
+
 static void match_rows(Merge *merge)
 {
     Keys keys = {0};
@@ -208,7 +220,9 @@ static void match_rows(Merge *merge)
         const CsvTable *table = &merge->tables[version];
         for (uint32_t at = 1; at < table->rows.count; at++) {
             Key key = {.version = version, .at = at};
-            for (uint32_t i = 0; i < merge->identity.count; i++)
+            const char *account = csv_at(table, at, account_column(merge, version));
+            extend_key(&key, account);
+            for (uint32_t i = 0; !*account && i < merge->identity.count; i++)
                 extend_key(&key, csv_at(table, at, merge->identity.items[i].at[version]));
             array_push(NULL, &keys, key);
         }
@@ -227,6 +241,8 @@ static void match_respelled_rows(Merge *merge)
         bool is_old = has(row, BASE) && !has(row, FRESH);
         if (row->is_repeated || !(is_old || (!has(row, BASE) && !has(row, EDITED)))) continue;
         Key key = {.version = is_old ? BASE : FRESH, .at = i};
+        if (is_old && *csv_at(&merge->tables[BASE], row->at[BASE], account_column(merge, BASE)))
+            continue;
         student_key(student(merge, row), &key.text);
         array_push(NULL, &keys, key);
     }
@@ -341,14 +357,8 @@ static bool settle_row(Merge *merge, Match *row, Error *err)
  * cells that already begin with an apostrophe do not get one. */
 static void append_cell(Text *out, const char *text, bool is_edit)
 {
-    if (!is_edit && *text != '\'') {
-        quote_csv(out, slice_of(text));
-        return;
-    }
-    const char *quote = strpbrk(text, "\"',;\t\n") ? "\"" : "";
-    text_append(out, "%s", quote);
-    for (; *text; text++) text_append(out, "%s%c", *text == '"' ? "\"" : "", *text);
-    text_append(out, "%s", quote);
+    if (is_edit || *text == '\'') csv_append_verbatim(out, text);
+    else quote_csv(out, slice_of(text));
 }
 
 static void append_row(const Merge *merge, const Match *row, Text *out)

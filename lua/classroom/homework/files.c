@@ -56,6 +56,7 @@ void homework_deinit(Homework *homework)
         grade_report_deinit(&homework->students.items[i].withheld);
         text_deinit(&homework->students.items[i].key);
         text_deinit(&homework->students.items[i].files);
+        array_deinit(NULL, &homework->students.items[i].uploads);
         text_deinit(&homework->students.items[i].notices);
         for (uint32_t k = 0; k < homework->students.items[i].work.count; k++)
             array_deinit(NULL, &homework->students.items[i].work.items[k].open);
@@ -65,6 +66,7 @@ void homework_deinit(Homework *homework)
         hand_in_deinit(&homework->files.items[i].contents);
         text_deinit(&homework->files.items[i].path);
         text_deinit(&homework->files.items[i].account);
+        text_deinit(&homework->files.items[i].account_name);
     }
     array_deinit(NULL, &homework->students);
     array_deinit(NULL, &homework->files);

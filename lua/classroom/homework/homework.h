@@ -11,7 +11,9 @@
 
 typedef struct HomeworkFile {
     Text path;
-    Text account; /* the student's ID, if a learning platform has put it into the path */
+    Text account;        /* the student's ID, if a learning platform has put it into the path */
+    Text account_name;   /* the name beside that ID */
+    uint32_t name_start; /* where the name that the student gave the file begins in the path */
     HandIn contents;
     HandInStatus status;
     Error problem; /* set unless the status is HAND_IN_OK */
@@ -34,8 +36,9 @@ typedef struct Student {
     GradeReport paper;
     GradeReport withheld; /* errors hidden from the student, since they reveal right answers */
     Text key;             /* the student's name, normalised for comparison (student_key) */
-    const char *account;
-    Text files;
+    const char *account, *account_name;
+    ARRAY_OF(const HomeworkFile *) uploads;
+    Text files;                 /* their paths, as a list */
     Text notices;               /* lines for the teacher */
     bool is_merged;             /* the student's graded work comes from several files */
     ARRAY_OF(StudentWork) work; /* one for each scenario of the assignment */
@@ -44,7 +47,8 @@ typedef struct Student {
 typedef struct Homework {
     const AssignedList *scenarios; /* the scenarios of the assignment; borrowed, as is `title` */
     const char *title;
-    bool is_assigned; /* the teacher chose the scenarios; else the submitted files name them */
+    const Roster *roster; /* the platform's table of the class; borrowed, or NULL */
+    bool is_assigned;     /* the teacher chose the scenarios; else the submitted files name them */
     bool is_one_student;
     bool is_here; /* the current folder has students' files, so no scenario is taken from it */
     ARRAY_OF(HomeworkFile) files;
@@ -57,6 +61,20 @@ void homework_add_file(Homework *homework, const char *path, const Text *bytes, 
 void homework_deinit(Homework *homework);
 void homework_find_accounts(Homework *homework);
 void homework_find_students(Homework *homework);
+/* Gives the students their names from the roster, if there is one, and adds those who have handed in nothing. */
+void homework_apply_roster(Homework *homework);
+Student *homework_add_student(Homework *homework, const char *name);
+Student *homework_student_of_account(Homework *homework, const char *account); /* or NULL */
+void homework_give_file(Student *student, const HomeworkFile *file);
+
+/* Takes the place of homework_find_students if the files are programs, which were listed from `folder`. */
+void homework_find_programs(Homework *homework, const char *folder);
+/* Returns the path of a program's file within the student's own folder. */
+const char *homework_own_name(const HomeworkFile *file);
+/* Sets *name to the student's file that a word of the teacher's command stands for: the file of that name, or else a
+ * similar one with the same ending. Returns how many files fit equally well. */
+uint32_t homework_find_program(const Student *student, const char *word, const char **name);
+
 /* Verifies the points that students claim by replaying their work in child processes. `shared` is zeroed shared memory
  * with a GoalSet for each student and scenario. Returns false and sets *err if no student can be graded. */
 [[nodiscard]] bool homework_judge(Homework *homework, GradeJobsRunner *run_jobs, GoalSet *shared,

@@ -239,7 +239,7 @@ static void add_cell(Gradebook *book, const char *heading, const char *value)
 static void add_effort(const Homework *homework, const Student *student, Gradebook *book)
 {
     GradeReport *paper = &book->papers.items[book->papers.count - 1];
-    book->has_effort = true;
+    book->has_effort = homework->scenarios->count > 0;
     for (uint32_t i = 0; i < student->work.count; i++) {
         const WorkQuestions *questions = &homework->scenarios->items[i].questions;
         const WorkRecord *record = student->work.items[i].record;
@@ -255,6 +255,8 @@ static void add_effort(const Homework *homework, const Student *student, Gradebo
 
 void homework_add_row(const Homework *homework, Student *student, Gradebook *book)
 {
+    text_append(&student->paper.account, "%s", student->account);
+    book->has_accounts |= student->account[0] != '\0';
     array_push(NULL, &book->papers, student->paper);
     add_cell(book, "student", text_chars(&student->paper.student));
     add_cell(book, "files", text_chars(&student->files));

@@ -1,6 +1,7 @@
 /* students.c -- assigns the records of all files to students and scenarios (homework.h).
  *
- * Files with one name and account are one student's, unless they have different work on one scenario. */
+ * Files are one student's if they have the same account, or else the same name, unless they have different work on one
+ * scenario. */
 #include "lua/classroom/grading/students.h"
 #include "sim/base/text/quote.h"
 #include "lua/classroom/homework/homework.h"
@@ -177,15 +178,33 @@ static bool fits(const AssignedList *scenarios, const Student *student, const Ho
     return true;
 }
 
-static Student *add_student(Homework *homework, const char *name, const char *account)
+Student *homework_add_student(Homework *homework, const char *name)
 {
-    Student student = {.account = account};
+    Student student = {.account = "", .account_name = ""};
     text_append(&student.paper.student, "%s", name);
     student_key(name, &student.key);
     for (uint32_t i = 0; i < homework->scenarios->count; i++)
         array_push(NULL, &student.work, (StudentWork){0});
     array_push(NULL, &homework->students, student);
     return &homework->students.items[homework->students.count - 1];
+}
+
+Student *homework_student_of_account(Homework *homework, const char *account)
+{
+    for (uint32_t i = 0; i < homework->students.count; i++) {
+        if (strcmp(homework->students.items[i].account, account) == 0)
+            return &homework->students.items[i];
+    }
+    return NULL;
+}
+
+void homework_give_file(Student *student, const HomeworkFile *file)
+{
+    student->account = text_chars(&file->account);
+    student->account_name = text_chars(&file->account_name);
+    array_push(NULL, &student->uploads, file);
+    text_append(&student->files, "%s%s", student->files.size > 0 ? ", " : "",
+                text_chars(&file->path));
 }
 
 static Student *student_of(Homework *homework, const HomeworkFile *file, const char *name)
@@ -198,18 +217,24 @@ static Student *student_of(Homework *homework, const HomeworkFile *file, const c
     for (uint32_t i = 0; !found && i < homework->students.count; i++) {
         Student *student = &homework->students.items[i];
         if (strcmp(student->account, account) == 0 &&
-            strcmp(text_chars(&student->key), text_chars(&key)) == 0 &&
+            (*account || strcmp(text_chars(&student->key), text_chars(&key)) == 0) &&
             fits(homework->scenarios, student, file))
             found = student;
     }
+    if (found && file->contents.student.size > 0 &&
+        strcmp(text_chars(&found->key), text_chars(&key)) != 0)
+        homework_note(found, text_chars(&file->path), "a file of this account has the name %s",
+                      name);
     text_deinit(&key);
-    return found ? found : add_student(homework, name, account);
+    return found ? found : homework_add_student(homework, name);
 }
 
 static void append_name(const Homework *homework, uint32_t index, Text *name)
 {
     ARRAY_OF(const char *) paths = {0};
     text_append(name, "%s", text_chars(&homework->files.items[index].contents.student));
+    if (name->size == 0)
+        text_append(name, "%s", text_chars(&homework->files.items[index].account_name));
     if (name->size > 0) return;
     for (uint32_t i = 0; i < homework->files.count; i++)
         array_push(NULL, &paths, text_chars(&homework->files.items[i].path));
@@ -224,7 +249,7 @@ static void add_file(Homework *homework, uint32_t index)
     Text name = {0};
     append_name(homework, index, &name);
     Student *student = student_of(homework, file, text_chars(&name));
-    text_append(&student->files, "%s%s", student->files.size > 0 ? ", " : "", path);
+    homework_give_file(student, file);
     if (file->status != HAND_IN_OK)
         homework_error(&student->paper, path, "problem with %s: %s",
                        homework->is_one_student ? text_file_name(path) : "a file",
@@ -242,9 +267,8 @@ static void add_file(Homework *homework, uint32_t index)
 static void add_foreign(Homework *homework, uint32_t index)
 {
     HomeworkFile *file = &homework->files.items[index];
-    bool needs_row = file->account.size > 0;
-    for (uint32_t i = 0; i < homework->students.count; i++)
-        needs_row &= strcmp(homework->students.items[i].account, text_chars(&file->account)) != 0;
+    bool needs_row = file->account.size > 0 &&
+                     !homework_student_of_account(homework, text_chars(&file->account));
     if (homework->is_one_student)
         grade_report_add_note(&homework->students.items[0].paper, "%s is skipped: %s",
                               text_file_name(text_chars(&file->path)), file->problem.text);
@@ -271,35 +295,21 @@ static void settle(const Homework *homework, Student *student)
                                homework->is_assigned ? homework->title : "any lesson");
 }
 
-static bool has_same_name(const Student *a, const Student *b)
-{
-    return strcmp(text_chars(&a->key), text_chars(&b->key)) == 0;
-}
-
-static void note_namesake(const Homework *homework, Student *student)
+/* Reports two rows that may be one student's. Two accounts are two students, whatever their names. */
+static void note_second_row(const Homework *homework, Student *student)
 {
     for (uint32_t i = 0; i < homework->students.count; i++) {
         const Student *other = &homework->students.items[i];
-        if (other == student || !has_same_name(other, student)) continue;
-        homework_error(
-            &student->paper, text_chars(&other->files),
-            "a second submission has the same name but %s, and a row of its own; for one student, "
-            "keep one version, and for two, edit \"student\" in their files",
-            strcmp(other->account, student->account) == 0 ? "different work" : "another account");
-        return;
-    }
-}
-
-/* Reports submissions from one platform account with different student names. They stay apart, as for partners. */
-static void note_shared_account(const Homework *homework, Student *student)
-{
-    for (uint32_t i = 0; student->account[0] && i < homework->students.count; i++) {
-        const Student *other = &homework->students.items[i];
-        if (strcmp(other->account, student->account) != 0 || has_same_name(other, student))
-            continue;
+        bool has_accounts = student->account[0] && other->account[0];
+        bool is_same_account = strcmp(other->account, student->account) == 0;
+        bool is_same_name = strcmp(text_chars(&other->key), text_chars(&student->key)) == 0;
+        if (other == student || !(has_accounts ? is_same_account : is_same_name)) continue;
         homework_error(&student->paper, text_chars(&other->files),
-                       "a second submission has the same account but another name, and a row of "
-                       "its own; to merge them, edit \"student\" in one file");
+                       "a second submission has the same %s but %s, and a row of its own; for one "
+                       "student, keep one version%s",
+                       has_accounts ? "account" : "name",
+                       is_same_account ? "different work" : "another account",
+                       has_accounts ? "" : ", and for two, edit \"student\" in their files");
         return;
     }
 }
@@ -307,7 +317,7 @@ static void note_shared_account(const Homework *homework, Student *student)
 void homework_find_students(Homework *homework)
 {
     if (homework->is_one_student) {
-        Student *student = add_student(homework, "", "");
+        Student *student = homework_add_student(homework, "");
         text_append(&student->paper.note, "%s", text_chars(&homework->unread.errors));
     }
     for (uint32_t i = 0; i < homework->files.count; i++) {
@@ -318,7 +328,6 @@ void homework_find_students(Homework *homework)
     }
     for (uint32_t i = 0; i < homework->students.count; i++) {
         settle(homework, &homework->students.items[i]);
-        note_namesake(homework, &homework->students.items[i]);
-        note_shared_account(homework, &homework->students.items[i]);
+        note_second_row(homework, &homework->students.items[i]);
     }
 }

@@ -61,7 +61,7 @@ BEGUN = variant(QUIZ, entries=QUIZ["entries"][:1], points=1)
 OTHER = variant(QUIZ, entries=[entry("prediction", 1, choice=1)], points=0)
 
 
-class Homework(unittest.TestCase):
+class Grading(unittest.TestCase):
     def setUp(self) -> None:
         self.folder = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.folder)
@@ -88,6 +88,8 @@ class Homework(unittest.TestCase):
         for message in messages:
             self.assertRegex(self.output, message)
 
+
+class Homework(Grading):
     def test_format_1(self) -> None:
         self.grade(0, str(SAMPLES / "format-1.slotscope.json"))
         self.expect(8, [("Mia Müller", 6)])
@@ -204,8 +206,9 @@ class Homework(unittest.TestCase):
         self.write("in/Dana_3_assignsubmission_file/screen.png", "PNG")
         self.write("in/Ben_2_assignsubmission_file/y", hand_in("Benny", BEGUN))
         self.grade(2, "in")
-        rows = [("Ann", 4), ("Ann", 0), ("Ben", 4), ("Ben", 2), ("Cem", 4), ("Cem", 1), ("Dana", 0), ("Benny", 1)]
-        self.expect(8, rows, "a2.*different work", "Ben_2.*another account", "screen.png.*not a hand-in", "Benny: .*same account")
+        rows = [("Ann", 4), ("Ann", 0), ("Ben", 4), ("Ben", 3), ("Cem", 4), ("Cem", 1), ("Dana", 0)]
+        self.expect(8, rows, "a2.*different work", "screen.png.*not a hand-in", "Ben: .*this account has the name Benny")
+        self.assertNotRegex(self.output, "slotscope: (Ben|Cem)")
 
     def test_only_canvas_names_an_account(self) -> None:
         own = {"db2_3_20261234_Yara": "Yara", "db2_3_20261235_Zeno": "Zeno", "lab_3_20261236_a": "La Minh", "lab_3_20261237_a": "Ola"}
@@ -221,7 +224,7 @@ class Homework(unittest.TestCase):
         self.write("canvas/bergmia_31_90002_b.json", hand_in("20261242", LAB))
         self.write("canvas/leeann_32_90003_screen.png", "PNG")
         self.grade(2, "canvas")
-        self.expect(8, [("Mia Berg", 4), ("20261242", 2), ("leeann_32_90003_screen", 0)], "same account but another name")
+        self.expect(8, [("Mia Berg", 6), ("leeann", 0)], "this account has the name 20261242")
 
     def test_spellings_of_names(self) -> None:
         different = ("Yi Nan", "Yin An", "Gro\u00df", "Gross", "Zoe", "Ann", "Ann*")

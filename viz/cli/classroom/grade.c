@@ -2,6 +2,7 @@
  *
  *   grade FILE --answers class.csv     answers to the exercises and predictions of a scenario
  *   grade FOLDER [--course FILE]       hand-in files
+ *   grade FOLDER --course FILE -- ...  programs
  *   grade RECORD...                    exams that were recorded
  *   grade FILE --hand-in DIR           what one student has handed in: an autograder calls it
  *   grade --zip [FILE]                 makes such an autograder */
@@ -69,7 +70,7 @@ bool grade_is_lab(const Origin *origin)
     return is_lab;
 }
 
-static int grade_course(const CommandLine *line)
+static int grade_course(const CommandLine *line, const Roster *roster)
 {
     bool has_student = line->values[OPTION_SUBMISSION].given,
          makes_zip = line->values[OPTION_ZIP].given;
@@ -82,7 +83,7 @@ static int grade_course(const CommandLine *line)
     if (makes_zip) return grade_make_zip(line);
     if (!has_student && line->operands.count == 0)
         return cli_refuse("missing folder; expected the hand-in files of the class");
-    return grade_homework(line, NULL);
+    return grade_homework(line, NULL, roster);
 }
 
 static int grade_scenario(const CommandLine *line)
@@ -92,13 +93,13 @@ static int grade_scenario(const CommandLine *line)
     if (!origin_read(&grading.origin, line)) status = EXIT_BAD_INPUT;
     else if (!line->values[OPTION_SUBMISSION].given) status = grade_table(&grading, line);
     else if (grade_is_lab(&grading.origin) || grade_finds_homework(line))
-        status = grade_homework(line, &grading.origin);
+        status = grade_homework(line, &grading.origin, NULL);
     else status = grade_hand_in(&grading, line);
     grading_deinit(&grading);
     return status;
 }
 
-static int grade_inputs(const CommandLine *line)
+static int grade_inputs(const CommandLine *line, const Roster *roster)
 {
     const OptionValue *values = line->values;
     bool takes_scenario = values[OPTION_ZIP].given || values[OPTION_SUBMISSION].given;
@@ -108,8 +109,20 @@ static int grade_inputs(const CommandLine *line)
     bool is_homework =
         !has_course && !has_scenario && !takes_scenario && grade_finds_homework(line);
     if (has_course || has_scenario || is_homework) unused_options_warn(line, UNUSED_NO_EXAM, NULL);
-    if (has_course) return grade_course(line);
-    if (is_homework) return grade_homework(line, NULL);
+    if (roster && (has_scenario || takes_scenario || !(has_course || is_homework)))
+        return cli_refuse("--gradebook needs a folder of hand-in files or programs; remove it");
+    Text assignment = {0};
+    bool has_programs =
+        has_course && !has_scenario && !takes_scenario && grade_find_assignment(line, &assignment);
+    unused_options_warn(line, has_programs ? UNUSED_PROGRAMS : UNUSED_NO_PROGRAMS, NULL);
+    int status = has_programs ? grade_programs(line, text_chars(&assignment), roster) : EXIT_FINE;
+    text_deinit(&assignment);
+    if (has_programs) return status;
+    if (line->trailing > 0 && line->trailing < line->operands.count)
+        return cli_refuse("a command after -- needs a scenario that grades programs; add --course "
+                          "client, or name your copy of it");
+    if (has_course) return grade_course(line, roster);
+    if (is_homework) return grade_homework(line, NULL, roster);
     /* Settings of an exam are refused. */
     if (!has_scenario && line->settings.count == 0) unused_options_warn(line, UNUSED_EXAM, NULL);
     if (values[OPTION_ZIP].given) return grade_make_zip(line);
@@ -119,8 +132,28 @@ static int grade_inputs(const CommandLine *line)
     return has_scenario ? grade_scenario(line) : grade_exams(line);
 }
 
+static bool read_roster(const CommandLine *line, Roster *roster, Error *err)
+{
+    const char *path = line->values[OPTION_GRADEBOOK].text;
+    Text text = {0};
+    Error why;
+    bool ok =
+        grade_read_table(path, &text, err) &&
+        (roster_read(roster, slice_of(text_chars(&text)), line->values[OPTION_COLUMN].text, &why) ||
+         error_set(err, "%s: %s", path, why.text));
+    text_deinit(&text);
+    return ok;
+}
+
 int cmd_grade(const CommandLine *line)
 {
-    int status = grade_inputs(line);
+    Roster roster = {0};
+    Error err;
+    bool has_roster = line->values[OPTION_GRADEBOOK].given;
+    if (!has_roster) unused_options_warn(line, UNUSED_NO_GRADEBOOK, NULL);
+    int status = has_roster && !read_roster(line, &roster, &err)
+                     ? cli_refuse("%s", err.text)
+                     : grade_inputs(line, has_roster ? &roster : NULL);
+    roster_deinit(&roster);
     return status != EXIT_FINE && interrupt_signal ? 128 + interrupt_signal : status;
 }

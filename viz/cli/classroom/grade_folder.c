@@ -43,6 +43,7 @@ typedef struct Folder {
     Text earlier; /* this run's backup folder, such as "earlier/2"; empty until it is needed */
     /* The path of marks.csv in a backup folder, if an interrupted `grade` of Slotscope 1.1 left it there. */
     Text displaced;
+    Text table; /* marks.csv as this run leaves it, if it has edits of the teacher */
     Text scratch;
     uint32_t counts[FILE_STATE_COUNT];
     Text names[FILE_STATE_COUNT]; /* for each state, the first NAMES_SHOWN file names, to print */
@@ -76,6 +77,8 @@ static void render_files(Folder *folder, const Gradebook *book, const MissedQues
         missed_table(
             missed, book,
             &result_files_add(files, "", GRADEBOOK_MISSED_NAME, missed_is_table)->contents);
+    if (book->roster)
+        result_files_add(files, "", GRADEBOOK_UPLOAD_NAME, NULL); /* see render_upload */
     for (uint32_t i = 0; i < names.count; i++) {
         const GradeReport *paper = &book->papers.items[i];
         const char *student = text_chars(&names.items[i]);
@@ -270,6 +273,7 @@ static bool stage_table(Folder *folder, const ResultFile *file, FileState *state
         merge_table(folder, file, slice_of_bytes(&old), text_chars(&kept), &merged))
         *state = FILE_MERGED;
     const Text *contents = *state == FILE_MERGED ? &merged : &file->contents;
+    text_append(&folder->table, "%s", text_chars(&merged));
     ok = ok && staging_add(&folder->staging, GRADEBOOK_TABLE_NAME,
                            (Slice){text_chars(contents), contents->size}, err);
     bytes_deinit(&old);
@@ -301,6 +305,29 @@ static bool stage_file(Folder *folder, const ResultFile *file, Error *err)
     return ok;
 }
 
+/* Fills in the platform's table from marks.csv, which precedes it in the sorted files, and so has been staged. */
+static bool render_upload(Folder *folder, ResultFile *upload, Error *err)
+{
+    uint32_t at = 0;
+    while (!is_table(&folder->now.items[at])) at++;
+    const Text *table = folder->table.size > 0 ? &folder->table : &folder->now.items[at].contents;
+    if (folder->steps.items[at].state == FILE_EDITED) {
+        ByteWriter bytes = {0};
+        SourceProblem problem;
+        const char *path = path_of(folder, GRADEBOOK_TABLE_NAME);
+        bool ok = file_load(path, RESULT_SIZE_MAX, &bytes, err) &&
+                  (source_text_read_table(slice_of_bytes(&bytes), &folder->table, &problem) ||
+                   error_set(err, "%s: %s", path, problem.what.text));
+        bytes_deinit(&bytes);
+        if (!ok) return false;
+        table = &folder->table;
+    }
+    roster_fill(folder->book->roster, slice_of(text_chars(table)), &upload->contents,
+                folder->warnings);
+    upload->checksum = hash_bytes(HASH_START, upload->contents.chars, upload->contents.size);
+    return true;
+}
+
 /* Removes the temporary files that a killed run has left beside these results. */
 static void remove_orphans(Folder *folder, const ResultFiles *files)
 {
@@ -328,7 +355,10 @@ static bool stage_files(Folder *folder, Error *err)
             array_push(NULL, &folder->obsolete, about.st_ino);
     }
     for (uint32_t i = 0; i < folder->now.count; i++) {
-        if (!stage_file(folder, &folder->now.items[i], err)) return false;
+        ResultFile *file = &folder->now.items[i];
+        bool is_upload = strcmp(text_chars(&file->name), GRADEBOOK_UPLOAD_NAME) == 0;
+        if ((is_upload && !render_upload(folder, file, err)) || !stage_file(folder, file, err))
+            return false;
     }
     if (folder->warnings->size > 0 && !staging_add(&folder->staging, GRADE_WARNINGS_NAME,
                                                    slice_of(text_chars(folder->warnings)), err))
@@ -448,6 +478,7 @@ bool grade_folder_write(const char *path, const Gradebook *book, const MissedQue
     array_deinit(NULL, &folder.steps);
     array_deinit(NULL, &folder.obsolete);
     text_deinit(&folder.displaced);
+    text_deinit(&folder.table);
     result_files_deinit(&folder.before);
     result_files_deinit(&folder.now);
     text_deinit(&folder.earlier);
@@ -475,6 +506,7 @@ bool grade_folder_exists(const char *path)
 bool grade_folder_uses_name(const char *name)
 {
     return strcmp(name, GRADEBOOK_TABLE_NAME) == 0 || strcmp(name, GRADEBOOK_MISSED_NAME) == 0 ||
-           strcmp(name, REPORT_NAME) == 0 || strcmp(name, RESULTS_NAME) == 0 ||
-           strncmp(name, ".slotscope-", 11) == 0 || strncmp(name, ".slotscope.part.", 16) == 0;
+           strcmp(name, GRADEBOOK_UPLOAD_NAME) == 0 || strcmp(name, REPORT_NAME) == 0 ||
+           strcmp(name, RESULTS_NAME) == 0 || strncmp(name, ".slotscope-", 11) == 0 ||
+           strncmp(name, ".slotscope.part.", 16) == 0;
 }

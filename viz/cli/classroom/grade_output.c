@@ -53,7 +53,7 @@ static void append_excerpt(Text *out, Slice text)
     if (size < text.size) text_append(out, "...");
 }
 
-static void print_missed(const MissedQuestion *entry)
+static void print_missed(const MissedQuestion *entry, bool is_verdict)
 {
     Text line = {0};
     text_append(&line, "%u of %u missed %s", entry->missed, entry->graded, entry->name);
@@ -63,7 +63,7 @@ static void print_missed(const MissedQuestion *entry)
     report_line("  %s", text_chars(&line));
     text_clear(&line);
     if (entry->answer_count > 0) {
-        text_append(&line, "%u answered \"", entry->answer_count);
+        text_append(&line, "%u %s \"", entry->answer_count, is_verdict ? "got" : "answered");
         append_excerpt(&line, slice_of(entry->answer));
         text_append(&line, "\"%s", entry->unanswered > 0 ? "; " : "");
     }
@@ -87,7 +87,7 @@ static bool write_folder(const char *folder, const Gradebook *book, Text *warnin
             "):",
             folder);
     for (uint32_t i = 0; ok && i < missed.count && i < MISSED_SHOWN; i++)
-        print_missed(&missed.items[i]);
+        print_missed(&missed.items[i], book->papers.items[0].marks.items[0].is_verdict);
     array_deinit(NULL, &missed);
     return ok;
 }
@@ -118,6 +118,11 @@ bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err
         report_line("%s/" GRADEBOOK_TABLE_NAME
                     " contains all %sgrades; each student's report is in a subfolder",
                     folder, open > 0 ? "other " : "");
+        if (book->roster)
+            report_line("%s/" GRADEBOOK_UPLOAD_NAME
+                        " is for %s, with the grades scaled to %g points",
+                        folder, book->roster->is_canvas ? "Canvas" : "Moodle",
+                        (double)book->roster->maximum / 100);
         report_print(stdout, "%s", text_chars(&warnings));
         if (fflush(stdout) == 0 && !ferror(stdout)) grade_folder_forget_warnings(folder);
     }

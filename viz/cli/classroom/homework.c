@@ -152,9 +152,9 @@ static void print_notices(const Student *student)
     }
 }
 
-static bool write_class(Homework *homework, const CommandLine *line, bool *has_error, Error *err)
+bool grade_write_class(Homework *homework, const CommandLine *line, bool *has_error, Error *err)
 {
-    Gradebook book = {0};
+    Gradebook book = {.roster = homework->roster};
     print_copies(homework);
     for (uint32_t i = 0; i < homework->students.count; i++) {
         Student *student = &homework->students.items[i];
@@ -174,6 +174,7 @@ static bool grade_students(Homework *homework, Error *err)
 {
     homework_find_accounts(homework);
     homework_find_students(homework);
+    homework_apply_roster(homework);
     for (uint32_t i = 0; i < homework->files.count; i++) {
         const HomeworkFile *file = &homework->files.items[i];
         if (file->is_skipped)
@@ -190,12 +191,13 @@ static bool grade_students(Homework *homework, Error *err)
     return ok;
 }
 
-int grade_homework(const CommandLine *line, const Origin *origin)
+int grade_homework(const CommandLine *line, const Origin *origin, const Roster *roster)
 {
     Error err = {{0}};
     const OptionValue *submission = &line->values[OPTION_SUBMISSION];
     Assignment assignment = {.line = line};
-    Homework homework = {.scenarios = &assignment.scenarios, .is_one_student = submission->given};
+    Homework homework = {
+        .scenarios = &assignment.scenarios, .roster = roster, .is_one_student = submission->given};
     double begun = progress_clock();
     bool has_error = false;
     bool ok =
@@ -207,7 +209,7 @@ int grade_homework(const CommandLine *line, const Origin *origin)
         grade_print_errors(submission->text, &homework.students.items[0].paper);
         grade_print_errors(submission->text, &homework.students.items[0].withheld);
     } else if (ok) {
-        ok = write_class(&homework, line, &has_error, &err);
+        ok = grade_write_class(&homework, line, &has_error, &err);
     }
     bool has_unread = grade_print_errors("not graded", &homework.unread);
     has_error |= has_unread && !submission->given;

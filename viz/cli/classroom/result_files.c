@@ -60,7 +60,8 @@ static bool is_result_name(const char *name)
 {
     const char *slash = strchr(name, '/');
     if (!slash)
-        return strcmp(name, GRADEBOOK_TABLE_NAME) == 0 || strcmp(name, GRADEBOOK_MISSED_NAME) == 0;
+        return strcmp(name, GRADEBOOK_TABLE_NAME) == 0 ||
+               strcmp(name, GRADEBOOK_MISSED_NAME) == 0 || strcmp(name, GRADEBOOK_UPLOAD_NAME) == 0;
     return slash > name && *name != '.' &&
            (strcmp(slash + 1, REPORT_NAME) == 0 || strcmp(slash + 1, RESULTS_NAME) == 0);
 }

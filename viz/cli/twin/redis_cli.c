@@ -11,6 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+constexpr uint32_t PARALLEL = 16; /* processes of redis-cli */
+
 /* --- endpoints --- */
 
 /* Is this a valid DNS name that does not begin with "-", which redis-cli would take for an option? */
@@ -187,7 +189,7 @@ static CaptureEnd send_with(const RedisCli *cli, CliRequest *requests, uint32_t 
     Capture *captures = mem_alloc(NULL, count * sizeof(*captures));
     CaptureEnd end = CAPTURE_EXITED;
     for (uint32_t i = 0; i < count; i++) write_arguments(cli, &requests[i], &captures[i]);
-    capture_run(captures, count, cli->timeout_s);
+    capture_run(captures, count, &(CaptureBatch){PARALLEL, .seconds = cli->timeout_s});
     for (uint32_t i = 0; i < count; i++) {
         if (captures[i].end != CAPTURE_NOT_FOUND && captures[i].end != CAPTURE_NOT_STARTED)
             continue;
@@ -256,7 +258,7 @@ void redis_cli_send_batches(const RedisCli *cli, CliBatch *batches, uint32_t cou
             write_connection(cli, &batches[i].endpoint, "--csv", &captures[used]);
             places[used++] = i;
         }
-        capture_run(captures, used, seconds);
+        capture_run(captures, used, &(CaptureBatch){PARALLEL, .seconds = seconds});
         for (uint32_t i = 0; i < used; i++) {
             take_replies(&captures[i], &batches[places[i]]);
             capture_deinit(&captures[i]);

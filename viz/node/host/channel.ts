@@ -14,6 +14,15 @@ export type Request =
   | { kind: "end"; id: number; how: number }
   | { kind: "launch"; words: string[]; variables: Record<string, string>; isPiped: boolean }
   | { kind: "endCommand" } // reply: 1 if a process was left
+  | {
+      kind: "capture";
+      id: number;
+      words: string[];
+      folder: string;
+      input: Uint8Array;
+      seconds: number;
+      errorsKept: number;
+    }
   | { kind: "temporary"; path: string; exists: boolean }
   | { kind: "print"; descriptor: number; bytes: Uint8Array } // reply: nothing
   | { kind: "error"; bytes: Uint8Array } // a copy of what is written to standard error
@@ -35,6 +44,7 @@ export type Notice =
   | { kind: "input"; id: number; input: Uint8Array | number }
   | { kind: "sent"; id: number; size: number }
   | { kind: "broken"; id: number }
+  | { kind: "captured"; id: number; end: number; output: Uint8Array; errors: Uint8Array }
   | { kind: "ended"; status: number; error: number };
 
 /** The indexes of the shared words. */

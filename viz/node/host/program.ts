@@ -1,15 +1,11 @@
 // program.ts -- instantiates the program in the present thread, and provides the system calls that concern processes.
-import { spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { availableParallelism } from "node:os";
-import { codeOf, returningErrno } from "./errors.ts";
+import { returningErrno } from "./errors.ts";
 import { type Files, sleep } from "./files.ts";
 import type { Exports, Memory } from "./memory.ts";
 
 export const SIGABRT = 6;
-const CAPTURE_SIZE_MAX = 16 << 20;
-const CAPTURE_ENDS: Record<string, number> = { EPIPE: 0, ENOENT: 1, ETIMEDOUT: 3, ENOBUFS: 4 }; // CaptureEnd of viz/os/capture.h
-const CAPTURE_NOT_STARTED = 2;
 
 /** Unwinds the program's stack when it calls exit. */
 class Exit {
@@ -88,31 +84,6 @@ export class Program {
     return result ? 0 : signal || -1;
   }
 
-  private capture(
-    list: number,
-    count: number,
-    input: number,
-    size: number,
-    seconds: number,
-    output: number,
-    errors: number,
-  ): number {
-    const [program = "", ...words] = this.memory.texts(list, count);
-    const { stdout, stderr, error } = spawnSync(program, words, {
-      timeout: 1000 * seconds,
-      killSignal: "SIGKILL",
-      maxBuffer: CAPTURE_SIZE_MAX,
-      input: this.memory.bytes(input, size),
-    });
-    const end = error ? (CAPTURE_ENDS[codeOf(error) ?? ""] ?? CAPTURE_NOT_STARTED) : 0;
-    if (stdout) this.memory.append(output, stdout);
-    this.memory.append(
-      errors,
-      end === CAPTURE_NOT_STARTED ? Buffer.from(String(error?.message)) : (stderr ?? Buffer.of()),
-    );
-    return end;
-  }
-
   private imports(): WebAssembly.ModuleImports {
     const exit = (status: number) => {
       throw new Exit(status);
@@ -133,7 +104,6 @@ export class Program {
       js_sleep: sleep,
       js_signal: () => 0,
       js_child: this.runChild.bind(this),
-      js_capture: this.capture.bind(this),
     };
   }
 }

@@ -4,6 +4,7 @@ import { readFileSync, rmSync } from "node:fs";
 import { constants } from "node:os";
 import { join } from "node:path";
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
+import { Captures } from "./captures.ts";
 import { CATCHES, Channel, createSharedWords, type Notice, type Reply, type Request, SIGNAL, wake } from "./channel.ts";
 import { Command } from "./command.ts";
 import { Files, IS_WINDOWS } from "./files.ts";
@@ -64,6 +65,7 @@ class Run {
   private readonly ports = new MessageChannel();
   private readonly sockets = new Sockets((message) => this.post(message));
   private readonly command = new Command(this.sockets, (notice) => this.post(notice));
+  private readonly captures = new Captures((notice) => this.post(notice));
   private readonly temporaries = new Set<string>();
   private readonly listener = (signal: NodeJS.Signals) => this.onSignal(signal);
   private phase: "starting" | "running" | "ended" = "starting";
@@ -114,6 +116,7 @@ class Run {
     for (let next = receiveMessageOnPort(port1); next; next = receiveMessageOnPort(port1))
       if (next.message.kind === "temporary") this.serve(next.message);
     this.command.end();
+    this.captures.cancel();
     for (const path of this.temporaries) rmSync(path, { force: true, recursive: true });
   }
 
@@ -131,6 +134,7 @@ class Run {
     if (catches && Atomics.compareExchange(this.words, SIGNAL, 0, constants.signals[signal]) === 0) {
       this.firstSignalAt = performance.now();
       this.cancelPrompt?.();
+      this.captures.cancel();
       wake(this.words);
     } else if (!catches || (signal !== "SIGHUP" && performance.now() - this.firstSignalAt >= REPEAT_MS)) {
       this.cleanUp();
@@ -161,6 +165,7 @@ class Run {
     else if (request.kind === "consumed") this.sockets.consumed(request.id, request.size);
     else if (request.kind === "end") this.sockets.end(request.id, request.how);
     else if (request.kind === "launch") this.command.start(request.words, request.variables, request.isPiped);
+    else if (request.kind === "capture") this.captures.start(request);
     else if (request.kind === "endCommand") reply(Number(this.command.end()));
     else if (request.kind === "temporary") this.temporaries[request.exists ? "add" : "delete"](request.path);
     else if (request.kind === "print") terminal(request.descriptor).write(request.bytes, () => reply(0));

@@ -19,6 +19,7 @@ interface Stream {
 
 export class Streams {
   private readonly streams = new Map<number, Stream>();
+  private readonly captured: Extract<Notice, { kind: "captured" }>[] = [];
   private status = -1;
   private error = 0;
 
@@ -36,6 +37,8 @@ export class Streams {
   private take(notice: Notice): void {
     if (notice.kind === "ended") {
       ({ status: this.status, error: this.error } = notice);
+    } else if (notice.kind === "captured") {
+      this.captured.push(notice);
     } else if (notice.kind === "accepted") {
       const listener = this.streams.get(notice.listener);
       listener?.accepted.push(notice);
@@ -128,6 +131,30 @@ export class Streams {
       },
       js_end: this.end.bind(this),
       js_launch: this.launch.bind(this),
+      js_capture: (
+        id: number,
+        list: number,
+        count: number,
+        folder: number,
+        at: number,
+        size: number,
+        seconds: number,
+        errorsKept: number,
+      ) => {
+        const [words, input] = [this.memory.texts(list, count), Uint8Array.from(this.memory.bytes(at, size))];
+        this.channel.send({ kind: "capture", id, words, folder: this.memory.text(folder), input, seconds, errorsKept });
+      },
+      js_await_capture: () => {
+        while (!this.captured[0]) this.channel.receive(Number.POSITIVE_INFINITY);
+        return this.captured[0].id;
+      },
+      js_take_capture: (output: number, errors: number) => {
+        const first = this.captured.shift();
+        if (!first) return -1;
+        this.memory.append(output, first.output);
+        this.memory.append(errors, first.errors);
+        return first.end;
+      },
       js_command_status: () => this.status,
       js_command_error: () => this.error,
       js_end_command: () => this.channel.ask({ kind: "endCommand" }).value,
