@@ -106,6 +106,31 @@ void tokens_cut(Slice source, Tokens *tokens)
     }
 }
 
+void tokens_strip_comments(Slice source, Indentation indentation, Text *out)
+{
+    Tokens tokens = {0};
+    const char *end = source.chars; /* of the last token that was appended */
+    tokens_cut(source, &tokens);
+    for (uint32_t i = 0; i < tokens.count; i++) {
+        const Token *token = &tokens.items[i];
+        if (token->kind == KIND_COMMENT) continue;
+        const char *start = token->chars;
+        while (indentation == INDENTATION_KEPT && start > end && scan_is_in(start[-1], " \t"))
+            start--;
+        bool needs_space = end < start && start == token->chars;
+        for (; end < start; end++) {
+            if (*end != '\n') continue;
+            text_append(out, "\n");
+            needs_space = false;
+        }
+        if (needs_space) text_append(out, " ");
+        end = token->chars + token->size;
+        text_append_bytes(out, start, (uint32_t)(end - start));
+    }
+    text_append(out, "\n");
+    array_deinit(NULL, &tokens);
+}
+
 bool token_is(const Tokens *tokens, uint32_t index, const char *text)
 {
     if (index >= tokens->count) return false;

@@ -5,6 +5,7 @@
 
 #include "sim/base/array.h"
 #include "sim/base/slice.h"
+#include "sim/base/text/text.h"
 
 typedef enum Kind {
     KIND_NAME,
@@ -25,6 +26,9 @@ typedef ARRAY_OF(Token) Tokens;
 #define NO_TOKEN UINT32_MAX
 
 void tokens_cut(Slice source, Tokens *tokens); /* splits Lua source; `tokens` must be empty */
+typedef enum Indentation { INDENTATION_KEPT, INDENTATION_DROPPED } Indentation;
+/* Appends Lua source without its comments. Every token keeps its line number. */
+void tokens_strip_comments(Slice source, Indentation indentation, Text *out);
 /* Returns Lua's equivalent of an operator from another language. Returns NULL if the token is Lua's own, or if
  * replacing it alone is not enough. */
 const char *tokens_meaning(const Token *token);

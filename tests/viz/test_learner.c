@@ -186,8 +186,8 @@ static void a_revealed_answer_gives_no_point(void)
 {
     restart(LESSON, 0);
     type_at(PREDICTION, "");
-    press_with(&bench, KEY_RIGHT, MODIFIER_SHIFT);
-    type_at(KNOB, "w");
+    for (int i = 0; i < 2; i++) press_with(&bench, KEY_RIGHT, MODIFIER_SHIFT);
+    type_at(KNOB, "ww");
     CU_ASSERT(card_says("Solution shown"));
 
     restart(LESSON, 0);
@@ -223,7 +223,7 @@ static void the_run_screen_takes_and_reveals_answers_too(void)
 {
     for (int skips = 0; skips < 2; skips++) {
         restart(LESSON, PREDICTION);
-        type(&bench, skips ? "v " : "v2");
+        type(&bench, skips ? "v  " : "v2");
         for (int i = 0; i < 200; i++) {
             run_pass_time(app, 100, NULL);
             frame(&bench);
@@ -355,6 +355,48 @@ static void only_a_confirmed_jump_to_the_answer_costs_points(void)
         answer_correctly(question);
 
         CU_ASSERT(card_says(confirms ? "0 of 5 points" : all[i / 2]));
+        end();
+    }
+}
+
+static uint64_t read_clock(void *state)
+{
+    return *(uint64_t *)state;
+}
+
+static void only_a_slow_second_request_gives_up_a_point(void)
+{
+    static const struct {
+        uint32_t beat;
+        bool is_in_run;
+        Hit request;
+    } rows[] = {{ASKS_CHOICE, false, {.action = LESSON_SKIP}},
+                {ASKS_CHOICE, true, {.action = LESSON_NEXT}},
+                {ASKS_CHOICE, true, {.action = RUN_TOGGLE_SCRIPT}},
+                {ASKS_KNOB, false, {.action = LESSON_NEXT}},
+                {ASKS_KNOB, false, {.action = LESSON_TURN, .argument = TURN_SOLVE}},
+                {ASKS_NUMBER, false, {.action = LESSON_TURN, .argument = TURN_SOLVE}}};
+    for (uint32_t i = 0; i < 2 * ARRAY_LENGTH(rows); i++) {
+        uint64_t now = 5000;
+        bool confirms = i % 2;
+        restart(explained, rows[i / 2].beat);
+        app->shell->wall = (Wall){.milliseconds = read_clock, .state = &now};
+        if (rows[i / 2].is_in_run) type(&bench, "v");
+
+        for (int k = 0; k < 4; k++, now += 400) {
+            shell_act(app->shell, rows[i / 2].request);
+            CU_ASSERT(draws(" again to ") && live_bench_is_legible(&bench));
+        }
+        now += 400;
+        if (confirms) shell_act(app->shell, rows[i / 2].request);
+        for (int k = 0; run_is_shown(app) && k < 50; k++) run_pass_time(app, 100, NULL);
+        turn_complete(app);
+        CU_ASSERT_FALSE(draws("Goal reached"));
+        restart(explained, 0);
+        answer_correctly(rows[i / 2].beat);
+
+        CU_ASSERT_FALSE(draws("Goal reached") && confirms);
+        CU_ASSERT(card_says(confirms ? "0 of 5 points" : "1 of 5 points"));
         end();
     }
 }
@@ -748,6 +790,7 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, next_and_back_earn_nothing_in_lesson_8);
     CU_ADD_TEST(suite, next_goes_through_the_cards_and_warns_before_leaving);
     CU_ADD_TEST(suite, only_a_confirmed_jump_to_the_answer_costs_points);
+    CU_ADD_TEST(suite, only_a_slow_second_request_gives_up_a_point);
     CU_ADD_TEST(suite, a_task_is_open_until_it_is_won);
     CU_ADD_TEST(suite, the_end_card_is_free_but_the_way_back_warns);
     CU_ADD_TEST(suite, opening_a_link_costs_nothing);

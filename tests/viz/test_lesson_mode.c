@@ -198,7 +198,7 @@ static void the_verdict_follows_the_motion_with_the_reason_for_the_choice(void)
 
         type(&bench, "3"); /* there is no such choice */
         if (rows[i].key) type(&bench, rows[i].key);
-        else click_on(&bench, LESSON_SKIP, 0);
+        for (int k = 0; !rows[i].key && k < 2; k++) click_on(&bench, LESSON_SKIP, 0);
         CU_ASSERT_FALSE(shows(&bench, rows[i].verdict));
         play(&bench);
         CU_ASSERT(shows(&bench, rows[i].verdict));

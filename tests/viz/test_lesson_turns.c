@@ -208,7 +208,7 @@ static void each_try_of_a_challenge_begins_at_the_call(void)
     CU_ASSERT(says(&bench, "Goal reached. ba fail") && screen->turn.tries == 2);
     choose(&bench, TURN_RETRY, 0);
     choose(&bench, TURN_SOLVE, 0);
-    CU_ASSERT(says(&bench, "Goal reached. ab fail"));
+    CU_ASSERT(says(&bench, "A solution: ab fail"));
 
     lesson_go_to(&bench.app, UINT32_MAX);
     frame(&bench);
@@ -353,6 +353,7 @@ static void a_range_of_durations_is_shown_with_round_ends_inside_it(void)
     settle(&bench);
 
     choose(&bench, TURN_SOLVE, 0);
+    choose(&bench, TURN_SOLVE, 0); /* confirms the warning */
 
     CU_ASSERT(says(&bench, "The answer is 660 ms to 3.1 s."));
     bench_close(&bench);
@@ -367,6 +368,7 @@ static void an_answer_in_words_is_not_shown_as_a_range(void)
     settle(&bench);
 
     choose(&bench, TURN_SOLVE, 0);
+    choose(&bench, TURN_SOLVE, 0); /* confirms the warning */
 
     CU_ASSERT(says(&bench, "The answer is go to n2."));
     bench_close(&bench);

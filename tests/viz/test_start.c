@@ -2,6 +2,7 @@
 #include "tests/viz/desktop.h"
 
 #include "lua/classroom/work/hand_in.h"
+#include "viz/app/learner.h"
 #include "viz/app/progress_file.h"
 #include "viz/os/files.h"
 #include "viz/ui/rect.h"
@@ -354,6 +355,7 @@ static void a_click_on_a_node_crashes_it_in_free_play(void)
     run_perform(desktop.start.run, (Hit){.action = RUN_LEAVE});
     desktop_pass(2);
     CU_ASSERT_FATAL(desktop_shows("Where is my key?"));
+    CU_ASSERT(desktop.start.run->lesson.is_ungraded && !learner_store(desktop.start.run).save);
     desktop_close_run();
     CU_ASSERT_FATAL(
         start_choose_entry(&desktop.start, desktop.start.playing.scenarios.count - 1, 0));

@@ -40,6 +40,8 @@ struct Learner {
 void learner_init_record(const Source *source, WorkRecord *record);
 void learner_notify(Learner *self, const char *notice);
 void learner_ask_again(App *app);
+/* Lists all questions of a scenario, by playing a copy of it. Returns false if that fails. */
+bool learner_play_questions(const Script *script, WorkQuestions *questions);
 
 /* Adds the user's new actions in a lab or in free play to the saved work. */
 void learner_record_actions(App *app);

@@ -9,9 +9,13 @@
 #include "sim/base/hash/hash.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/random.h>
 
 #define USUAL_SEED 1U
+/* Follows a storage key, for the count that the button "Reset progress" keeps (viz/web/player/student.ts). */
+#define RESETS_MARK LEARNER_KEY_MARK "resets"
 
 typedef enum Fit { FIT_EXACT, FIT_OTHER, FIT_DAMAGED } Fit;
 
@@ -50,16 +54,22 @@ static Text load(const Learner *self, const char *key)
     return text;
 }
 
-static bool hash_questions(const Script *script, uint64_t *hash)
+bool learner_play_questions(const Script *script, WorkQuestions *questions)
 {
     Error err = {{0}};
-    WorkQuestions questions = {0};
     RunGoal goal = {.until = SIM_TIME_MAX, .limit = RUN_LIMIT_LESSON, .remedy = ""};
     Script *copy = script_branch(script, (ScriptTry){0}, &err);
-    bool ok = copy && work_questions_play(&questions, copy, goal, &err);
+    bool ok = copy && work_questions_play(questions, copy, goal, &err);
+    script_destroy(copy);
+    return ok;
+}
+
+static bool hash_questions(const Script *script, uint64_t *hash)
+{
+    WorkQuestions questions = {0};
+    bool ok = learner_play_questions(script, &questions);
     *hash = questions.hash;
     work_questions_deinit(&questions);
-    script_destroy(copy);
     return ok;
 }
 
@@ -184,6 +194,22 @@ static bool save_displaced(const Learner *self)
     return ok;
 }
 
+/* Adds what `grade` needs to report a copy or a reset. */
+static void add_origin(Learner *self)
+{
+    WorkRecord *record = &self->record;
+    Text key = {0};
+    uint64_t id;
+    if (record->ids.count == 0 && getentropy(&id, sizeof(id)) == 0)
+        array_push(NULL, &record->ids, id);
+    text_append(&key, "%s" RESETS_MARK, text_chars(&self->key));
+    Text count = load(self, text_chars(&key));
+    uint32_t resets = (uint32_t)strtoul(text_chars(&count), NULL, 10);
+    if (resets > record->resets) record->resets = resets;
+    text_deinit(&count);
+    text_deinit(&key);
+}
+
 void learner_save(App *app)
 {
     Learner *self = app->learner;
@@ -191,6 +217,7 @@ void learner_save(App *app)
     self->is_dirty = false;
     bool is_free_play = self->is_free_play && (self->records_actions || self->needs_backup);
     if (!self->store.save || (!is_free_play && !has_own_entry(&self->record))) return;
+    if (!self->is_free_play) add_origin(self);
     work_write(&self->record, &text);
     bool is_saved = (self->old_key.size > 0 ? save_displaced(self)
                                             : !self->needs_backup || learner_back_up(app)) &&

@@ -192,6 +192,11 @@ static bool read_line(Reader *reader, char *line)
 {
     if (*line == '\0' || strncmp(line, "--", 2) == 0) return true;
     if (*line == '#') return read_heading(reader, line);
+    if (*line == '>') {
+        const char *text = trim(line + 1);
+        if (*text != '\0') array_push(NULL, &reader->syllabus->paragraphs, text);
+        return true;
+    }
     const char *language = language_of(line);
     return language ? read_language(reader, language) : read_entry(reader, line);
 }
@@ -217,6 +222,7 @@ bool syllabus_read(Syllabus *syllabus, const char *path, const char *text, Error
 
 void syllabus_deinit(Syllabus *syllabus)
 {
+    array_deinit(NULL, &syllabus->paragraphs);
     array_deinit(NULL, &syllabus->chapters);
     array_deinit(NULL, &syllabus->entries);
     text_deinit(&syllabus->text);

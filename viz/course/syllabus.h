@@ -2,6 +2,7 @@
  *
  *     # Title
  *     language: de
+ *     > A paragraph for the start page
  *     ## Chapter
  *     9
  *     11 from "The network splits" to "The write is lost"
@@ -26,8 +27,9 @@ typedef struct SyllabusEntry {
 } SyllabusEntry;
 
 typedef struct Syllabus {
-    const char *title;    /* the course's title; "" if there is none */
-    const char *language; /* a language tag such as "de"; "" if there is none */
+    const char *title;                 /* the course's title; "" if there is none */
+    const char *language;              /* a language tag such as "de"; "" if there is none */
+    ARRAY_OF(const char *) paragraphs; /* the text of each line that begins with ">" */
     /* Entries before the first heading form a chapter with the title "". CourseChapter.letter is not set. */
     ARRAY_OF(CourseChapter) chapters;
     ARRAY_OF(SyllabusEntry) entries;

@@ -57,7 +57,7 @@ static bool find_shipped(const char *entry, Text *path, Error *err)
     if (found || !strpbrk(entry, " \t,;/\"")) return found;
     return error_set(err,
                      "there is no lesson \"%s\"; write one a line, as in `9` or `mine.lua | About "
-                     "it`, and a heading as `## Chapter`",
+                     "it`, a heading as `## Chapter`, and text for students as `> Text`",
                      entry);
 }
 

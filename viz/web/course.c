@@ -38,6 +38,7 @@ EXPORT const char *page_select_part(const char *json)
     CoursePlace *place = &app->lesson.screen.course;
     cJSON_Delete(part);
     part = cJSON_Parse(json);
+    app->lesson.is_ungraded = cJSON_HasObjectItem(part, "isUngraded");
     const cJSON *assigned = cJSON_GetObjectItem(part, "assigned");
     for (const cJSON *each = assigned ? assigned->child : NULL; each; each = each->next)
         array_push(NULL, &app->lesson.assigned, part_of(each));

@@ -3,8 +3,10 @@
 
 #include "lua/host/lab.h"
 #include "viz/app/learner_state.h"
+#include "viz/screens/lesson/control/look_ahead.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 /* --- storage --- */
 
@@ -53,9 +55,11 @@ static bool deliver(void *state, const char *file_name, const char *text, Text *
 }
 
 /* Restores the learner's work from storage, or from `linked` (the actions in a shared link) unless that is "". All
- * later changes are saved. Call it after page_open. */
-EXPORT void page_work_attach(const char *linked)
+ * later changes are saved. Call it after page_open. `edition` is that of the teacher's file, in hexadecimal, if the
+ * page's script lacks its comments; otherwise "". */
+EXPORT void page_work_attach(const char *linked, const char *edition)
 {
+    if (edition[0] != '\0') web_app()->learner->record.edition = strtoull(edition, NULL, 16);
     LearnerStore store = {
         .label = "saved in this browser", .load = load, .save = save, .deliver = deliver};
     learner_attach(web_app(), &store);
@@ -94,6 +98,12 @@ EXPORT const char *page_work_link(void)
     text_clear(&link);
     learner_write_link(web_app(), &link);
     return text_chars(&link);
+}
+
+/* Returns whether the editor may open. If not, the screen shows a warning (look_ahead.h). */
+EXPORT bool page_work_may_show_script(void)
+{
+    return look_ahead_may_show_script(web_app());
 }
 
 /* --- the card --- */

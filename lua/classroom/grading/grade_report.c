@@ -116,7 +116,10 @@ static const char *plural(uint32_t count)
 static void append_given(Text *out, const QuestionGrade *mark)
 {
     if (!mark->is_verdict)
-        text_append(out, "%s", mark->given.size == 0 ? "No answer." : "Your answer: ");
+        text_append(out, "%s",
+                    mark->given.size > 0 ? "Your answer: "
+                    : mark->is_forfeited ? "The solution was shown before you answered."
+                                         : "No answer.");
     for (const char *at = text_chars(&mark->given); *at; at++) {
         if (*at == '\n') text_append(out, "; ");
         else text_append_bytes(out, at, 1);
@@ -210,7 +213,7 @@ static void append_receipt(const GradeReport *paper, Text *out)
                 text_chars(&paper->title));
     for (uint32_t i = 0; i < paper->marks.count && !paper->is_ungraded; i++) {
         const QuestionGrade *mark = &paper->marks.items[i];
-        if (mark->most == 0 || mark->given.size > 0) continue;
+        if (mark->most == 0 || mark->given.size > 0 || mark->is_forfeited) continue;
         text_append(out, "%s%s", before, text_chars(&mark->name));
         before = ", ";
     }

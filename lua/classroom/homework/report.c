@@ -111,6 +111,7 @@ static void fill_mark(const Assigned *scenario, const WorkQuestion *question, Wo
                    script_question(scenario->script, question->index).most > 1;
     grade->points += mark.points;
     grade->most += question->maximum;
+    grade->is_forfeited |= mark.saw_solution && !mark.first;
     if (mark.first) {
         append_answer(scenario, question, mark.first, &answer);
         if (is_card)

@@ -8,6 +8,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#define IDS_MAX 64u /* limits the time for comparing the records of a class */
+
 static const char *const kind_names[] = {[WORK_PREDICTION] = "prediction",
                                          [WORK_OUTCOME] = "outcome",
                                          [WORK_ANSWER] = "answer",
@@ -25,7 +27,7 @@ static const char *const kind_names[] = {[WORK_PREDICTION] = "prediction",
                                          [WORK_REWIND] = "rewind"};
 static_assert(ARRAY_LENGTH(kind_names) == WORK_KIND_COUNT, "each kind has a name");
 
-/* --- the checksum, whose input is part of the format --- */
+/* --- the checksum, whose input is part of the format; it omits "ids" and "resets", which older readers ignore --- */
 
 static void put_string(ByteWriter *out, const char *chars)
 {
@@ -104,7 +106,12 @@ void work_write(const WorkRecord *record, Text *out)
         if (i > 0) text_append(out, ",");
         write_entry(out, &record->entries.items[i]);
     }
-    text_append(out, "],\"checksum\":\"%016" PRIx64 "\"}", checksum_of(record));
+    for (uint32_t i = 0; i < record->ids.count; i++)
+        text_append(out, "%s\"%016" PRIx64 "\"", i == 0 ? "],\"ids\":[" : ",",
+                    record->ids.items[i]);
+    text_append(out, "]");
+    if (record->resets) text_append(out, ",\"resets\":%u", record->resets);
+    text_append(out, ",\"checksum\":\"%016" PRIx64 "\"}", checksum_of(record));
 }
 
 /* --- reading: a member that is missing or invalid counts as 0 or empty, and the checksum decides --- */
@@ -141,6 +148,15 @@ static bool read_entry(WorkRecord *record, const cJSON *object)
     return entry.kind < WORK_KIND_COUNT && work_append(record, entry);
 }
 
+static void read_ids(WorkRecord *record, const cJSON *ids)
+{
+    for (const cJSON *each = ids ? ids->child : NULL; each && record->ids.count < IDS_MAX;
+         each = each->next) {
+        uint64_t id = cJSON_IsString(each) ? strtoull(each->valuestring, NULL, 16) : 0;
+        if (id != 0) array_push(NULL, &record->ids, id);
+    }
+}
+
 static bool read_members(WorkRecord *record, const cJSON *object)
 {
     const cJSON *settings = member(object, "settings"), *entries = member(object, "entries");
@@ -150,6 +166,8 @@ static bool read_members(WorkRecord *record, const cJSON *object)
     text_append(&record->version, "%s", string_of(object, "version"));
     record->edition = strtoull(string_of(object, "edition"), NULL, 16);
     record->seed = strtoull(string_of(object, "seed"), NULL, 10);
+    record->resets = (uint32_t)number_of(object, "resets");
+    read_ids(record, member(object, "ids"));
     record->summary =
         (WorkSummary){.points = (uint32_t)number_of(object, "points"),
                       .maximum = (uint32_t)number_of(object, "maximum"),

@@ -29,7 +29,7 @@ Slice work_scenario_name(const char *path)
     return name;
 }
 
-static uint64_t edition_of(Slice source)
+uint64_t work_edition(Slice source)
 {
     Text text = {0};
     SourceProblem ignored;
@@ -44,7 +44,7 @@ void work_init(WorkRecord *record, const char *path, Slice source, uint64_t seed
                const RunSetting *settings, uint32_t setting_count)
 {
     Slice name = work_scenario_name(path);
-    *record = (WorkRecord){.edition = edition_of(source), .seed = seed};
+    *record = (WorkRecord){.edition = work_edition(source), .seed = seed};
     text_append_bytes(&record->scenario, name.chars, name.size);
     work_set_version(record, SLOTSCOPE_VERSION);
     for (uint32_t i = 0; i < setting_count; i++) work_set(record, settings[i]);
@@ -62,6 +62,7 @@ void work_deinit(WorkRecord *record)
     }
     array_deinit(NULL, &record->settings);
     array_deinit(NULL, &record->entries);
+    array_deinit(NULL, &record->ids);
     text_deinit(&record->scenario);
     text_deinit(&record->title);
     text_deinit(&record->version);

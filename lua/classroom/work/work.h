@@ -58,10 +58,14 @@ typedef struct WorkRecord {
     ARRAY_OF(RunSetting) settings; /* the run's --set and --profile values; owned, sorted by name */
     ARRAY_OF(WorkEntry) entries;
     WorkSummary summary;
+    /* A random number from the first save, and those of merged records. Work from before release 1.5 has none. */
+    ARRAY_OF(uint64_t) ids;
+    uint32_t resets; /* how often the learner has deleted earlier work on this scenario */
 } WorkRecord;
 
 /* Returns "13-one-slot" for "scenarios/13-one-slot.lua". */
 Slice work_scenario_name(const char *path);
+uint64_t work_edition(Slice source); /* the value of WorkRecord.edition for a scenario's text */
 /* Initialises an empty record for a run of this scenario. The caller adds the title. */
 void work_init(WorkRecord *record, const char *path, Slice source, uint64_t seed,
                const RunSetting *settings, uint32_t setting_count);

@@ -119,6 +119,28 @@ class Homework(Grading):
         self.expect(2, [("Ann", 1), ("Ben", 0)])
         self.assertNotIn("Find three", self.read("marks/Ann/marks.txt"))
 
+    def test_copies_are_found_by_identifier_and_not_by_answers(self) -> None:
+        first, second, third = (digit * 16 for digit in "abc")
+        self.write("in/1.json", hand_in("Ann", QUIZ | {"ids": [first]}))
+        self.write("in/1 (1).json", hand_in("Ann", QUIZ | {"ids": [first]}))
+        self.write("in/2.json", hand_in("Ben", BEGUN | {"ids": [second, first]}))
+        self.write("in/3.json", hand_in("Cem", QUIZ | {"ids": [third], "resets": 2}))
+        self.write("in/4.json", hand_in("Dan", QUIZ))
+        self.write("in/5.json", hand_in("Eva", QUIZ | {"ids": [None, 7, "no"], "resets": "many"}))
+        self.grade(0, "in")
+        self.expect(6, [("Ann", 4), ("Ben", 1), ("Cem", 4), ("Dan", 4), ("Eva", 4)], "Ann: Ben: work a{8} ", "Ben: Ann: work a{8} ")
+        notes = {row["student"]: row["note"] for row in csv.DictReader(self.read("marks/marks.csv").splitlines(keepends=True))}
+        copy = "work aaaaaaaa is also in another student's file, so one is a copy: quiz"
+        self.assertEqual(notes, {"Ann": copy, "Ben": copy, "Cem": "earlier work on quiz was reset 2 times", "Dan": "", "Eva": ""})
+        self.assertNotIn("Ben", self.read("marks/Ann/marks.txt"))
+
+    def test_a_shown_solution_is_not_called_no_answer(self) -> None:
+        shown = [entry("outcome", 1), *(entry("solution", number) for number in range(1, 5))]
+        self.write("in/a.json", hand_in("Ann", variant(QUIZ, entries=shown, points=0)))
+        self.grade(0, "in")
+        self.assertIn("The solution was shown before you answered.", self.read("marks/Ann/marks.txt"))
+        self.assertNotIn("No answer", self.read("marks/Ann/marks.txt"))
+
     def test_copies_and_parts(self) -> None:
         self.write("in/a (1).json", hand_in("Ann Lee", QUIZ))
         self.write("in/a (2).json", hand_in("Ann Lee", QUIZ))

@@ -51,7 +51,15 @@ holds "the points are $(cat err)" test "$(xargs <err)" = \
 holds "the output is not the path" test "$(cat out)" = points/index.html
 seq 9 >class/points.txt
 wants 0 site class/points.txt -o points
-holds "a long course is played" test "$(grep -c point err)" = 0
+holds "a long course has no total" grep -q '^Total' err
+
+# The start page has the teacher's text and the rules. A script keeps its lines and strings, but no comment.
+printf '> Due <Friday>\n>\n> 4\nnoted.lua\n' >class/noted.txt
+printf -- '-- secret\ncluster { primaries = 3 } --[[ secret\n]]beat--[[secret]]"a -- b"\n  wait "1s" -- secret\n' >class/noted.lua
+wants 0 site class/noted.txt -o noted
+has noted/index.html '>Due &lt;Friday&gt;</p><p lang="en">4</p></div>'
+holds "the script is changed" grep -qF '"\ncluster { primaries = 3 }\nbeat \"a -- b\"\n  wait \"1s\"\n"' noted/noted.html
+has points/index.html 'points: the rules'
 
 # Each part has a page, and only the questions in the parts count.
 printf '9 to "The first primary to time out"\n9 from "Why did" to "The failover came"\n' >class/parts.txt

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
 import { beatFaults, recordFigureTexts } from "./beat_faults";
 import { LOW_PHONE, type Setup, Tab } from "./tab";
+import { awaitWarning } from "./work_steps";
 
 /** `least` is the smallest text that a figure may have there, in CSS px. */
 const windows = [
@@ -104,6 +105,11 @@ async function checkLesson(tab: Tab, name: string, faults: string[]): Promise<vo
     const action = (await solve.count()) > 0 ? solve : choices.last();
     if ((await action.count()) > 0) {
       await action.click();
+      await settle(page);
+      if ((await page.locator(".content .warning", { hasText: "Press again" }).count()) > 0) {
+        await awaitWarning(page, "Press again");
+        await action.click();
+      }
       await checkState(tab, `${what} answered`, faults);
     }
     const [, card = 0, cards = 0] = /^(\d+) of (\d+):/m.exec(await page.locator(".content").innerText()) ?? [];

@@ -10,7 +10,7 @@ import { press, shows } from "./playground_test";
 import { serveSite } from "./site_server";
 import { LOW_PHONE, type Setup, Tab } from "./tab";
 import { enter, row } from "./terminal_steps";
-import { choose, finish, handIn, predict, reach, useMenu } from "./work_steps";
+import { awaitWarning, choose, finish, handIn, predict, reach, useMenu } from "./work_steps";
 
 const COURSE =
   "# Week 3: slots\n\n## Lessons\n4\n13\n\n## Practice\n25\ntakeover.lua | Which node replaces a primary\n";
@@ -49,9 +49,13 @@ export async function doHashSlots({ page }: Tab, { errs, reloads }: Pick<Student
   if (reloads) await page.reload(); // which does not undo the wrong answer
   await predict(page, "read of the tagged name", 1);
   await reach(page, "Invent a new key");
-  if (errs) await press(page, "Show me");
+  if (errs) {
+    await press(page, "Show me");
+    await awaitWarning(page, "Press again");
+    await press(page, "Show me");
+  }
   await page.locator(".field input").fill("{cart:mia}:card");
-  await shows(page, ".content", "Goal reached");
+  await shows(page, ".content", errs ? "earns no point" : "Goal reached");
   await reach(page, "Are the two keys in the same slot?");
   await answerCards(page, errs ? "11111" : "12211");
 }

@@ -4,6 +4,7 @@ import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame, Page } from "playwright-core";
 import { PHONE, type Setup, Tab } from "./tab";
+import { awaitWarning } from "./work_steps";
 
 const says = (page: Page | Frame, text: RegExp) => page.locator(".content", { hasText: text }).waitFor();
 const isAt = (page: Page, beat: number) => page.waitForFunction((it) => window.slotscope._page_beat() === it, beat);
@@ -175,6 +176,8 @@ async function checkSkip(tab: Tab): Promise<void> {
     assert.ok(below.y - above.y > viewport.height / 2 && above.x + above.width < viewport.width);
     await tab.picture(`skip-${viewport.width}`);
   }
+  await skip.tap();
+  await awaitWarning(page, "Press again to skip");
   await skip.tap();
   await says(page, /You have skipped/);
 }

@@ -8,6 +8,7 @@ import { basename, join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { PHONE, type Setup, Tab } from "./tab";
+import { awaitWarning, useMenu } from "./work_steps";
 
 const MISSPELT = `local c = cluster { primaries = 3, replicas = 1, formed = true, node_timeout = setting("T", "1s") }
 say "<b>Zo\u00eb</b> isolates *n1*."
@@ -249,6 +250,12 @@ async function checkKeyAfterClosing(setup: Setup): Promise<void> {
     { page } = tab;
   for (const way of ["click", "hashchange"]) {
     await tab.open("beats", "#edit");
+    if (way === "click") {
+      await shows(page, ".message", "This link opens the editor");
+      await useMenu(page, "Edit the script");
+      await awaitWarning(page, "Choose it again");
+      await useMenu(page, "Edit the script");
+    }
     await page.locator(".pane .lesson").waitFor();
     await page.evaluate((event) => {
       const pressEnd = (): boolean =>

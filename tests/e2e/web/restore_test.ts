@@ -35,7 +35,7 @@ const stored = (page: Page): Promise<[string, string][]> =>
   );
 
 /** On the start screen, or in the menu of a lesson's frame. */
-async function chooseFile(page: Page, path: string, lesson?: Frame): Promise<void> {
+export async function chooseFile(page: Page, path: string, lesson?: Frame): Promise<void> {
   await lesson?.getByLabel("Menu").locator("visible=true").click();
   const [picker] = await Promise.all([
     page.waitForEvent("filechooser"),

@@ -4,20 +4,29 @@ import { join } from "node:path";
 import type { Frame, Page } from "playwright-core";
 
 const CLICKS_MAX = 80;
+const READING_MS = 650; // more than DOUBLE_CLICK_MS in look_ahead.c
+
+/** Waits for a warning, and then until the same request confirms it. */
+export async function awaitWarning(page: Page, text: string): Promise<void> {
+  await page.locator(".content", { hasText: text }).waitFor();
+  await page.waitForTimeout(READING_MS);
+}
 
 /** Goes on until the question is shown, and skips those before it. */
 export async function reach(page: Page | Frame, question: string): Promise<void> {
   await page.locator(".lesson > nav button").first().waitFor();
   const isShown = await page.evaluate(
-    async ([text, limit]) => {
+    async ([text, limit, pause]) => {
       for (let i = 0; i < limit; i++) {
         for (let frames = 0; frames < 2; frames++) await new Promise(requestAnimationFrame);
         if (document.querySelector(".content")!.textContent!.includes(text)) return true;
+        if (document.querySelector(".content .warning")?.textContent?.startsWith("Press again"))
+          await new Promise((done) => setTimeout(done, pause));
         document.querySelector<HTMLElement>(".skip button, .lesson:not(.end) > nav .next")?.click();
       }
       return false;
     },
-    [question, CLICKS_MAX] as const,
+    [question, CLICKS_MAX, READING_MS] as const,
   );
   assert.ok(isShown, `the lesson does not reach "${question}"`);
 }

@@ -175,6 +175,7 @@ static bool grade_students(Homework *homework, Error *err)
     homework_find_accounts(homework);
     homework_find_students(homework);
     homework_apply_roster(homework);
+    homework_note_origins(homework);
     for (uint32_t i = 0; i < homework->files.count; i++) {
         const HomeworkFile *file = &homework->files.items[i];
         if (file->is_skipped)

@@ -4,6 +4,7 @@
 #include "lua/host/judge.h"
 #include "lua/host/lab.h"
 #include "lua/syntax/beats.h"
+#include "lua/syntax/tokens.h"
 #include "lua/classroom/work/score.h"
 #include "viz/cli/cli.h"
 #include "viz/cli/classroom/grading.h"
@@ -11,11 +12,9 @@
 #include "viz/os/files.h"
 #include "viz/os/scenarios.h"
 
+#include <inttypes.h>
 #include <string.h>
 #include <strings.h>
-
-/* If a course has more built-in scenarios than this, their maximum scores are not computed, since each needs a run. */
-#define COUNTED_MAX 8
 
 static const char *const free_play[] = {"free-play", "empty-nodes"};
 
@@ -25,6 +24,13 @@ const SiteRun *site_find_run(const Site *site, const char *page)
         if (strcmp(site->runs.items[i].page.chars, page) == 0) return &site->runs.items[i];
     }
     return NULL;
+}
+
+uint32_t site_points(const Site *site)
+{
+    uint32_t total = 0;
+    for (uint32_t i = 0; i < site->course.scenarios.count; i++) total += site->runs.items[i].points;
+    return total;
 }
 
 const char *site_run_language(const Site *site, const SiteRun *run)
@@ -125,14 +131,6 @@ static bool count_entry(SiteRun *run, Error *err)
     return ok;
 }
 
-static bool is_cheap_to_count(const CourseFile *course)
-{
-    uint32_t shipped = 0;
-    for (uint32_t i = 0; i < course->scenarios.count; i++)
-        shipped += course->scenarios.items[i].is_shipped;
-    return shipped <= COUNTED_MAX;
-}
-
 bool site_run_plays_part(const SiteRun *run)
 {
     if (!run->course) return false;
@@ -150,7 +148,7 @@ static cJSON *create_bounds(const CourseFile *course, uint32_t index)
 }
 
 /* Describes an entry's part for viz/web/course.c. The tour and the lecture take their parts from lessons that the
- * site also has whole, so they assign none. */
+ * site also has whole, so they assign none, and are not graded. */
 static void describe_part(const Site *site, const SiteRun *run)
 {
     const CourseFile *course = run->course;
@@ -165,7 +163,24 @@ static void describe_part(const Site *site, const SiteRun *run)
     course_file_step(course, run->entry, step, sizeof(step));
     cJSON_AddStringToObject(json, "heading", course_file_heading(course, run->entry));
     cJSON_AddStringToObject(json, "step", step);
+    if (course != &site->course && strcmp(run->name, free_play[0]) != 0)
+        cJSON_AddTrueToObject(json, "isUngraded");
     cJSON_AddItemToObject(run->json, "part", json);
+}
+
+/* The comments of a lesson or lab may explain its answers. The work on it still names the edition of the teacher's
+ * file, with which `grade` compares it. */
+static void strip_comments(cJSON *run)
+{
+    Slice source = slice_of(site_string(run, "text"));
+    if (beats_count(source) == 0 && !beats_has_goals(source)) return;
+    Text code = {0};
+    char edition[24];
+    snprintf(edition, sizeof(edition), "%016" PRIx64, work_edition(source));
+    tokens_strip_comments(source, INDENTATION_KEPT, &code);
+    cJSON_AddStringToObject(run, "edition", edition);
+    cJSON_ReplaceItemInObject(run, "text", cJSON_CreateString(text_chars(&code)));
+    text_deinit(&code);
 }
 
 static SiteRun run_of_entry(const CourseFile *course, uint32_t index)
@@ -191,6 +206,7 @@ static bool add_entry(Site *site, SiteRun run, Error *err)
     run.json = page_create_run(text_chars(&scenario->path), &scenario->source,
                                search_of(site, is_listed), err);
     if (run.json) describe_part(site, &run);
+    if (run.json) strip_comments(run.json);
     return add_run(site, run);
 }
 
@@ -233,7 +249,7 @@ static bool add_course(Site *site, Error *err)
             return error_set(err, "%s:%u: %s", text_chars(&course->path),
                              course->syllabus.entries.items[i].line, problem.text);
         SiteRun *run = &site->runs.items[i];
-        bool counts = site_run_plays_part(run) || (run->is_shipped && is_cheap_to_count(course));
+        bool counts = site_run_plays_part(run) || run->is_shipped;
         if (counts && !run->is_later_part && !run->is_assignment && !count_entry(run, err))
             return false;
     }
@@ -416,7 +432,7 @@ static bool build(Site *site, const char *path, Error *err)
 
 static void print_points(const Site *site)
 {
-    uint32_t total = 0;
+    uint32_t total = site_points(site);
     bool is_complete = true;
     for (uint32_t i = 0; i < site->course.scenarios.count; i++) {
         const SiteRun *run = &site->runs.items[i];
@@ -424,7 +440,6 @@ static void print_points(const Site *site)
         if (run->is_counted)
             report_print(stderr, "%s: %u point%s\n", run->name, run->points,
                          run->points == 1 ? "" : "s");
-        total += run->points;
         is_complete &= run->is_counted;
     }
     if (is_complete) report_print(stderr, "Total: %u point%s\n", total, total == 1 ? "" : "s");

@@ -49,6 +49,7 @@ typedef struct Site {
 /* Returns the string member `key` of the object, or "" if there is none. */
 const char *site_string(const cJSON *object, const char *key);
 const SiteRun *site_find_run(const Site *site, const char *page);
+uint32_t site_points(const Site *site); /* the maximum score of the course */
 bool site_run_plays_part(const SiteRun *run);
 const char *site_run_language(const Site *site, const SiteRun *run);
 

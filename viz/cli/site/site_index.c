@@ -40,6 +40,7 @@ static void append_tile(Text *out, const Site *site, uint32_t index)
     if (!run->is_assignment) html_append_attribute(out, "data-name", run->name);
     if (run->is_counted)
         text_append(out, " data-questions=\"%016llx\"", (unsigned long long)run->questions);
+    if (run->points > 0) text_append(out, " data-points=\"%u\"", run->points);
     if (number > 0) text_append(out, " data-number=\"%u\"", number);
     text_append(out, "%s>", run->is_lab ? " data-unit=\"goal\"" : "");
     append_title(out, site, run);
@@ -113,6 +114,32 @@ static void append_heading(Text *out, const Site *site, const char *title)
     text_append(out, "</a>\n");
 }
 
+/* Appends the teacher's text and the rules. The standard course is mostly read without grades, so it folds them. */
+static void append_rules(Text *out, const Site *site)
+{
+    const Syllabus *syllabus = &site->course.syllabus;
+    uint32_t points = site_points(site);
+    if (points == 0 && syllabus->paragraphs.count == 0) return;
+    text_append(out, "<div class=\"rules\">\n");
+    for (uint32_t i = 0; i < syllabus->paragraphs.count; i++)
+        append_element(out, "p", site->language, syllabus->paragraphs.items[i]);
+    if (points > 0)
+        text_append(
+            out,
+            "<details%s><summary>%u point%s: the rules</summary>\n<ul>\n"
+            "<li>At a question, your first answer counts. At a task or in a lab, you may try until "
+            "you succeed.</li>\n"
+            "<li>You give up a point if you skip its question, show its solution, or open the "
+            "lesson's script. The page warns you first.</li>\n"
+            "<li>This browser stores your work. <b>Hand in</b>, on this page, saves it as a file "
+            "for your teacher, or to continue elsewhere.</li>\n"
+            "<li>Your teacher sees if you have reset your progress, or continued from another "
+            "student's file.</li>\n</ul>\n</details>\n",
+            site->is_standard && syllabus->paragraphs.count == 0 ? "" : " open", points,
+            points == 1 ? "" : "s");
+    text_append(out, "</div>\n");
+}
+
 static void append_links(Text *out, const Site *site)
 {
     static const struct {
@@ -179,6 +206,7 @@ bool site_add_index(Site *site, Error *err)
     append_heading(out, site, title);
     if (site->is_standard) append_links(out, site);
     text_append(out, "</div>\n");
+    append_rules(out, site);
     text_append(out, "<div class=\"course\">\n");
     for (uint32_t i = 0; i < syllabus->chapters.count; i++) append_chapter(out, site, i);
     text_append(out, "</div>\n");

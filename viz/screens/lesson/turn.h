@@ -48,6 +48,7 @@ typedef struct TurnScreen {
     bool is_held;     /* the figure stays at the start of the try, so as not to reveal its result */
     bool is_working;  /* the next try is being simulated */
     bool is_solution;
+    bool is_forfeited;         /* the learner saw the solution before winning */
     bool needs_forecast;       /* the chosen try waits until the learner predicts its result */
     uint32_t tries;            /* the number of tries; for an exercise, of wrong answers */
     ARRAY_OF(TriedStop) tried; /* the slider positions tried so far, in ascending order */

@@ -157,7 +157,9 @@ void challenge_card_draw(LessonScreen *screen)
     }
     if (!turn->is_solution)
         snprintf(heading, sizeof(heading), "Try %u: %s", turn->tries,
-                 verdict.has_won ? "goal reached" : "not yet");
+                 !verdict.has_won     ? "not yet"
+                 : turn->is_forfeited ? "works, but no point"
+                                      : "goal reached");
     Rect room = begin_card(screen, heading, &footer);
     if (verdict.has_won)
         symbol_success(&screen->surface.page, (Point){rect_right(room) - 15, room.y - 24}, 15);

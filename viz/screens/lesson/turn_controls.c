@@ -287,7 +287,9 @@ void controls_result(LessonScreen *screen, Text *out)
         if (turn->turn.forecast_count > 0 && turn->tries > 0 && !turn->is_solution)
             text_append(out, "**Try %u.** ", turn->tries);
         text_append(out, "**%s** %.*s",
-                    verdict.has_won                              ? "Goal reached."
+                    verdict.has_won && turn->is_solution         ? "A solution:"
+                    : verdict.has_won && turn->is_forfeited      ? "That works, but earns no point."
+                    : verdict.has_won                            ? "Goal reached."
                     : turn->source.model == screen->source.model ? "To begin with:"
                                                                  : "Not yet.",
                     (int)verdict.text.size, verdict.text.chars);

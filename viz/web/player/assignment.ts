@@ -4,9 +4,10 @@ import { element, setText } from "./dom";
 import { download } from "./download";
 import { downloadSentence, HandInForm } from "./hand_in_form";
 import { requestPersistence, storageWarning } from "./persistence";
-import { keepStudent, readStudent, readWork } from "./student";
+import type { Progress } from "./progress";
+import { keepStudent, readResets, readStudent, readWork } from "./student";
 import { type ImportTarget, importButton } from "./work_import";
-import { awaitsScore } from "./work_record";
+import { awaitsScore, FORMAT, type WorkRecord } from "./work_record";
 
 const NAME_PART_BYTES = 60;
 
@@ -38,6 +39,12 @@ export function findWork(scenario: string): Work | null {
 export const pointsText = (points: number, maximum?: number): string =>
   `${points}${maximum === undefined ? "" : ` of ${maximum}`} ${(maximum ?? points) === 1 ? "point" : "points"}`;
 
+/** Work that was restored from a file after a reset does not have that reset yet. */
+function recordOf({ text }: Work): WorkRecord {
+  const record = JSON.parse(text) as WorkRecord;
+  return { ...record, resets: Math.max(record.resets ?? 0, readResets(record.scenario)) || undefined };
+}
+
 function namePart(text: string): string {
   const joined = text.match(/[A-Za-z0-9\u00c0-\u1fff\u2070-\u{10ffff}]+/gu)?.join("-") ?? "";
   const { read } = new TextEncoder().encodeInto(joined, new Uint8Array(NAME_PART_BYTES));
@@ -57,6 +64,7 @@ export class Assignment {
   /** `refresh` is called after the user has chosen a hand-in file to import. */
   constructor(
     private readonly title: string,
+    private readonly progress: Progress,
     targets: ImportTarget[],
     refresh: () => void,
   ) {
@@ -65,7 +73,8 @@ export class Assignment {
       result = element("p", "");
     const choose = importButton(
       () => targets,
-      ({ message, hasFailed }) => {
+      ({ message, hasFailed, place }) => {
+        if (place) progress.resume(place);
         refresh();
         setText(result, message);
         result.classList.toggle("failed", hasFailed);
@@ -85,8 +94,9 @@ export class Assignment {
     this.root.append(summary, this.form.root, restore);
   }
 
-  show(entries: Entry[], isStored: boolean): void {
-    const works = entries.flatMap(({ work }) => work ?? []),
+  show(entries: Entry[]): void {
+    const { isStored } = this.progress,
+      works = entries.flatMap(({ work }) => work ?? []),
       missing = entries.filter(({ isMissing }) => isMissing).map(({ title }) => title);
     const sum = (field: "points" | "maximum"): number => works.reduce((total, work) => total + work[field], 0);
     this.works = works;
@@ -110,9 +120,10 @@ export class Assignment {
       this.form.showMessage("Enter your name or student number first.", true);
     } else {
       const name = `${namePart(student) || "student"}-${namePart(this.title) || "work"}.slotscope.json`,
-        records = this.works.map(({ text }) => text).join(",");
-      const file = `{"slotscope":"hand-in","format":1,"student":${JSON.stringify(student)},"records":[${records}]}\n`;
-      download(name, file, "application/json");
+        records = this.works.map(recordOf),
+        { lesson, beat } = this.progress;
+      const file = { slotscope: "hand-in", format: FORMAT, student, lesson, beat, records };
+      download(name, `${JSON.stringify(file)}\n`, "application/json");
       this.form.showMessage(downloadSentence(name), false);
     }
   }

@@ -58,7 +58,8 @@ export interface Slotscope {
   _page_panel_color(): number;
   _page_theme(): number;
   _page_set_theme(theme: number): void;
-  _page_work_attach(linked: number): void;
+  _page_work_attach(linked: number, edition: number): void;
+  _page_work_may_show_script(): number;
   _page_work_save(): void;
   _page_work_target(): number;
   _page_work_link(): number;

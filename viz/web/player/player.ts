@@ -24,6 +24,7 @@ const PREVIOUS = 5;
 const MESSAGE_MS = 8000;
 const MESSAGE_KEY = "message"; // storage key of a message to show after a reload
 const NOT_SAVED = "Answers to an edited script are not saved, and cannot be handed in.";
+const SCRIPT_LINK = "This link opens the editor, which shows the answers. To open it, choose Edit the script.";
 const NO_EDITOR = "To edit this run, go back to the results, press C, and replace run by view in that command.";
 const STOPPED = "The simulator has stopped, probably for lack of memory. Use fewer nodes or a shorter run.";
 
@@ -47,7 +48,7 @@ export class Player {
 
   constructor(readonly session: Session) {
     const { slotscope } = session;
-    const edit = session.data.text === undefined ? [] : [button("Edit the script", () => this.setEditing(true))],
+    const edit = session.data.text === undefined ? [] : [button("Edit the script", () => this.askForEditor())],
       copy = session.data.folder ? [] : [button("Copy link", () => void this.copyLink())];
     this.lesson = new LessonView(session, [
       ...edit,
@@ -151,6 +152,13 @@ export class Player {
     return this.playground?.root.isConnected ?? false;
   }
 
+  /** If the script would reveal answers, the first request only warns. That may have been the request of a link. */
+  private askForEditor(): void {
+    if (!this.session.slotscope._page_work_may_show_script()) return;
+    if (!this.isEditing && readAddress(location.hash).isEditing) void this.obeyAddress();
+    else this.setEditing(true);
+  }
+
   /** Opens or closes the playground. The run is unchanged, unless the playground has a saved draft of another
    * script and `keepsRun` is false. */
   private setEditing(isEditing: boolean, keepsRun = false): void {
@@ -212,7 +220,11 @@ export class Player {
       { run, data } = session,
       address = readAddress(location.hash);
     const isPlayground = address.script === null && (data.examples || hasProblem);
-    if (data.text !== undefined && (address.isEditing || isPlayground)) {
+    const wantsEditor = data.text !== undefined && (address.isEditing || isPlayground),
+      isRefused = wantsEditor && !this.isEditing && !session.slotscope._page_work_may_show_script();
+    if (isRefused) {
+      this.announce(SCRIPT_LINK);
+    } else if (wantsEditor) {
       await this.openPlayground(address);
     } else {
       this.closePlayground();

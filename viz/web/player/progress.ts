@@ -15,6 +15,8 @@ interface State {
   answered: string[]; // the lessons that have saved answers, even if the start screen cannot read them
 }
 
+export type Place = Pick<State, "lesson" | "beat">;
+
 const EMPTY: State = { resetAt: 0, changedAt: 0, lesson: "", beat: 1, done: [], answered: [] };
 
 /** Returns the name for a lesson that release 1.0 stored by its number. No file can have such a name. */
@@ -98,6 +100,12 @@ export class Progress {
     this.hasFinished = isDone && isAtEnd;
     this.synchronize();
     this.change({ lesson, beat: this.hasFinished ? 0 : beat, done: union(this.state.done, isDone ? [lesson] : []) });
+  }
+
+  /** Takes over the place from a hand-in file, unless this browser has one. */
+  resume({ lesson, beat }: Place): void {
+    this.synchronize();
+    if (this.state.lesson === "") this.change({ lesson, beat });
   }
 
   recordAnswer(lesson: string): void {

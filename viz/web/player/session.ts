@@ -9,6 +9,7 @@ export interface RunData {
   name: string;
   title: string;
   text?: string;
+  edition?: string; // the hash of the teacher's file, if `text` lacks its comments
   trace?: string;
   folder?: Record<string, string>; // the files of a result folder in base64, which the page shows in place of a run
   seed: string;
@@ -21,7 +22,7 @@ export interface RunData {
   guide?: string;
   numbered?: false; // set in a teacher's own course, which hides lesson numbers
   endsTour?: true; // free play as the last page of the tour
-  part?: { from: string; to: string }; // the part of the lesson that the page plays, for viz/web/course.c
+  part?: { from: string; to: string; isUngraded?: true }; // what the page plays of its lesson, for viz/web/course.c
   examples?: { title: string; name: string; text: string }[]; // if set, the page opens in the playground
 }
 
@@ -83,8 +84,10 @@ export class Session {
     // Save the learner's work only for an unedited script or one from a shared link: each edit makes a new script.
     slotscope.work.folder = isShared ? "shared/" : "";
     slotscope.work.isInCourse = this.nameInCourse !== "";
-    if (isShared || (isOriginal && !run.trace && !this.data.examples))
-      withText(slotscope, work, (text) => slotscope._page_work_attach(text));
+    if (isShared || (isOriginal && !run.trace && !this.data.examples && !this.data.part?.isUngraded))
+      withText(slotscope, (isOriginal && this.data.edition) || "", (edition) =>
+        withText(slotscope, work, (text) => slotscope._page_work_attach(text, edition)),
+      );
     this.isPart = false;
     if (!this.data.part || !isOriginal || isShared) return "";
     const missing = slotscope.UTF8ToString(

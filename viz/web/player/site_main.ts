@@ -3,7 +3,7 @@ import { Assignment, type Entry, findWork, pointsText } from "./assignment";
 import { element } from "./dom";
 import { numberedName, Progress } from "./progress";
 import { startSidebar } from "./site_sidebar";
-import { readWork, removeAllWork } from "./student";
+import { readWork, resetWork } from "./student";
 import { startTheme } from "./theme";
 import { awaitsScore } from "./work_record";
 import { followZoom } from "./zoom";
@@ -20,6 +20,7 @@ interface Lesson extends Entry {
 const progress = new Progress();
 // The link to the programming assignment has no name, because the site cannot know when that is done.
 const links = [...document.querySelectorAll<HTMLAnchorElement>(".course a[data-name]")];
+const program = document.querySelector<HTMLAnchorElement>(".course a:not([data-name])");
 const part = (selector: string): HTMLElement => document.querySelector(selector)!;
 
 function readLesson(link: HTMLAnchorElement): Lesson {
@@ -49,11 +50,13 @@ function readLesson(link: HTMLAnchorElement): Lesson {
   };
 }
 
-/** Returns where Continue leads: after the last lesson, to the first one that is not done; null if all are done. */
+/** Returns where Continue leads: after the last lesson, to the first one that is not done; null if all are done.
+ * Not every hand-in file has a place, and then the last lesson with work stands for it. */
 function place(lessons: Lesson[]): { lesson: Lesson; beat: number } | null {
   const latest = lessons.findIndex(({ isLatest }) => isLatest),
+    worked = lessons.map(({ work, isLaterPart }) => work !== null && !isLaterPart).lastIndexOf(true),
     lesson = latest < 0 ? undefined : lessons[latest + Number(progress.beat === 0)],
-    open = lessons.find(({ isDone }) => !isDone);
+    open = [...lessons.slice(latest < 0 ? Math.max(worked, 0) : 0), ...lessons].find(({ isDone }) => !isDone);
   if (!open) return null;
   return lesson ? { lesson, beat: progress.beat } : { lesson: open, beat: 1 };
 }
@@ -72,23 +75,30 @@ function show(assignment: Assignment): void {
   const done = lessons.filter(({ isDone }) => isDone).length;
   if (next) {
     const { beat } = next,
-      { link } = next.lesson,
+      { link, isLatest, isLaterPart, work } = next.lesson,
       lead = beat > 1 && !link.dataset.part ? `Continue at ${link.dataset.unit ?? "beat"} ${beat}:` : "Continue:";
     showContinue(
-      hasBegun ? lead : "Start:",
+      isLatest || (work && !isLaterPart) ? lead : hasBegun ? "Next:" : "Start:",
       link.querySelector("strong")!.cloneNode(true),
       link.href + (beat > 1 ? `#beat=${beat}` : ""),
     );
+  } else if (program) {
+    showContinue("Next:", program.querySelector("strong")!.cloneNode(true), program.href);
   } else if (!lessons.some(({ work }) => work)) {
     showContinue("All done. Start again:", links[0]!.querySelector("strong")!.cloneNode(true), links[0]!.href);
   } else {
     showContinue("All done:", element("strong", "", "Hand in your work"), `#${assignment.root.id}`);
   }
-  part(".count").textContent = done > 0 ? `${done} of ${lessons.length} done` : "";
+  part(".count").textContent = done > 0 ? `${done} of ${lessons.length}${program ? " lessons" : ""} done` : "";
   part(".reset").hidden = !hasBegun;
   for (const { link, isDone, isOutdated, isLaterPart, work } of lessons) {
     link.querySelector<HTMLElement>(".done")!.hidden = !isDone;
-    const unscored = work && awaitsScore(work) ? "Open it to add up its points" : "",
+    const unscored =
+        work && awaitsScore(work)
+          ? "Open it to add up its points"
+          : link.dataset.points
+            ? pointsText(Number(link.dataset.points))
+            : "",
       points = work?.maximum ? pointsText(work.points, work.maximum) : unscored;
     const isShared =
         work?.maximum && lessons.some((other) => other.isLaterPart && other.link.dataset.name === link.dataset.name),
@@ -96,10 +106,7 @@ function show(assignment: Assignment): void {
     link.querySelector(".points")!.textContent = isLaterPart ? "" : text;
     link.ariaCurrent = hasBegun && link === next?.lesson.link ? "step" : null;
   }
-  assignment.show(
-    lessons.filter(({ asksNothing, isLaterPart }) => !asksNothing && !isLaterPart),
-    progress.isStored,
-  );
+  assignment.show(lessons.filter(({ asksNothing, isLaterPart }) => !asksNothing && !isLaterPart));
 }
 
 function startCourse(): void {
@@ -109,12 +116,15 @@ function startCourse(): void {
     seed: "1",
     settings: {},
   }));
-  const assignment: Assignment = new Assignment(part("header .title").textContent!, targets, () => show(assignment));
+  const assignment: Assignment = new Assignment(part("header .title").textContent!, progress, targets, () =>
+    show(assignment),
+  );
   part(".course").after(assignment.root);
   for (const link of links) link.querySelector(".done")!.before(element("small", "points"));
   part(".reset").addEventListener("click", () => {
-    if (!confirm("Delete your progress, your answers and your name in this course?")) return;
-    removeAllWork();
+    if (!confirm("Delete your progress, your answers and your name in this course? Later hand-ins report that."))
+      return;
+    resetWork(targets.map(({ key }) => key));
     progress.reset();
     show(assignment);
     part(".continue").focus();

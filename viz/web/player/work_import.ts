@@ -1,5 +1,6 @@
 // work_import.ts -- "Continue from a file": merges a hand-in file into the stored work, and deletes nothing.
 import { fileButton } from "./dom";
+import type { Place } from "./progress";
 import { keepStudent, keepWork, readStudent, readWork } from "./student";
 import {
   byPoints,
@@ -25,11 +26,13 @@ export interface ImportResult {
   message: string;
   hasFailed: boolean;
   hasChanged: boolean;
+  place?: Place;
 }
 
 interface HandIn {
   student: string;
   records: WorkRecord[];
+  place?: Place; // where the student was in the course; only the start screen writes it
 }
 
 /** An error whose message is shown to the student. */
@@ -51,12 +54,13 @@ async function readHandIn(file: File): Promise<HandIn> {
   if (text === null) throw new Refusal(`${file.name} cannot be read; download it to this device, and choose it again.`);
   if (!/"slotscope"\s*:\s*"hand-in"/.test(text))
     throw new Refusal(`${file.name} is not a hand-in file; choose the file that Hand in has saved.`);
-  const { format, student, records } = (parseJson(text) ?? {}) as Record<string, unknown>;
+  const { format, student, records, lesson, beat } = (parseJson(text) ?? {}) as Record<string, unknown>;
   if (typeof format === "number" && format > FORMAT)
     throw new Refusal(`${file.name} is from a newer version of Slotscope; open it on the site that saved it.`);
   if (format !== FORMAT || typeof student !== "string" || !Array.isArray(records) || !records.every(isIntact))
     throw new Refusal(`${file.name} is damaged or was edited, so nothing was restored; choose another copy.`);
-  return { student, records };
+  const hasPlace = typeof lesson === "string" && typeof beat === "number" && Number.isSafeInteger(beat) && beat >= 0;
+  return { student, records, place: hasPlace ? { lesson, beat } : undefined };
 }
 
 /** Rejects a file with another student's name, so that two students' work is not mixed on a shared computer. */
@@ -105,7 +109,7 @@ function importRecord(key: string, record: WorkRecord): Outcome {
 
 const lessons = (count: number): string => `${count} ${count === 1 ? "lesson" : "lessons"}`;
 
-function importHandIn({ student, records }: HandIn, targets: ImportTarget[], name: string): ImportResult {
+function importHandIn({ student, records, place }: HandIn, targets: ImportTarget[], name: string): ImportResult {
   const found = records.flatMap((record) => {
     const target = targets.find((each) => each.scenario === record.scenario && hasSameOptions(each, record));
     return target ? [{ record, key: target.key }] : [];
@@ -127,7 +131,7 @@ function importHandIn({ student, records }: HandIn, targets: ImportTarget[], nam
     unused > 0 && `The rest of the file (${lessons(unused)}) is not for this page.`,
   ];
   const hasChanged = restored.length + separate.length > 0;
-  return { message: sentences.filter(Boolean).join(" "), hasFailed: false, hasChanged };
+  return { message: sentences.filter(Boolean).join(" "), hasFailed: false, hasChanged, place };
 }
 
 /** Creates the button that imports a hand-in file. `prepare` returns the scenarios, just before storage is read. */

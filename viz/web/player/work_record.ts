@@ -25,6 +25,8 @@ export interface WorkRecord {
   maximum: number;
   done: boolean;
   entries: WorkEntry[];
+  ids?: string[]; // random, so that `grade` can report a copy; this and `resets` are outside the checksum
+  resets?: number;
   checksum: string;
 }
 
@@ -124,6 +126,8 @@ export function mergeRecords(file: WorkRecord, stored: WorkRecord): WorkRecord |
   if (isLab && (first.edition !== second.edition || first.version !== second.version)) return null;
   const added = second.entries.filter((entry) => isAction(entry) || isNew(entry));
   const merged = { ...first, entries: [...first.entries, ...(isLab ? [{ kind: "rewind" }] : []), ...added] };
+  merged.ids = [...new Set([first.ids ?? [], second.ids ?? []].flat())];
+  merged.resets = Math.max(first.resets ?? 0, second.resets ?? 0);
   if (added.some(({ kind }) => ANSWERS.includes(kind)))
     Object.assign(merged, { points: 0, maximum: 0, done: first.done || second.done });
   return merged.entries.length <= ENTRIES_MAX ? { ...merged, checksum: checksumOf(merged) } : null;

@@ -26,8 +26,10 @@ typedef struct LessonPlayer {
     bool lacks_beats;     /* the script announces beats, but its run has none */
     bool has_shown_beat;  /* screen.beat is a beat that the user has seen, not its initial value */
     uint32_t warned_question; /* the beat whose question screen.warning is about (look_ahead.c) */
-    Moment last;              /* the end of the script; valid once screen.is_complete */
-    uint32_t slow_ms;         /* wall time left over from the last frame of slow motion */
+    uint64_t warned_ms;       /* the wall time of the last request that got a warning */
+    bool is_ungraded; /* the lesson is played in the tour or the lecture, so it has no points */
+    Moment last;      /* the end of the script; valid once screen.is_complete */
+    uint32_t slow_ms; /* wall time left over from the last frame of slow motion */
     LessonRequest request;
     /* The parts of this lesson that a teacher's course has. If there are any, only their questions count. */
     Parts assigned;

@@ -159,7 +159,10 @@ static void act(void *self, Shell *shell, Hit hit)
     case LESSON_BACK: go_back(app); break;
     case LESSON_GO_TO: look_ahead_move(app, (uint32_t)hit.argument); break;
     case LESSON_CHOOSE: lesson_answer(app, (int)hit.argument); break;
-    case LESSON_SKIP: lesson_answer(app, CHOICE_SKIPPED); break;
+    case LESSON_SKIP:
+        if (has_open_question(screen) && look_ahead_may_skip(app))
+            lesson_answer(app, CHOICE_SKIPPED);
+        break;
     case LESSON_CONFIRM:
         if (is_end_card) go_forward(app);
         else replay(app, false);
@@ -192,6 +195,9 @@ static bool input(void *self, Shell *shell, const Input *event)
     (void)shell;
     app->dirty |= hovered != app->ui.hovered;
     app->ui.hovered = hovered;
+    /* The first half of a double click on Next can bring a choice under the pointer. */
+    hit = event->kind == INPUT_MOUSE_UP ? hit_at(&screen->surface.hits, event->at) : NULL;
+    if (hit && hit->action == LESSON_CHOOSE && event->clicks > 1) return true;
     return app_terminal_type_ahead(app, event) || learner_input(app, event) ||
            turn_input(app, event) ||
            (screen->hands_at > 0 && count_hands(screen, binding_key(event)));

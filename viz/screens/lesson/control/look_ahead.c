@@ -4,8 +4,10 @@
 #include "viz/app/learner_state.h"
 
 #include <stdio.h>
+#include <string.h>
 
-#define NO_QUESTION UINT32_MAX
+#define NO_QUESTION     UINT32_MAX
+#define DOUBLE_CLICK_MS 600U /* desktops take up to 500 ms for a double click by default */
 
 /* --- questions, each given by the index of the beat that asks it --- */
 
@@ -61,12 +63,22 @@ static bool is_revealed(const App *app, uint32_t question)
     return work_find(&app->learner->record, entry.kind, entry.number, 0) != NULL;
 }
 
-/* Returns whether the question can still earn a point. A recording cannot be handed in, so nothing is at stake
- * there. */
+/* A recording cannot be handed in, so nothing is at stake there. */
+static bool has_points(const App *app)
+{
+    return app->source.script && !app->learner->is_other_run && !app->lesson.is_ungraded;
+}
+
+/* Returns whether the question can still earn a point. */
 static bool is_open(const App *app, uint32_t question)
 {
-    return question != NO_QUESTION && app->source.script && !app->learner->is_other_run &&
-           !is_revealed(app, question) && is_unfinished(app, question);
+    return question != NO_QUESTION && has_points(app) && !is_revealed(app, question) &&
+           is_unfinished(app, question);
+}
+
+static bool is_forfeited(const App *app, uint32_t question)
+{
+    return !app->lesson.is_ungraded && is_revealed(app, question) && is_unfinished(app, question);
 }
 
 bool look_ahead_is_open(const App *app, uint32_t beat)
@@ -87,6 +99,94 @@ static bool has_begun_to_answer(const WorkRecord *record)
     return false;
 }
 
+/* --- confirming --- */
+
+static uint64_t wall_ms(const App *app)
+{
+    const Wall *wall = &app->shell->wall;
+    return wall->milliseconds ? wall->milliseconds(wall->state) : 0;
+}
+
+/* Returns whether a request, made at `asked_ms`, confirms its warning `text`. If not, shows that warning. The run
+ * screen keeps the pointer. Each unconfirmed request restarts the delay, so a held key confirms nothing either. */
+static bool confirm(App *app, uint32_t question, const char *text, uint64_t asked_ms)
+{
+    LessonPlayer *player = &app->lesson;
+    FigureText *warning = &player->screen.warning;
+    bool is_run = run_is_shown(app);
+    bool is_shown = is_run ? app->learner->card.notice == text : strcmp(warning->chars, text) == 0;
+    bool is_hasty = app->shell->wall.milliseconds && asked_ms < player->warned_ms + DOUBLE_CLICK_MS;
+    bool is_confirmed = is_shown && !is_hasty;
+    if (is_run) learner_notify(app->learner, is_confirmed ? NULL : text);
+    else snprintf(warning->chars, sizeof(warning->chars), "%s", is_confirmed ? "" : text);
+    player->warned_question = question;
+    player->warned_ms = wall_ms(app);
+    app->dirty = true;
+    return is_confirmed;
+}
+
+void look_ahead_withdraw_warning(App *app)
+{
+    if (app->lesson.warned_question != NO_QUESTION) app->lesson.screen.warning.chars[0] = '\0';
+}
+
+bool look_ahead_may_solve(App *app)
+{
+    uint32_t beat = app->lesson.screen.beat;
+    turn_complete_own(app);
+    learner_reload(app);
+    return app->lesson.screen.turn.turn.kind == TURN_CARDS || !is_open(app, beat) ||
+           confirm(app, beat, "Press again to see the solution. You then get no point for it.",
+                   wall_ms(app));
+}
+
+bool look_ahead_may_skip(App *app)
+{
+    const LessonScreen *screen = &app->lesson.screen;
+    uint32_t beat = run_is_shown(app) ? 0 : screen->beat;
+    while (run_is_shown(app) && beat < screen->beats.count &&
+           screen->beats.items[beat].question != app->model.state.predict_seq)
+        beat++;
+    learner_reload(app);
+    return beat >= screen->beats.count || !is_open(app, beat) ||
+           confirm(app, beat, "Press again to skip the question. You then get no point for it.",
+                   wall_ms(app));
+}
+
+/* Returns whether a question can still earn a point, without knowing its beat. A lab's hints give its solutions. */
+static bool can_earn(const App *app, const WorkQuestion *question)
+{
+    WorkMark mark = work_mark(&app->learner->record, question);
+    return question->kind != WORK_ASKS_GOAL && !mark.saw_solution &&
+           (question->kind == WORK_ASKS_TRY ? mark.points == 0 : mark.state == WORK_OPEN);
+}
+
+bool look_ahead_may_show_script(App *app)
+{
+    if (!app->learner->store.save || !has_points(app) || app->lab || !lesson_is_available(app))
+        return true;
+    uint64_t asked_ms = wall_ms(app);
+    WorkQuestions all = {0};
+    bool has_open = false;
+    turn_complete_own(app);
+    learner_reload(app);
+    (void)learner_play_questions(app->source.script, &all); /* a failing script has no points */
+    for (uint32_t i = 0; i < all.list.count; i++) has_open |= can_earn(app, &all.list.items[i]);
+    bool may_show =
+        !has_open ||
+        confirm(app, NO_QUESTION,
+                "Choose it again to see the script. Open questions then earn no point.", asked_ms);
+    for (uint32_t i = 0; may_show && i < all.list.count; i++) {
+        const WorkQuestion *question = &all.list.items[i];
+        WorkEntryKind kind = question->kind == WORK_ASKS_PREDICTION ? WORK_OUTCOME : WORK_SOLUTION;
+        if (can_earn(app, question))
+            learner_add(app, (WorkEntry){.kind = kind, .number = question->number});
+    }
+    if (may_show && has_open) learner_finish(app); /* an editor may replace the run */
+    work_questions_deinit(&all);
+    return may_show;
+}
+
 /* --- moving --- */
 
 /* Returns the open question whose answer would appear with `beat`, unless the present beat shows it already. */
@@ -101,26 +201,16 @@ static uint32_t question_at_stake(App *app, uint32_t beat)
     return is_new && is_open(app, question) ? question : NO_QUESTION;
 }
 
-static void warn(App *app, uint32_t question)
-{
-    LessonScreen *screen = &app->lesson.screen;
-    char *text = screen->warning.chars;
-    app->lesson.warned_question = question;
-    app->dirty = true;
-    if (question == screen->beat)
-        snprintf(text, sizeof(screen->warning.chars),
-                 "If you go on, what is still open here counts as skipped.");
-    else
-        snprintf(text, sizeof(screen->warning.chars),
-                 "If you go there, the question of beat %u counts as skipped.", question + 1);
-}
-
-static bool is_warned(const App *app, uint32_t question)
+static bool may_pass(App *app, uint32_t question)
 {
     const LessonScreen *screen = &app->lesson.screen;
     uint64_t prediction = screen->beats.items[question].question;
-    return (screen->warning.chars[0] && app->lesson.warned_question == question) ||
-           (prediction && lesson_prediction(screen, prediction).choice == CHOICE_SKIPPED);
+    FigureText text = {"Press again to go on. What is still open here counts as skipped."};
+    if (prediction && lesson_prediction(screen, prediction).choice == CHOICE_SKIPPED) return true;
+    if (question != screen->beat)
+        snprintf(text.chars, sizeof(text.chars),
+                 "If you go there, the question of beat %u counts as skipped.", question + 1);
+    return confirm(app, question, text.chars, wall_ms(app));
 }
 
 /* Shows a beat. A link may have led past a question at no cost, but going back to it from its answer does cost. */
@@ -134,7 +224,7 @@ static void arrive(App *app, uint32_t beat)
     lesson_go_to(app, beat);
     bool asks = lesson_screen_has_turn(screen) ||
                 (beat < screen->beats.count && lesson_screen_shot(screen).is_open);
-    if (asks && is_revealed(app, beat) && is_unfinished(app, beat))
+    if (asks && is_forfeited(app, beat))
         screen->warning = (FigureText){"You have seen the answer, so this is only for practice."};
     player->warned_question = NO_QUESTION;
 }
@@ -147,10 +237,7 @@ bool look_ahead_move(App *app, uint32_t beat)
     }
     beat = lesson_find_beat(app, beat);
     uint32_t question = question_at_stake(app, beat);
-    if (question != NO_QUESTION && !is_warned(app, question)) {
-        warn(app, question);
-        return false;
-    }
+    if (question != NO_QUESTION && !may_pass(app, question)) return false;
     if (question != NO_QUESTION) learner_add(app, reveal_entry(app, question));
     arrive(app, beat);
     return true;
@@ -181,6 +268,8 @@ void look_ahead_update(App *app)
     if (player->screen.warning.chars[0] && player->warned_question != NO_QUESTION &&
         !is_open(app, player->warned_question))
         player->screen.warning.chars[0] = '\0';
+    player->screen.turn.is_forfeited =
+        lesson_screen_has_turn(&player->screen) && is_forfeited(app, player->screen.beat);
 }
 
 /* --- the run screen, which can play on from the lesson's beat --- */
@@ -189,8 +278,12 @@ void look_ahead_leave_for_run(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
     screen->warning.chars[0] = '\0';
-    if (app->learner->store.save && lesson_screen_has_turn(screen) && is_open(app, screen->beat))
-        learner_notify(app->learner, "If you play on from here, the open task counts as skipped.");
+    for (uint32_t i = screen->beat; app->learner->store.save && i < screen->beats.count; i++) {
+        BeatKind kind = screen->beats.items[i].kind;
+        if ((kind == BEAT_TURN || kind == BEAT_QUESTION) && is_open(app, i))
+            learner_notify(app->learner,
+                           "If you play past an open question, it counts as skipped.");
+    }
 }
 
 void look_ahead_follow_run(App *app)

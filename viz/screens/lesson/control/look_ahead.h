@@ -1,5 +1,8 @@
 /* look_ahead.h -- This module keeps a learner from earning points for an answer that a later beat has shown
- * (docs/howto/homework.md#looking-ahead).
+ * (docs/reference/grading.md#skipped-questions), and from giving up a point by accident.
+ *
+ * A request that gives up a point only shows a warning. The same request confirms it, unless it follows as quickly as
+ * the second half of a double click.
  *
  * The beats between a question or task and the next one count as showing its answer. The end card shows none, because
  * the learner needs it to hand in unfinished work. */
@@ -17,6 +20,13 @@ bool look_ahead_move(App *app, uint32_t beat);
 void look_ahead_follow_link(App *app, uint32_t beat);
 /* Returns whether a beat asks a question, or sets a task, that can still earn a point. */
 bool look_ahead_is_open(const App *app, uint32_t beat);
+/* These return whether the learner's request may be carried out. Otherwise they have warned. */
+bool look_ahead_may_solve(App *app); /* show the solution of the task on the screen */
+bool look_ahead_may_skip(App *app); /* skip the open question, in the lesson or on its run screen */
+/* The script contains all answers, so this also records them as shown if it returns true. */
+bool look_ahead_may_show_script(App *app);
+/* Call when the learner works on the task: an earlier warning can then no longer be confirmed. */
+void look_ahead_withdraw_warning(App *app);
 /* Call before a frame: removes the warning once its question has been answered. */
 void look_ahead_update(App *app);
 

@@ -6,6 +6,7 @@
 #include "sim/trace/record.h"
 #include "viz/app/learner.h"
 #include "viz/scene/markup.h"
+#include "viz/screens/lesson/control/look_ahead.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -406,6 +407,7 @@ void turn_take_text(App *app)
 {
     TurnScreen *turn = &app->lesson.screen.turn;
     turn->focus = FIELD_EDITING;
+    look_ahead_withdraw_warning(app);
     text_clear(&turn->message);
     turn->needs_forecast = false;
     if (turn->turn.kind != TURN_TEXT || turn->field.size == 0) return;
@@ -415,6 +417,7 @@ void turn_take_text(App *app)
 
 void turn_act(App *app, TurnCommand command, uint32_t index)
 {
+    look_ahead_withdraw_warning(app);
     switch (command) {
     case TURN_PICK: pick(app, index); break;
     case TURN_SLIDE: break; /* turn_input.c tracks the drag */

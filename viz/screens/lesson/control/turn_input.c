@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "viz/app/shell/bindings.h"
+#include "viz/screens/lesson/control/look_ahead.h"
 #include "viz/screens/lesson/slider.h"
 #include "viz/ui/rect.h"
 
@@ -75,6 +76,8 @@ bool turn_takes_action(App *app, Hit hit)
                                                  : 11;
     bool is_number = hit.action == LESSON_CHOOSE || hit.action == LESSON_ADJUST;
     if (hit.action == LESSON_CONFIRM) return press_return(app);
+    if (hit.action == LESSON_TURN && hit.argument == TURN_SOLVE && !look_ahead_may_solve(app))
+        return true;
     if (hit.action == LESSON_TURN)
         turn_act(app, (TurnCommand)(hit.argument & 0xFF), (uint32_t)(hit.argument >> 8));
     else if (hit.action == LESSON_ADJUST && kind == TURN_SLIDER)

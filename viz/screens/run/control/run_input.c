@@ -2,6 +2,7 @@
 #include "viz/app/app.h"
 
 #include "viz/screens/run/control/end_trials.h"
+#include "viz/screens/lesson/control/look_ahead.h"
 #include "viz/screens/run/control/lab.h"
 #include "viz/app/learner.h"
 #include "viz/screens/run/control/requests.h"
@@ -91,6 +92,8 @@ static bool move_in_time(App *app, Hit hit)
         run_follow_step(app, hit.action == LESSON_NEXT ? followed->shown + 1 : followed->shown - 1);
         return true;
     }
+    bool goes_on = hit.action == RUN_TOGGLE_PAUSE || hit.action == LESSON_NEXT;
+    if (goes_on && app->ui.question_open && !look_ahead_may_skip(app)) return true;
     switch (hit.action) {
     case RUN_TOGGLE_PAUSE: toggle_pause(app); break;
     case LESSON_NEXT:
@@ -181,6 +184,7 @@ static bool use_panel(App *app, Hit hit)
 {
     switch (hit.action) {
     case RUN_TOGGLE_SCRIPT:
+        if (!look_ahead_may_show_script(app)) break;
         if (!surface_is_bare(&app->lesson.screen.surface)) toggle_panel(app, DOCK_SOURCE);
         else if (app->source.script) app->lesson.request = REQUEST_EDITOR;
         break;

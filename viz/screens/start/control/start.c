@@ -179,7 +179,9 @@ static bool open_run(Start *start, uint32_t beat, bool is_entry)
     LearnerStore store = work_folder_store(&start->progress_path);
     const LessonScreen *screen = &app->lesson.screen;
     app->log = start->log;
-    learner_attach(app, &store);
+    app->lesson.is_ungraded =
+        is_entry && start->is_shipped_course && !free_play_is_source(&app->source);
+    if (!app->lesson.is_ungraded) learner_attach(app, &store);
     start_adopt_run(start, app);
     if (is_entry && !select_entry(start, &err)) {
         start_close_screens(start, false);
