@@ -7,7 +7,7 @@ import { testCourse } from "./course_test";
 import { testDiagnosis } from "./diagnosis_test";
 import { testDrafts } from "./drafts_test";
 import { testExam, testExamSlips } from "./exam_test";
-import { testFairness } from "./fairness_test";
+import { testEarlierWork, testFairness } from "./fairness_test";
 import { testFolders } from "./folder_test";
 import { testHomework } from "./homework_test";
 import { testLabs } from "./lab_test";
@@ -56,6 +56,7 @@ const tests: Record<string, (setup: Setup) => Promise<void>> = {
   work: testWork,
   homework: testHomework,
   fairness: testFairness,
+  "earlier-work": testEarlierWork,
   restore: testRestore,
   exam: testExam,
   "exam-slips": testExamSlips,

@@ -1,7 +1,7 @@
 // fairness_test.ts -- no point is lost by accident, and a site with points states its rules and offers no answers.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { press, shows } from "./playground_test";
@@ -174,6 +174,37 @@ async function checkHomework(setup: Setup, folder: string): Promise<void> {
   assert.match(read("marks/Cem/marks.txt"), /is a copy: quiz/);
   assert.doesNotMatch(read("marks/Ann/marks.txt"), /No answer|another edition/);
   assert.doesNotMatch(read("marks/Ben/marks.txt"), /copy|reset|another edition/);
+}
+
+/** The sample is from release 1.0, whose pages had the scripts with their comments. */
+export async function testEarlierWork(setup: Setup): Promise<void> {
+  const samples = join(setup.build, "../tests/scenarios/hand-ins"),
+    folder = join(setup.pages, "earlier"),
+    { records } = JSON.parse(readFileSync(join(samples, "format-1.slotscope.json"), "utf8"));
+  const slotscope = (...words: string[]): string =>
+    execFileSync(join(setup.build, "slotscope"), words, { cwd: folder, encoding: "utf8" });
+  cpSync(samples, folder, { recursive: true });
+  writeFileSync(join(folder, "course.txt"), "quiz.lua\nstore.lua\n");
+  slotscope("site", "course.txt", "-o", "site");
+  const server = await serveSite(join(folder, "site"), ["/"]),
+    tab = await Tab.create(setup),
+    { page } = tab;
+  try {
+    await page.goto(server.origin);
+    await page.evaluate((all: { scenario: string }[]) => {
+      for (const record of all) localStorage.setItem(`slotscope / work ${record.scenario}`, JSON.stringify(record));
+    }, records);
+    await tab.load(`${server.origin}/quiz.html`);
+    await page.keyboard.press("End");
+    await shows(page, ".work .points", "4 of 6 points");
+    await useMenu(page, "All lessons");
+    await shows(page, ".work .points", "6 of 8 points");
+    await handIn(page, "Mia", join(folder, "in"));
+    await tab.close();
+  } finally {
+    server.close();
+  }
+  assert.match(slotscope("grade", "in", "--course", "course.txt"), /on average 6\.0 of 8\.0/);
 }
 
 export async function testFairness(setup: Setup): Promise<void> {

@@ -107,17 +107,17 @@ static uint64_t wall_ms(const App *app)
     return wall->milliseconds ? wall->milliseconds(wall->state) : 0;
 }
 
-/* Returns whether a request, made at `asked_ms`, confirms its warning `text`. If not, shows that warning. The run
- * screen keeps the pointer. Each unconfirmed request restarts the delay, so a held key confirms nothing either. */
+/* Returns whether a request, made at `asked_ms`, confirms its warning `text`. If not, shows that warning. Each
+ * unconfirmed request restarts the delay, so a held key confirms nothing either. */
 static bool confirm(App *app, uint32_t question, const char *text, uint64_t asked_ms)
 {
     LessonPlayer *player = &app->lesson;
     FigureText *warning = &player->screen.warning;
     bool is_run = run_is_shown(app);
-    bool is_shown = is_run ? app->learner->card.notice == text : strcmp(warning->chars, text) == 0;
+    bool is_shown = strcmp(is_run ? text_chars(&app->run.screen.event) : warning->chars, text) == 0;
     bool is_hasty = app->shell->wall.milliseconds && asked_ms < player->warned_ms + DOUBLE_CLICK_MS;
     bool is_confirmed = is_shown && !is_hasty;
-    if (is_run) learner_notify(app->learner, is_confirmed ? NULL : text);
+    if (is_run) run_notify(app, "%s", is_confirmed ? "" : text);
     else snprintf(warning->chars, sizeof(warning->chars), "%s", is_confirmed ? "" : text);
     player->warned_question = question;
     player->warned_ms = wall_ms(app);
@@ -278,9 +278,8 @@ void look_ahead_leave_for_run(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
     screen->warning.chars[0] = '\0';
-    for (uint32_t i = screen->beat; app->learner->store.save && i < screen->beats.count; i++) {
-        BeatKind kind = screen->beats.items[i].kind;
-        if ((kind == BEAT_TURN || kind == BEAT_QUESTION) && is_open(app, i))
+    for (uint32_t i = screen->beat; i < screen->beats.count; i++) {
+        if (look_ahead_is_open(app, i))
             learner_notify(app->learner,
                            "If you play past an open question, it counts as skipped.");
     }
