@@ -21,7 +21,7 @@ typedef struct QuestionGrade {
     /* The teacher must still grade this answer manually, so its points mean nothing yet. This is not serialised. */
     bool is_open;
     bool is_forfeited; /* the solution was shown before any answer; not serialised either */
-    bool is_verdict; /* `given` and `readable` are the verdict on a program, and not an answer */
+    bool is_verdict;   /* `given` and `readable` are the verdict on a program, and not an answer */
     /* The answer in the wording of the choices, so that all spellings of it give one text; "" if it was not graded. */
     Text readable;
     ARRAY_OF(CardMark) cards; /* the result of each item, if the exercise is graded by item */

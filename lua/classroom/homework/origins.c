@@ -4,6 +4,7 @@
 #include "lua/classroom/homework/homework.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 /* Returns an identifier that both records have, or 0. Either record may be NULL. */
 static uint64_t shared_id(const WorkRecord *a, const WorkRecord *b)
@@ -14,6 +15,13 @@ static uint64_t shared_id(const WorkRecord *a, const WorkRecord *b)
         }
     }
     return 0;
+}
+
+/* One student's conflicting files get a row each. */
+static bool is_same_student(const Student *a, const Student *b)
+{
+    return strcmp(a->account, b->account) == 0 &&
+           (a->account[0] || strcmp(text_chars(&a->key), text_chars(&b->key)) == 0);
 }
 
 /* The note is also in the student's feedback, so it has the identifier, and only the teacher gets the other name. */
@@ -52,7 +60,7 @@ void homework_note_origins(Homework *homework)
     for (uint32_t i = 0; i < homework->students.count; i++) {
         note_resets(&students[i]);
         for (uint32_t k = 0; k < homework->students.count; k++) {
-            if (k != i) note_copy(&students[i], &students[k]);
+            if (!is_same_student(&students[i], &students[k])) note_copy(&students[i], &students[k]);
         }
     }
 }
