@@ -176,7 +176,7 @@ static void draw_right(ExamScreen *desk, Rect room)
     Rect diagnosis = rect_take_top(&room, exam_screen_asks_cause(desk) ? 330 : 116);
     draw_part(desk, EXAM_PART_DIAGNOSIS, draw_panel(desk, diagnosis));
     if (exam_is_over(desk->session.exam))
-        draw_part(desk, EXAM_PART_SCORE, draw_panel(desk, rect_take_top(&room, 308)));
+        draw_part(desk, EXAM_PART_SCORE, draw_panel(desk, rect_take_top(&room, 340)));
     room = draw_panel(desk, room);
     draw_part(desk, EXAM_PART_REPAIR, rect_take_top(&room, TITLE_ROW));
     draw_editor(desk, rect_take_top(&room, room.h * 0.36F));

@@ -31,11 +31,14 @@ export function loadExam(seed: bigint): Saved {
   return { record, draft: readStored(`repair ${seed}`) ?? inHistory?.draft ?? "" };
 }
 
+/** A busy tab sees another tab's changes late, so it would undo them by storing an unchanged value. */
+const update = (name: string, value: string): boolean => readStored(name) === value || store(name, value);
+
 /** Saves the exam, and returns whether storage is available. Without it, history.state keeps the exam across a
  * reload. */
 export function saveExam(seed: bigint, saved: Saved): boolean {
   const isStored =
-    store(`exam ${seed}`, saved.record) && store(`repair ${seed}`, saved.draft) && store(LAST_SEED, String(seed));
+    update(`exam ${seed}`, saved.record) && update(`repair ${seed}`, saved.draft) && store(LAST_SEED, String(seed));
   try {
     if (!isStored || location.hash !== `#seed=${seed}`) history.replaceState(saved, "", `#seed=${seed}`);
   } catch {
