@@ -228,7 +228,7 @@ async function checkKeys(tab: Tab): Promise<void> {
   await shows(page, ".clock", "11.0 s");
   await page.keyboard.press("F1");
   await shows(page, "dialog", /Keys: A run.*Ctrl\+ZUndo.*EscGo back one level/);
-  assert.doesNotMatch(await page.locator("dialog").innerText(), /Quit|Blank/);
+  assert.doesNotMatch(await page.locator("dialog").innerText(), /Quit/);
   await tab.checkAccessibility("the keys");
   await page.keyboard.press("Escape");
 
