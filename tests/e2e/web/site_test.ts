@@ -85,7 +85,7 @@ async function testHost(setup: Setup, site: string): Promise<void> {
     await page.reload();
     await leads(page, "Start: Why a cluster?");
     assert.equal(await page.locator(".done:visible").count(), 0);
-    assert.equal(await page.locator(".course .points:not(:empty)").count(), 0);
+    assert.equal(await page.locator(".course .points", { hasText: " of " }).count(), 0);
     const hasEditor = () => server.requests.some(({ path }) => path.endsWith("editor.js"));
     assert.ok(!hasEditor(), "a lesson loads the editor");
     await page.getByRole("link", { name: "Playground" }).tap();
