@@ -68,7 +68,7 @@ export async function testOwnCourse(setup: Setup): Promise<void> {
   const starter = await page.getByRole("link", { name: "starter" }).getAttribute("href");
   assert.match(readFileSync(join(site, starter!), "utf8"), /SLOTSCOPE_NODES/);
   await page.getByRole("link", { name: "All lessons" }).click();
-  await page.locator(".count", { hasText: "1 of 1 done" }).waitFor();
+  await page.locator(".count", { hasText: "1 of 1 lessons done" }).waitFor();
   await tab.picture("course-with-assignment");
   await page.locator(".course a", { hasText: "Write a cluster client" }).click();
   await page.getByRole("heading", { name: "The five stages" }).waitFor();
