@@ -239,7 +239,7 @@ async function checkOpenFile(setup: Setup): Promise<void> {
   await page.getByLabel("Menu").first().click();
   await tab.picture("open-a-script");
   await page.getByText("Examples", { exact: true }).click();
-  await press(page, "windows.lua");
+  await page.getByRole("button", { name: /^windows\.lua/ }).click();
   await shows(page, ".cm-content", "chose it");
   await tab.close();
 }
