@@ -13,6 +13,7 @@
 #include "sim/analysis/branch/condition.h"
 #include "sim/analysis/branch/ending.h"
 #include "sim/analysis/check/check.h"
+#include "sim/base/hash/hash.h"
 #include "sim/base/text/quote.h"
 #include "sim/trace/fault.h"
 #include "sim/trace/record.h"
@@ -39,6 +40,7 @@ typedef struct Shrink {
     double timeout;
     Progress progress;
     bool needs_no_fault; /* a run of the original without its faults has failed in the same way */
+    ARRAY_OF(uint64_t) passing; /* hashes of the texts and seeds that are known not to fail */
     /* of the changes that are played now */
     const ShrinkEdits *changes;
     uint32_t first, best; /* numbers of runs */
@@ -70,15 +72,30 @@ static uint64_t weight_of(const Shrink *shrink, const Text *text, uint64_t seed)
     return weight;
 }
 
+/* Writes the text of a run, and returns a hash of it and its seed. */
+static uint64_t prepare(const Shrink *shrink, uint32_t run, Text *text)
+{
+    shrink_apply(&shrink->text, &shrink->changes->items[run / shrink->seeds], text);
+    uint64_t hash = hash_u64(HASH_START, seed_of(shrink, run % shrink->seeds));
+    return hash_bytes(hash, text_chars(text), text->size);
+}
+
+/* The result is empty if the run cannot count: it has passed before, or an earlier one has failed. */
 static void work(void *state, uint32_t task, Text *result)
 {
-    const Shrink *shrink = state;
+    Shrink *shrink = state;
     uint32_t run = shrink->first + task;
     Text text = {0};
-    shrink_apply(&shrink->text, &shrink->changes->items[run / shrink->seeds], &text);
-    uint64_t seed = seed_of(shrink, run % shrink->seeds);
-    if (shrink->weighs) text_append(result, "%" PRIu64, weight_of(shrink, &text, seed));
-    else text_append(result, "%d", trial_fails(&shrink->trial, &text, seed));
+    uint64_t hash = prepare(shrink, run, &text), seed = seed_of(shrink, run % shrink->seeds);
+    bool is_needed = shrink->weighs || run < shrink->best;
+    for (uint32_t i = 0; is_needed && i < shrink->passing.count; i++)
+        is_needed = shrink->passing.items[i] != hash;
+    if (is_needed) {
+        uint64_t weight = shrink->weighs ? weight_of(shrink, &text, seed)
+                                         : trial_fails(&shrink->trial, &text, seed);
+        if (weight > 0) shrink->best = run; /* in this worker's copy */
+        text_append(result, "%" PRIu64, weight);
+    }
     text_deinit(&text);
 }
 
@@ -89,6 +106,11 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
     (void)signal_number;
     uint64_t weight = end == POOL_DONE ? strtoull(result, NULL, 10) : 0;
     uint32_t run = shrink->first + task;
+    if (strcmp(result, "0") == 0) {
+        Text text = {0};
+        array_push(NULL, &shrink->passing, prepare(shrink, run, &text));
+        text_deinit(&text);
+    }
     if (weight == 0 || weight > shrink->lightest) return;
     if (weight < shrink->lightest || run < shrink->best) shrink->best = run;
     shrink->lightest = weight;
@@ -97,8 +119,8 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
 static void show_progress(void *state)
 {
     Shrink *shrink = state;
-    progress_show(&shrink->progress, "%u runs done; the smallest scenario has %u bytes",
-                  shrink->runs, shrink->text.size);
+    progress_show(&shrink->progress, "%u of at most %u runs; the smallest scenario has %u bytes",
+                  shrink->runs, shrink->runs_max, shrink->text.size);
 }
 
 static void accept(Shrink *shrink, const ShrinkEdit *change, uint64_t seed)
@@ -543,6 +565,7 @@ int cmd_shrink(const CommandLine *line)
     bool fine = !shrink.trial.condition || condition_check(shrink.trial.condition, NULL, &err);
     fine = fine && shrink_run(&shrink, values[OPTION_OUTPUT].text, &err);
     text_deinit(&shrink.text);
+    array_deinit(NULL, &shrink.passing);
     trial_forget(&shrink.trial.wanted);
     origin_deinit(&shrink.origin);
     if (!fine) return cli_refuse("%s", err.text);
