@@ -41,6 +41,7 @@ static void merge_node(Twin *twin, TwinNode node)
     uint32_t index = twin_find(twin, node.id);
     if (index == TWIN_NO_NODE) {
         index = twin->nodes.count;
+        twin->likely_node[twin_id_hash(node.id)] = (uint16_t)index;
         array_push(NULL, &twin->nodes, node);
     } else {
         TwinNode *old = &twin->nodes.items[index];

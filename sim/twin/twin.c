@@ -1,6 +1,7 @@
 /* twin.c -- what several texts say together, in order (twin.h). */
 #include "sim/twin/twin.h"
 
+#include "sim/base/hash/hash.h"
 #include "sim/cluster/admin/nodestext.h"
 #include "sim/twin/address.h"
 #include "sim/twin/assumptions.h"
@@ -21,8 +22,16 @@ bool twin_is_dead(const TwinNode *node)
     return (node->flags & (FLAG_FAIL | FLAG_PFAIL | FLAG_NOADDR)) != 0;
 }
 
+uint16_t twin_id_hash(const char *id)
+{
+    return (uint16_t)(hash_bytes(HASH_START, id, NODE_ID_SIZE) % TWIN_ID_HASHES);
+}
+
 uint32_t twin_find(const Twin *twin, const char *id)
 {
+    uint32_t guess = twin->likely_node[twin_id_hash(id)];
+    if (guess < twin->nodes.count && memcmp(twin->nodes.items[guess].id, id, NODE_ID_SIZE) == 0)
+        return guess;
     for (uint32_t i = 0; i < twin->nodes.count; i++) {
         if (memcmp(twin->nodes.items[i].id, id, NODE_ID_SIZE) == 0) return i;
     }

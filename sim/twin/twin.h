@@ -98,6 +98,9 @@ typedef enum TwinNoteKind { TWIN_TAKEN, TWIN_ASSUMED, TWIN_UNUSED } TwinNoteKind
 /* Marks an ID, address or name in the format string of a remark for the user, so that an anonymized twin hides it. */
 #define TWIN_PRIVATE(format) "\x01" format "\x02"
 
+constexpr uint32_t TWIN_ID_HASHES = 1U << 14;
+uint16_t twin_id_hash(const char *id);
+
 typedef struct Twin {
     ARRAY_OF(TwinView) views; /* what each node reported, in the order of the input */
     ARRAY_OF(TwinNode) nodes; /* the primaries in the order of their slots, then the replicas */
@@ -120,7 +123,8 @@ typedef struct Twin {
     /* 1 + the highest configEpoch that claims each slot; 0: no claim */
     uint64_t slot_epoch[SLOT_COUNT];
     uint32_t slot_node[SLOT_COUNT];
-    Release release;         /* the one that is simulated for most nodes */
+    uint16_t likely_node[TWIN_ID_HASHES]; /* by twin_id_hash: a guess that saves a search */
+    Release release;                      /* the one that is simulated for most nodes */
     Release named_release;   /* by the user, for an input without a version; otherwise 0.0 */
     bool is_release_assumed; /* the input names no version */
     bool has_newer_server;   /* a real server is newer than every profile */

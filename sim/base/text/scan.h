@@ -66,18 +66,10 @@ static inline bool scan_at(Slice text, uint32_t at, const char *set)
 }
 
 /* Returns the index of the first character from `at` on that is not in the set, or text.size if there is none. */
-static inline uint32_t scan_over(Slice text, uint32_t at, const char *set)
-{
-    while (scan_at(text, at, set)) at++;
-    return at;
-}
+uint32_t scan_over(Slice text, uint32_t at, const char *set);
 
 /* Returns the index of the first character from `at` on that is in the set, or text.size if there is none. */
-static inline uint32_t scan_until(Slice text, uint32_t at, const char *set)
-{
-    while (at < text.size && !scan_is_in(text.chars[at], set)) at++;
-    return at;
-}
+uint32_t scan_until(Slice text, uint32_t at, const char *set);
 
 /* Whether the text is not empty and has only characters of the set. */
 static inline bool scan_is_all(Slice text, const char *set)
@@ -111,12 +103,7 @@ static inline bool scan_ends(Slice text, const char *end)
 }
 
 /* Returns the index of the first occurrence of `part` from `at` on, or text.size if there is none. */
-static inline uint32_t scan_find(Slice text, uint32_t at, const char *part)
-{
-    while (at < text.size && (text.chars[at] != *part || !scan_starts(scan_from(text, at), part)))
-        at++;
-    return at;
-}
+uint32_t scan_find(Slice text, uint32_t at, const char *part);
 
 static inline bool scan_has(Slice text, const char *part)
 {

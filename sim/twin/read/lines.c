@@ -12,7 +12,8 @@
 
 static bool is_in(char letter, const char *letters)
 {
-    return letter != '\0' && strchr(letters, letter) != NULL;
+    while (*letters != '\0' && *letters != letter) letters++;
+    return *letters != '\0';
 }
 
 void line_copy(Slice word, char *out, uint32_t capacity)
@@ -27,7 +28,7 @@ void line_split(Slice line, Words *words)
     array_clear(words);
     for (uint32_t at = 0; at < line.size;) {
         uint32_t start = at;
-        while (at < line.size && !is_in(line.chars[at], " \t")) at++;
+        while (at < line.size && line.chars[at] != ' ' && line.chars[at] != '\t') at++;
         Slice word = {line.chars + start, at - start};
         while (word.size > 0 && is_in(word.chars[0], "\"'`|*\\")) word.chars++, word.size--;
         while (word.size > 0 && is_in(word.chars[word.size - 1], "\"'`|,;*\\")) word.size--;

@@ -100,9 +100,15 @@ static void read_line(Reading *reading)
         reading_syslog,   read_other_text};
     reading_follow_origin(reading);
     skip_progress_marks(reading);
+    Slice split = {0};
+    bool has_tried_nodes = false;
     for (size_t i = 0; i < ARRAY_LENGTH(readers); i++) {
+        /* A reader may have skipped the start of the line, and those of nodes reuse the words. */
         Slice line = paste_line(&reading->paste, reading->at);
-        line_split(line, &reading->words);
+        if (i == 0 || has_tried_nodes || line.chars != split.chars || line.size != split.size)
+            line_split(line, &reading->words);
+        split = line;
+        has_tried_nodes |= readers[i] == reading_node_line;
         if (reading->words.count == 0) return;
         if (!readers[i](reading)) continue;
         if (readers[i] != reading_prompt) reading->awaits_reply = false;
@@ -175,9 +181,22 @@ bool twin_read(Twin *twin, const char *file, Slice text, Error *err)
     return read_text(twin, file, text, err, &is_damaged);
 }
 
+constexpr uint32_t HEAD_SIZE = 16384; /* of a text; usually enough to find its first node */
+
+static bool has_node(Slice text)
+{
+    Twin *twin = twin_create();
+    bool is_damaged;
+    read_text(twin, "", text, NULL, &is_damaged);
+    bool found = twin->nodes.count > 0;
+    twin_destroy(twin);
+    return found;
+}
+
 bool twin_text_describes_cluster(Slice text)
 {
     if (lua_text_embeds_nodes(text)) return false;
+    if (text.size > HEAD_SIZE && has_node((Slice){text.chars, HEAD_SIZE})) return true;
     Twin *twin = twin_create();
     bool is_damaged, is_read = read_text(twin, "", text, NULL, &is_damaged);
     bool has_nodes = twin->nodes.count > 0 || is_damaged;

@@ -57,6 +57,7 @@ typedef struct Reading {
     uint32_t view;
     Asked asked;
     TwinNodes nodes;
+    uint64_t id_hashes[BITSET_WORDS(TWIN_ID_HASHES)]; /* twin_id_hash of each of these */
     ARRAY_OF(TwinPlace) list_places;
     uint64_t epoch;
     const TwinPod *pod; /* the pod whose status is being read, or NULL */

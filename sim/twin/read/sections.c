@@ -25,6 +25,7 @@ void reading_section_begin(Reading *reading)
     reading->asked = ASKED_UNKNOWN;
     reading->epoch = 0;
     array_clear(&reading->nodes);
+    memset(reading->id_hashes, 0, sizeof(reading->id_hashes));
     array_clear(&reading->list_places);
 }
 
@@ -146,6 +147,7 @@ void reading_section_continue(Reading *reading)
 /* Returns whether the current list cannot take a node, because it has that ID already, or another `myself`. */
 static bool is_repeated_node(const Reading *reading, const char *id, uint16_t flags)
 {
+    if (!(flags & FLAG_MYSELF) && !bitset_has(reading->id_hashes, twin_id_hash(id))) return false;
     for (uint32_t i = 0; i < reading->nodes.count; i++) {
         const TwinNode *listed = &reading->nodes.items[i];
         if (listed->flags & flags & FLAG_MYSELF || memcmp(listed->id, id, NODE_ID_SIZE) == 0)
@@ -218,6 +220,7 @@ TwinRow *reading_add_node(Reading *reading, TwinList list, const TwinNode *node,
                                         .place = place_of_line(node->file, node->line)});
     if (node->flags & FLAG_MYSELF) memcpy(view->id, node->id, sizeof(view->id));
     array_push(NULL, &reading->nodes, *node);
+    bitset_add(reading->id_hashes, twin_id_hash(node->id));
     array_push(NULL, &reading->list_places, reading_place(reading, first, last));
     reading->is_understood = true;
     return twin_view_add(view, node, address);
