@@ -49,7 +49,8 @@ void narrator_destroy(Narrator *narrator)
     if (!narrator) return;
     for (uint32_t i = 0; i < narrator->lines.count; i++) free_line(narrator->lines.items[i]);
     array_deinit(NULL, &narrator->lines);
-    array_deinit(NULL, &narrator->sums);
+    for (uint32_t i = 0; i < LINE_KIND_COUNT; i++) array_deinit(NULL, &narrator->of_kind[i]);
+    for (uint32_t i = 0; i < LINE_BUCKETS; i++) array_deinit(NULL, &narrator->of_sum[i]);
     array_deinit(NULL, &narrator->known);
     array_deinit(NULL, &narrator->votes);
     array_deinit(NULL, &narrator->requests);
@@ -84,7 +85,7 @@ static bool may_join(const Line *line, const Line *other)
 
 static uint64_t sum_of_peer(LineKind kind, NodeId peer)
 {
-    return (uint64_t)kind << 16 | peer;
+    return (uint64_t)peer * LINE_KIND_COUNT + kind;
 }
 
 /* Lines that may join have equal sums, so that of thousands of commands only few are compared. */
@@ -95,6 +96,26 @@ static uint64_t sum_of_key(const Line *line)
     uint64_t sum = hash_u64(HASH_START, line->kind);
     if (key & KEY_WORD) sum = hash_bytes(sum, text_chars(&line->word), line->word.size);
     return sum;
+}
+
+const Lines *narrator_lines_about(const Narrator *narrator, LineKind kind, NodeId peer)
+{
+    return phrase_row(kind)->key & KEY_PEER
+               ? &narrator->of_sum[sum_of_peer(kind, peer) % LINE_BUCKETS]
+               : &narrator->of_kind[kind];
+}
+
+static void remove_line(Lines *lines, const Line *line)
+{
+    uint32_t i = 0;
+    while (lines->items[i] != line) i++;
+    array_remove(lines, i);
+}
+
+static void remove_from_indexes(Narrator *narrator, const Line *line)
+{
+    remove_line(&narrator->of_kind[line->kind], line);
+    remove_line(&narrator->of_sum[line->sum % LINE_BUCKETS], line);
 }
 
 /* Takes `other` into `line` and frees it. */
@@ -205,16 +226,15 @@ static void gather(Narrator *narrator, Gathering gathering)
         Line *other = narrator->lines.items[i];
         is_barred = is_barred || narrator_is_barrier(other, line->kind);
         if (is_barred || !belongs(narrator, other, gathering) ||
-            narrator_has_cause(narrator, other, 1, kept)) {
-            narrator->sums.items[kept] = narrator->sums.items[i];
+            narrator_has_cause(narrator, other, line)) {
             narrator->lines.items[kept++] = other;
             continue;
         }
         if (gathering != GATHER_SPLIT) add_to_crowd(line, other);
+        remove_from_indexes(narrator, other);
         join(line, other);
     }
     narrator->lines.count = kept;
-    narrator->sums.count = kept;
 }
 
 /* Takes into the first line those that are told together with it. */
@@ -269,9 +289,9 @@ static void write_complete(Narrator *narrator, SimTime now)
         }
         gather_crowd(narrator);
         write_line(narrator, line);
+        remove_from_indexes(narrator, line);
         free_line(line);
         array_remove(&narrator->lines, 0);
-        array_remove(&narrator->sums, 0);
     }
 }
 
@@ -291,10 +311,9 @@ void narrator_flush(Narrator *narrator)
 void narrator_close(Narrator *narrator, LineKind kind, NodeId peer)
 {
     SIM_ASSERT(phrase_row(kind)->key & KEY_PEER);
-    uint64_t sum = sum_of_peer(kind, peer);
-    for (uint32_t i = 0; i < narrator->lines.count; i++) {
-        if (narrator->sums.items[i] != sum) continue;
-        Line *line = narrator->lines.items[i];
+    const Lines *lines = narrator_lines_about(narrator, kind, peer);
+    for (uint32_t i = 0; i < lines->count; i++) {
+        Line *line = lines->items[i];
         if (line->kind == kind && line->peer == peer) narrator_close_line(narrator, line);
     }
 }
@@ -309,15 +328,6 @@ static bool is_part_of_forming(const Narrator *narrator, const TraceRecord *reco
     return kind == LINE_STARTED || kind == LINE_ALL_KNOWN || kind == LINE_STATE_OK;
 }
 
-/* May the new line pass all lines after the one with this index? */
-static bool may_move_to(const Narrator *narrator, const Line *line, uint32_t index)
-{
-    for (uint32_t i = index + 1; i < narrator->lines.count; i++) {
-        if (narrator_is_barrier(narrator->lines.items[i], line->kind)) return false;
-    }
-    return !narrator_has_cause(narrator, line, index + 1, narrator->lines.count);
-}
-
 void narrator_add(Narrator *narrator, const TraceRecord *record, Line *line)
 {
     if (is_part_of_forming(narrator, record, line->kind)) {
@@ -327,18 +337,22 @@ void narrator_add(Narrator *narrator, const TraceRecord *record, Line *line)
     line->time = record->time;
     if (record->host != HOST_NONE) bitset_add(line->who, record->host);
     if (line->peer != NODE_NONE) bitset_add(line->peers, line->peer);
-    uint64_t sum = sum_of_key(line);
-    for (uint32_t i = narrator->lines.count; i-- > 0;) {
-        if (narrator->sums.items[i] != sum) continue;
-        Line *open = narrator->lines.items[i];
-        if (!is_open(open, record->time) || !may_join(open, line)) continue;
-        line->is_split = !may_move_to(narrator, line, i);
+    line->order = ++narrator->line_count;
+    line->sum = sum_of_key(line);
+    Lines *similar = &narrator->of_sum[line->sum % LINE_BUCKETS];
+    for (uint32_t i = similar->count; i-- > 0;) {
+        Line *open = similar->items[i];
+        if (open->sum != line->sum || !is_open(open, record->time) || !may_join(open, line))
+            continue;
+        line->is_split = narrator_has_barrier(narrator, line->kind, open) ||
+                         narrator_has_cause(narrator, line, open);
         if (line->is_split) break;
         join(open, line);
         return;
     }
     array_push(NULL, &narrator->lines, line);
-    array_push(NULL, &narrator->sums, sum);
+    array_push(NULL, &narrator->of_kind[line->kind], line);
+    array_push(NULL, similar, line);
 }
 
 /* --- reading --- */

@@ -45,14 +45,18 @@ typedef struct TerminalNarration {
     bool is_calling;        /* a typed command is running; do not narrate its requests too */
 } TerminalNarration;
 
+typedef ARRAY_OF(Line *) Lines;
+#define LINE_BUCKETS 4093U
+
 struct Narrator {
     const Trace *trace;
     Printer *printer;
     TraceState state; /* the cluster's state just before the record that is being read */
     FaultList faults;
     Migrations migrations;
-    ARRAY_OF(Line *) lines;   /* unprinted lines, oldest first; later events may join them */
-    ARRAY_OF(uint64_t) sums;  /* a hash per unprinted line, equal for lines that can be merged */
+    Lines lines; /* unprinted lines, oldest first; later events may join them */
+    Lines of_kind[LINE_KIND_COUNT], of_sum[LINE_BUCKETS]; /* two indexes of those */
+    uint64_t line_count;
     ARRAY_OF(uint16_t) known; /* by host: how many nodes its process knows */
     ARRAY_OF(uint16_t) votes; /* by host: the number of failover votes that it last counted */
     /* The number of running nodes; the sum over all nodes of how many nodes each knows; and the number of nodes when
@@ -83,9 +87,12 @@ void narrator_close(Narrator *narrator, LineKind kind, NodeId peer);
 /* Prints all lines that were waiting for more events to merge. */
 void narrator_flush(Narrator *narrator);
 
-/* Returns true if a possible cause of the event in `line` is among the unprinted lines of narration with the indexes
- * [first, end). `line` must then be printed after those. */
-bool narrator_has_cause(const Narrator *narrator, const Line *line, uint32_t first, uint32_t end);
+/* Returns the unprinted lines among which are all of this kind about `peer`. */
+const Lines *narrator_lines_about(const Narrator *narrator, LineKind kind, NodeId peer);
+/* Returns true if a possible cause of the event in `line` is among the unprinted lines between `earlier` and it. */
+bool narrator_has_cause(const Narrator *narrator, const Line *line, const Line *earlier);
+/* Returns true if an unprinted line after `earlier` is a barrier for this kind. */
+bool narrator_has_barrier(const Narrator *narrator, LineKind kind, const Line *earlier);
 /* Returns true if `line`, such as a crash, could be the cause of any event of `kind`, which must then stay after it. */
 bool narrator_is_barrier(const Line *line, LineKind kind);
 

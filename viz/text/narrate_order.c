@@ -66,24 +66,49 @@ static bool happens_at(const Narrator *narrator, const Line *line, NodeId node)
     return host != HOST_NONE && bitset_has(line->who, host);
 }
 
-bool narrator_is_barrier(const Line *line, LineKind kind)
+static uint64_t barriers_for(LineKind kind)
 {
     /* Scripts often stop, reconfigure and start hosts in a loop, so merge these kinds of event across such steps. */
     uint64_t exempt = PROCESS | KIND(MOVED) | KIND(NODE_RULES);
-    return has_kind(PROCESS | KIND(OPERATOR), line->kind) && !has_kind(exempt, kind);
+    return has_kind(exempt, kind) ? 0 : PROCESS | KIND(OPERATOR);
 }
 
-bool narrator_has_cause(const Narrator *narrator, const Line *line, uint32_t first, uint32_t end)
+bool narrator_is_barrier(const Line *line, LineKind kind)
+{
+    return has_kind(barriers_for(kind), line->kind);
+}
+
+bool narrator_has_barrier(const Narrator *narrator, LineKind kind, const Line *earlier)
+{
+    for (uint64_t kinds = barriers_for(kind); kinds != 0; kinds &= kinds - 1) {
+        const Lines *lines = &narrator->of_kind[__builtin_ctzll(kinds)];
+        if (lines->count > 0 && lines->items[lines->count - 1]->order > earlier->order) return true;
+    }
+    return false;
+}
+
+static bool is_cause(const Narrator *narrator, const Line *other, const Line *line)
 {
     const LineCauses *row = &causes[line->kind];
-    if ((row->at_host | row->at_peer | row->about_host | row->about_peer) == 0) return false;
-    for (uint32_t i = first; i < end; i++) {
-        const Line *other = narrator->lines.items[i];
-        if ((has_kind(row->at_host, other->kind) && lines_share_host(line, other)) ||
-            (has_kind(row->at_peer, other->kind) && happens_at(narrator, other, line->peer)) ||
-            (has_kind(row->about_host, other->kind) && happens_at(narrator, line, other->peer)) ||
-            (has_kind(row->about_peer, other->kind) && other->peer == line->peer))
-            return true;
+    return (has_kind(row->at_host, other->kind) && lines_share_host(line, other)) ||
+           (has_kind(row->at_peer, other->kind) && happens_at(narrator, other, line->peer)) ||
+           (has_kind(row->about_host, other->kind) && happens_at(narrator, line, other->peer)) ||
+           (has_kind(row->about_peer, other->kind) && other->peer == line->peer);
+}
+
+bool narrator_has_cause(const Narrator *narrator, const Line *line, const Line *earlier)
+{
+    const LineCauses *row = &causes[line->kind];
+    uint64_t of_any_peer = row->at_host | row->at_peer | row->about_host;
+    for (uint64_t kinds = of_any_peer | row->about_peer; kinds != 0; kinds &= kinds - 1) {
+        LineKind kind = (LineKind)__builtin_ctzll(kinds);
+        const Lines *lines = has_kind(of_any_peer, kind)
+                                 ? &narrator->of_kind[kind]
+                                 : narrator_lines_about(narrator, kind, line->peer);
+        for (uint32_t i = lines->count; i-- > 0 && lines->items[i]->order > earlier->order;) {
+            const Line *other = lines->items[i];
+            if (other->order < line->order && is_cause(narrator, other, line)) return true;
+        }
     }
     return false;
 }

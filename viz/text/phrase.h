@@ -44,6 +44,8 @@ typedef struct LinePart {
 typedef struct Line {
     LineKind kind;
     SimTime time;
+    uint64_t order; /* counts the lines of a narration */
+    uint64_t sum;   /* a hash that is equal for lines that can be merged */
     uint64_t who[BITSET_WORDS_HOSTS];
     uint64_t peers[NODES_MAX / 64];
     NodeId peer, other; /* up to two nodes that the line of narration is about, or NODE_NONE */
