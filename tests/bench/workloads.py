@@ -3,10 +3,12 @@
 
 With --base, the program of an older commit runs each workload in turn with the current one, and the table has ratios.
 A second table compares jobs with the same jobs at ten times the size; `--only growth` selects all of these.
+A third compares `run` and `run --story` with `run --quiet`; `--only narration` selects it.
 Exit status: 1 if the current program fails a workload or exceeds a limit, 2 for invalid arguments.
 """
 
 import argparse
+import hashlib
 import os
 import resource
 import signal
@@ -14,7 +16,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 SCENARIOS = Path(__file__).resolve().parent / "workloads"
@@ -37,34 +39,46 @@ TRACE = "zone-loss.trace"
 LARGE_TRACE = "two-thousand.trace"
 ZONE_CUT = "../../scenarios/plain/zone-cut-300.lua"
 WORKLOADS = [
-    Workload("empty", "An empty scenario", "run empty.lua --quiet"),
+    Workload("empty", "An empty scenario", "run empty.lua"),
     Workload("capacity", "Lesson 19's rebalances and saturated clients", "run capacity.lua --story"),
     Workload("reshard", "4,096 slots move; 200,000 keys in all", "run reshard.lua --story"),
     Workload("drill", "A drill of 10 nodes, 2 seeds", "drill zones.lua --seeds 1..2 --jobs 1", status=1),
     Workload("drill-60", "The default drill of 60 nodes", "drill zones.lua --set primaries=30 --jobs 1", status=1),
+    Workload("during", "A drill of a rebalance of 20 MB, 4 seeds", "drill drain.lua --during --seeds 1..4 --jobs 1", status=1),
+    Workload(
+        "during-8gb",
+        "The same with 8 GB",
+        "drill drain.lua --during --seeds 1..4 --jobs 1 --set keys=8000000 --set memory=8GB",
+        status=1,
+    ),
+    Workload("explain", "The diagnosis of a power failure, with changes", "explain usual.lua"),
+    Workload("lists", "The diagnosis of the lists of all 600 nodes", "explain ../lists-600.txt"),
+    Workload("odds", "The odds of a slow failover, 20 branches", "odds usual.lua --when failover>7s --runs 20 --jobs 1", is_long=True),
+    Workload("odds-lost", "The same for a lost write", "odds usual.lua --when lost>0 --runs 20 --jobs 1", is_long=True),
+    Workload("shrink", "Shrinking the same run", "shrink usual.lua --when failover>5s --jobs 1", is_long=True),
     Workload("sweep", "A failover of 10 nodes, 100 seeds", "sweep failover.lua --seeds 1..100 --jobs 1"),
     Workload("requests", "90 minutes of 100 requests per second", "run requests.lua --story"),
-    Workload("outage", "A client queues 50 requests per second for 30 minutes", "run outage.lua --quiet"),
-    Workload("rdb", f"Importing {RDB_KEYS:,} keys", f"run import.lua --quiet --rdb ../dump.rdb --set keys={RDB_KEYS}"),
-    Workload("zone-loss", "300 nodes lose a zone for 30 s; with a trace", f"run zone-loss.lua --quiet --trace {TRACE}"),
+    Workload("outage", "A client queues 50 requests per second for 30 minutes", "run outage.lua"),
+    Workload("rdb", f"Importing {RDB_KEYS:,} keys", f"run import.lua --rdb ../dump.rdb --set keys={RDB_KEYS}"),
+    Workload("zone-loss", "300 nodes lose a zone for 30 s; with a trace", f"run zone-loss.lua --trace {TRACE}"),
     Workload("open", "The first picture of that trace", f"render {TRACE} --at 1 -o first.png", needs="zone-loss"),
     Workload("zone-cut", "A third of 300 nodes is cut off for 35 s", f"run {ZONE_CUT}"),
     Workload("zone-story", "The story of that scenario", f"run {ZONE_CUT} --story"),
     Workload("slides", "The slides of that scenario", f"render {ZONE_CUT} -o slides.pdf"),
     Workload("pdf-30", "The PDF of a lesson of 30 beats", "render beats.lua --set beats=30 -o beats.pdf"),
     Workload("pdf-300", "The same with 300 beats", "render beats.lua --set beats=300 -o beats.pdf"),
-    Workload("idle-96", "96 idle nodes, 300 s", "run idle.lua --quiet --set nodes=96 --set timeout=5s --set time=300s"),
-    Workload("create", "300 nodes are joined until they agree", "run create.lua --quiet"),
-    Workload("mass-failure", "63 of 128 primaries crash", "run mass-failure.lua --quiet"),
-    Workload("idle-1000", "1,000 idle nodes, 60 s", "run idle.lua --quiet", is_long=True),
-    Workload("partition", "1,000 nodes split 40/60 for 30 s, and heal", "run partition.lua --quiet", is_long=True),
-    Workload("split", "1,000 nodes split 40/60 for 20 s", "run split.lua --quiet", is_long=True),
+    Workload("idle-96", "96 idle nodes, 300 s", "run idle.lua --set nodes=96 --set timeout=5s --set time=300s"),
+    Workload("create", "300 nodes are joined until they agree", "run create.lua"),
+    Workload("mass-failure", "63 of 128 primaries crash", "run mass-failure.lua"),
+    Workload("idle-1000", "1,000 idle nodes, 60 s", "run idle.lua", is_long=True),
+    Workload("partition", "1,000 nodes split 40/60 for 30 s, and heal", "run partition.lua", is_long=True),
+    Workload("split", "1,000 nodes split 40/60 for 20 s", "run split.lua", is_long=True),
     Workload("watch", "The same in a window, played to its end", "view split.lua --size 1920x1080", is_long=True),
-    Workload("two-thousand", "2,000 nodes; 330 primaries crash", "run two-thousand.lua --quiet", is_long=True),
+    Workload("two-thousand", "2,000 nodes; 330 primaries crash", "run two-thousand.lua", is_long=True),
     Workload(
         "store-2000",
         "The same with a trace",
-        f"run two-thousand.lua --quiet --trace {LARGE_TRACE}",
+        f"run two-thousand.lua --trace {LARGE_TRACE}",
         is_long=True,
     ),
     Workload(
@@ -97,14 +111,24 @@ class Growth:
 CPU_GROWTH_MAX = 20  # for ten times the size; a quadratic cost would give 100
 MEMORY_GROWTH_MAX = 1.5
 GROWTHS = [
-    Growth("split-brain", "A split brain of {} s", "run split-brain.lua --quiet --set time={}s", 60),
-    Growth("rivals", "{} s, and both sides write", "run split-brain.lua --quiet --set rival=true --set time={}s", 60),
+    Growth("split-brain", "A split brain of {} s", "run split-brain.lua --set time={}s", 60),
+    Growth("rivals", "{} s, and both sides write", "run split-brain.lua --set rival=true --set time={}s", 60),
     *(
-        Growth(kind, "{:,} members", f"run members.lua --quiet --set type={kind} --set members={{}}", 20_000)
+        Growth(kind, "{:,} members", f"run members.lua --set type={kind} --set members={{}}", 20_000)
         for kind in ("string", "hash", "set", "intset", "list", "zset", "geo", "stream")
     ),
+    Growth("list-bytes", "The lists of {} of 600 nodes", "explain ../lists-{}.txt", 60),
     Growth("story", "{} h of 20 clients", "run clients.lua --story --set time={}h", 1, limits_memory=True),
     Growth("free-play", "{} h of idle free play", "render free-play --at {}h -o free.png", 1, limits_memory=True),
+]
+
+
+NARRATION_MAX = 1.25  # times the CPU time of --quiet
+NARRATIONS = [
+    Workload("6", "A power failure", "run usual.lua"),
+    Workload("100", "A partition", "run partition.lua --set nodes=100"),
+    Workload("300", "A partition", "run partition.lua --set nodes=300"),
+    Workload("1,000", "A partition", "run partition.lua", is_long=True),
 ]
 
 
@@ -127,6 +151,19 @@ def write_rdb(path: Path) -> None:
             key, value = b"user:%d" % i, (b"value:%d;" % i * 13)[:100]
             out.write(b"\x00" + bytes([len(key)]) + key + b"\x40\x64" + value)
         out.write(b"\xff" + bytes(8))
+
+
+def write_lists(path: Path, count: int, nodes: int = 600) -> None:
+    """The output of CLUSTER NODES from `count` nodes of a healthy cluster, each in another order."""
+    half = nodes // 2
+    ids = [hashlib.sha256(b"%d" % i).hexdigest()[:40] for i in range(nodes)]
+    with path.open("w") as out:
+        for viewer in range(count):
+            for i in ((viewer + 7 * step) % nodes for step in range(nodes)):
+                role = "master -" if i < half else f"slave {ids[i - half]}"
+                slots = f" {i * 16384 // half}-{(i + 1) * 16384 // half - 1}" if i < half else ""
+                address = f"10.0.{i // 250}.{i % 250 + 1}:6379@16379"
+                out.write(f"{ids[i]} {address} {'myself,' * (i == viewer)}{role} 0 0 {i % half + 1} connected{slots}\n")
 
 
 def close_when_idle(timer: int) -> None:
@@ -255,9 +292,18 @@ def run_growths(program: Path, growths: list[Growth], folder: Path, limit: int) 
     return has_passed
 
 
+def run_narrations(program: Path, workloads: list[Workload], folder: Path, rounds: int, limit: int) -> None:
+    print(f"\n| Nodes | Description | `--quiet` | `run`, target {NARRATION_MAX} | `--story` |\n|--:|---|--:|--:|--:|")
+    for workload in workloads:
+        variants = [replace(workload, command=f"{workload.command} {option}") for option in ("--quiet", "", "--story")]
+        times = [[measure(program, each, folder, limit).seconds for each in variants] for _ in range(1 if workload.is_long else rounds)]
+        quiet, plain, story = (min(column) for column in zip(*times, strict=True))
+        print_row([workload.name, workload.description, figure(quiet, " s"), ratio(plain, quiet), ratio(story, quiet)])
+
+
 def select(only: str, has_long: bool, parser: argparse.ArgumentParser) -> tuple[list[Workload], list[Growth]]:
     names = set(only.replace(",", " ").split())
-    known = [*(each.name for each in WORKLOADS), "growth", *(each.name for each in GROWTHS)]
+    known = [*(each.name for each in WORKLOADS), "narration", "growth", *(each.name for each in GROWTHS)]
     for name in sorted(names - set(known)):
         parser.error(f"there is no workload {name}; choose from {', '.join(known)}")
     names |= {workload.needs for workload in WORKLOADS if workload.name in names}
@@ -286,11 +332,17 @@ def main() -> int:
             folder.mkdir()
         if any(workload.name == "rdb" for workload in workloads):
             write_rdb(Path(work, "dump.rdb"))
+        for count in (60, 600) if any("lists-" in each.command for each in [*workloads, *growths]) else ():
+            write_lists(Path(work, f"lists-{count}.txt"), count)
         if workloads:
             print_heading(options.base and options.base[0])
         has_passed = run_all(programs, workloads, options.rounds, limit)
+        folder = next(reversed(programs))
         if growths:
-            has_passed &= run_growths(options.program.resolve(), growths, Path(work), limit)
+            has_passed &= run_growths(programs[folder], growths, folder, limit)
+        if not options.only or "narration" in options.only:
+            narrations = [each for each in NARRATIONS if options.long or not each.is_long]
+            run_narrations(programs[folder], narrations, folder, options.rounds, limit)
         return 0 if has_passed else 1
 
 
