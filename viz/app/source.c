@@ -13,8 +13,8 @@
 #include "sim/world/slices.h"
 #include "viz/os/child.h"
 #include "viz/os/files.h"
-#include "viz/os/progress.h"
 #include "viz/os/report.h"
+#include "viz/os/run_progress.h"
 #include "viz/os/spill_file.h"
 
 #include <stdio.h>
@@ -281,31 +281,15 @@ void source_run(Source *source, SimTime time)
         run_cluster(source, time, false);
 }
 
-typedef struct Reach {
-    const Source *source;
-    Progress progress;
-} Reach;
-
-static bool show_progress(void *state)
-{
-    Reach *reach = state;
-    progress_show(&reach->progress, "%.0f s simulated", (double)source_end(reach->source) / 1e9);
-    return true;
-}
-
 static void advance(Source *source, SimTime time)
 {
     Error why;
-    Reach reach = {source, progress_begin()};
     RunGoal goal = {.until = time,
                     .limit = time < SIM_TIME_MAX ? RUN_LIMIT_NONE : RUN_LIMIT_PICTURE,
                     .remedy = "only that part is shown. For more, record it with `slotscope run "
-                              "--until T --trace FILE`",
-                    .observe = show_progress,
-                    .state = &reach};
+                              "--until T --trace FILE`"};
     if (source->is_interrupted) run_cluster(source, source_end(source), false);
-    RunStatus status = runner_advance(source->script, &goal, &why);
-    progress_clear(&reach.progress);
+    RunStatus status = run_with_progress(source->script, goal, &why);
     source->has_begun = true;
     source->script_end = source_end(source);
     if (status == RUN_LIMITED) source->limit = why;

@@ -9,6 +9,8 @@
 #include "viz/cli/cli.h"
 #include "viz/cli/origin.h"
 #include "viz/cli/twin/twin_input.h"
+#include "viz/os/progress.h"
+#include "viz/os/run_progress.h"
 #include "viz/os/unused_options.h"
 #include "viz/os/wrong_file.h"
 #include "viz/text/explanation.h"
@@ -53,7 +55,7 @@ static bool run_scenario(Subject *subject, Error *err)
                     .remedy = "limit it with --at"};
     subject->script = origin_begin(&subject->origin, ORIGIN_ALL, err);
     if (!subject->script) return false;
-    RunStatus status = runner_advance(subject->script, &goal, err);
+    RunStatus status = run_with_progress(subject->script, goal, err);
     if (!runner_is_ok(status)) return false;
     cli_warn_of_stop(subject->script);
     if (!cli_check_settings(subject->script, status, err)) return false;
@@ -117,7 +119,14 @@ static void review_run(const CommandLine *line, Subject *subject, Explanation *e
     trials_init(&trials, &original, explanation_of_run(explanation)->impact,
                 (TrialPlayer){open_varied, advance_varied, close_varied, subject});
     if (line->values[OPTION_TRY_CHANGES].given) trials_request(&trials);
-    while (trials_work(&trials)) continue;
+    Progress progress = progress_begin();
+    while (trials_work(&trials)) {
+        const Alternatives *all = &trials.results;
+        if (all->tried < all->count)
+            progress_count(&progress, all->tried, all->count, "changes tried", "");
+        else progress_show(&progress, "checking the changes with seed %u", all->other_seeds + 1);
+    }
+    progress_clear(&progress);
     explanation->alternatives = trials.results;
     trials_deinit(&trials);
     caption_deinit(&verdict);
@@ -176,10 +185,17 @@ static int explain(const CommandLine *line, Subject *subject, OutFile *json)
     uint32_t first = 0; /* the first cluster that is not healthy, or else the last one */
     explanation_init(&explanation, subject->sim, subject->recorded, subject->time);
     if (!subject->has_ended) unused_options_warn(line, UNUSED_BEFORE_END, NULL);
-    else if (impact_is_harmful(&explanation_of_run(&explanation)->impact) &&
-             (json->stream || !line->values[OPTION_SCRIPT].given))
-        review_run(line, subject, &explanation);
     explanation_print(&explanation, &printer);
+    if (json->stream != stdout && !line->values[OPTION_SCRIPT].given) {
+        /* The user can read this while the changes are tried. */
+        fwrite(text_chars(&printer.out), 1, printer.out.size, stdout);
+        fflush(stdout);
+        text_clear(&printer.out);
+    }
+    if (subject->has_ended && impact_is_harmful(&explanation_of_run(&explanation)->impact) &&
+        (json->stream || !line->values[OPTION_SCRIPT].given))
+        review_run(line, subject, &explanation);
+    explanation_print_review(&explanation, &printer);
     if (json->stream) explanation_write_json(&explanation, &document);
     const ExplainedCluster *clusters = explanation.clusters.items;
     while (first + 1 < explanation.clusters.count &&

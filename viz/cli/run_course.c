@@ -4,6 +4,7 @@
 #include "sim/trace/record.h"
 #include "viz/cli/lesson_figures.h"
 #include "viz/os/course_file.h"
+#include "viz/os/run_progress.h"
 
 #include <string.h>
 
@@ -61,7 +62,7 @@ static bool print_entry(const CourseFile *course, uint32_t index, uint64_t seed,
     bool is_lesson = script_has_beats(script);
     Part wanted = course_file_part(course, index);
     bool ok = (!is_lesson && part_is_whole(&wanted)) ||
-              (runner_is_ok(runner_advance(script, &goal, err)) &&
+              (runner_is_ok(run_with_progress(script, goal, err)) &&
                course_file_find_part(course, index, trace, &part, err));
     if (ok && is_lesson) print_part(trace, &part, printer);
     if (!is_lesson)

@@ -261,6 +261,10 @@ void explanation_print(const Explanation *explanation, Printer *printer)
         print_diagnosis(&cluster->verdict.diagnosis, explanation->names.items, printer);
     }
     print_defects(&explanation->defects, printer);
+}
+
+void explanation_print_review(const Explanation *explanation, Printer *printer)
+{
     print_review(explanation, printer);
     if (!explanation->is_stored) return;
     text_append(&printer->out, "\n");

@@ -38,6 +38,8 @@ bool explanation_is_healthy(const Explanation *explanation);
 void explanation_verdict(const Explanation *explanation, const ExplainedCluster *cluster,
                          Text *out);
 void explanation_print(const Explanation *explanation, Printer *printer);
+/* Prints the rest, which needs `run_verdict` and `alternatives`. */
+void explanation_print_review(const Explanation *explanation, Printer *printer);
 void explanation_write_json(const Explanation *explanation, Text *out);
 void explanation_deinit(Explanation *explanation);
 

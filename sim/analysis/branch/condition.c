@@ -15,13 +15,18 @@ typedef struct Value {
     double number;
     const char *text; /* NULL: a number */
     char chars[128];
+    bool may_grow, is_open; /* the rest of the run can still raise it, or change it in any way */
 } Value;
+
+/* `and` is the minimum of two of these, and `or` their maximum. */
+typedef enum Truth : uint8_t { TRUTH_FALSE, TRUTH_UNDECIDED, TRUTH_TRUE } Truth;
 
 typedef struct Reader {
     const char *at;
     const RunNumbers *numbers; /* NULL: nothing is known of names */
     bool checks;               /* an unknown name is a mistake, ... */
     bool is_right;             /* ... but not on the right side of a comparison: winner = n5 */
+    bool is_running;           /* the numbers are those of a run that goes on */
     int depth;
     Error *err;
     bool failed;
@@ -79,6 +84,9 @@ static void look_up(Reader *reader, Value *value)
     bool is_text = reader->is_right && !numbers_is_measure(value->chars);
     const RunNumber *number = reader->numbers ? numbers_find(reader->numbers, value->chars) : NULL;
     value->exists = number != NULL || is_text;
+    value->may_grow = reader->is_running && strcmp(value->chars, "failovers") == 0;
+    value->is_open = reader->is_running && !value->may_grow &&
+                     !(number && strcmp(value->chars, "failover") == 0);
     if (number) value->number = number->value;
     if (number) value->text = number->text;
     else if (is_text) value->text = value->chars;
@@ -153,7 +161,12 @@ static int compare(const Value *a, const Value *b)
     return a->number < b->number ? -1 : a->number > b->number;
 }
 
-static bool read_test(Reader *reader)
+static Truth truth_of(bool holds)
+{
+    return holds ? TRUTH_TRUE : TRUTH_FALSE;
+}
+
+static Truth read_test(Reader *reader)
 {
     static const struct {
         const char *sign;
@@ -162,48 +175,60 @@ static bool read_test(Reader *reader)
                  {"!=", true, false, true}, {"~=", true, false, true}, {">", false, false, true},
                  {"<", true, false, false}, {"=", false, true, false}};
     Value a, b;
-    if (!read_value(reader, &a)) return false;
+    if (!read_value(reader, &a)) return TRUTH_FALSE;
     for (size_t i = 0; i < ARRAY_LENGTH(signs); i++) {
         if (!take(reader, signs[i].sign)) continue;
         reader->is_right = true;
         bool is_read = read_value(reader, &b);
         reader->is_right = false;
-        if (!is_read || !a.exists || !b.exists) return false;
+        if (!is_read) return TRUTH_FALSE;
+        if (a.is_open || b.is_open || b.may_grow) return TRUTH_UNDECIDED;
+        if (!a.exists || !b.exists) return TRUTH_FALSE;
         /* A text is neither more nor less than a number, only another thing. */
-        if ((a.text == NULL) != (b.text == NULL)) return signs[i].less && signs[i].more;
+        if ((a.text == NULL) != (b.text == NULL)) return truth_of(signs[i].less && signs[i].more);
         int order = compare(&a, &b);
-        return order < 0 ? signs[i].less : order > 0 ? signs[i].more : signs[i].equal;
+        if (a.may_grow && (order < 0 || (order == 0 && signs[i].equal != signs[i].more)))
+            return TRUTH_UNDECIDED;
+        return truth_of(order < 0 ? signs[i].less : order > 0 ? signs[i].more : signs[i].equal);
     }
-    return a.exists && (a.text || a.number != 0);
+    if (a.is_open || (a.may_grow && a.number == 0)) return TRUTH_UNDECIDED;
+    return truth_of(a.exists && (a.text || a.number != 0));
 }
 
-static bool read_any(Reader *reader);
+static Truth read_any(Reader *reader);
 
-static bool read_part(Reader *reader)
+static Truth read_part(Reader *reader)
 {
-    if (reader->depth++ == DEPTH_MAX) return refuse(reader, "too many nested parentheses");
-    bool holds;
-    if (take(reader, "not")) holds = !read_part(reader);
+    if (reader->depth++ == DEPTH_MAX)
+        return truth_of(refuse(reader, "too many nested parentheses"));
+    Truth truth;
+    if (take(reader, "not")) truth = (Truth)(TRUTH_TRUE - read_part(reader));
     else if (take(reader, "(")) {
-        holds = read_any(reader);
+        truth = read_any(reader);
         if (!take(reader, ")")) refuse(reader, "missing closing parenthesis");
-    } else holds = read_test(reader);
+    } else truth = read_test(reader);
     reader->depth--;
-    return holds;
+    return truth;
 }
 
-static bool read_all(Reader *reader)
+static Truth read_all(Reader *reader)
 {
-    bool holds = read_part(reader);
-    while (!reader->failed && take(reader, "and")) holds = read_part(reader) && holds;
-    return holds;
+    Truth truth = read_part(reader);
+    while (!reader->failed && take(reader, "and")) {
+        Truth next = read_part(reader);
+        if (next < truth) truth = next;
+    }
+    return truth;
 }
 
-static bool read_any(Reader *reader)
+static Truth read_any(Reader *reader)
 {
-    bool holds = read_all(reader);
-    while (!reader->failed && take(reader, "or")) holds = read_all(reader) || holds;
-    return holds;
+    Truth truth = read_all(reader);
+    while (!reader->failed && take(reader, "or")) {
+        Truth next = read_all(reader);
+        if (next > truth) truth = next;
+    }
+    return truth;
 }
 
 bool condition_check(const char *text, const RunNumbers *known, Error *err)
@@ -219,5 +244,12 @@ bool condition_holds(const char *text, const RunNumbers *numbers)
 {
     Error err;
     Reader reader = {.at = text, .numbers = numbers, .err = &err};
-    return read_any(&reader) && !reader.failed;
+    return read_any(&reader) == TRUTH_TRUE && !reader.failed;
+}
+
+bool condition_is_decided(const char *text, const RunNumbers *numbers)
+{
+    Error err;
+    Reader reader = {.at = text, .numbers = numbers, .is_running = true, .err = &err};
+    return read_any(&reader) != TRUTH_UNDECIDED;
 }

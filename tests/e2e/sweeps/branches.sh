@@ -99,5 +99,13 @@ wants 2 odds race.lua --when 'winner = n5' -o odds
 wants 2 odds race.lua --when 'winer = n5'
 holds "no hint" grep -q 'did you mean "winner"' err
 wants 2 odds race.lua
+# With a report in the scenario, no branch ends at its first election.
+sed '$d' race.lua >early.lua
+for name in race early; do
+    wants 0 odds $name.lua --when 'failover > 2.2s' --runs 10
+    sed 1d out >$name.curve
+done
+holds "branches that end early find something else" cmp race.curve early.curve
+holds "the condition never varies" grep -Eq ' [1-9]0%' early.curve
 
 verdict "futures"

@@ -141,11 +141,40 @@ static void the_band_is_that_of_wilson(void)
     CU_ASSERT_DOUBLE_EQUAL(high, 0.596168, 1e-5);
 }
 
+static void an_election_decides_only_what_cannot_change(void)
+{
+    static const struct {
+        const char *text;
+        bool is_decided;
+    } rows[] = {{"failover > 1min", true},
+                {"failovers = 0", true},
+                {"failovers >= 1", true},
+                {"not failovers", true},
+                {"failovers = 1", false},
+                {"failovers > 1", false},
+                {"failovers < 2", false},
+                {"1 = failovers", false},
+                {"failover > 0 and lost > 0", false},
+                {"failover > 0 or lost > 0", true},
+                {"failover > 1min and lost > 0", true},
+                {"failover < down", false}};
+    ScriptRun run = script_run_whole(RUN " c.n1:kill() wait '5s'", 1);
+    RunNumbers numbers = {0};
+    CU_ASSERT_FALSE(condition_is_decided("failover > 1min", &numbers));
+    numbers_read(&numbers, sim_trace(script_sim(run.script)), &(RunEnd){0});
+    for (size_t i = 0; i < ARRAY_LENGTH(rows); i++)
+        if (condition_is_decided(rows[i].text, &numbers) != rows[i].is_decided)
+            CU_FAIL(rows[i].text);
+    numbers_deinit(&numbers);
+    script_run_close(&run);
+}
+
 void test_odds_suite(void)
 {
     CU_pSuite suite = CU_add_suite("odds: conditions, and the moment that decided", NULL, NULL);
     CU_ADD_TEST(suite, conditions_ask_for_the_numbers_of_a_run);
     CU_ADD_TEST(suite, what_is_no_condition_is_refused);
+    CU_ADD_TEST(suite, an_election_decides_only_what_cannot_change);
     CU_ADD_TEST(suite, the_search_ends_at_the_record_that_decided);
     CU_ADD_TEST(suite, the_band_is_that_of_wilson);
 }

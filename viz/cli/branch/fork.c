@@ -9,6 +9,7 @@
 #include "viz/cli/branch/fork_rules.h"
 #include "viz/cli/origin.h"
 #include "viz/os/output.h"
+#include "viz/os/run_progress.h"
 #include "viz/os/unused_options.h"
 #include "viz/text/printer.h"
 #include "viz/text/record.h"
@@ -33,7 +34,7 @@ typedef struct Fork {
 /* Up to the fork; a run that ends before it has no future there. */
 static bool reach(const Fork *fork, Script *script, Error *err)
 {
-    return runner_advance_to(script, fork->at, err) != RUN_FAILED &&
+    return run_with_progress(script, (RunGoal){.until = fork->at}, err) != RUN_FAILED &&
            runner_check_time("--at", fork->at, sim_now(script_sim(script)), err);
 }
 
@@ -54,7 +55,7 @@ static bool play(Fork *fork, int future, Error *err)
     if (future == 1 && !script_diverge(script, text_chars(&fork->change), why))
         return refuse_change(fork, why, err);
     fork->rules[future] = sim_rules(script_sim(script));
-    fork->ends[future] = runner_advance(script, &fork->origin.goal, why);
+    fork->ends[future] = run_with_progress(script, fork->origin.goal, why);
     bool has_ended = runner_is_ok(fork->ends[future]);
     if (script_has_failed_by_hand(script)) return refuse_change(fork, why, err);
     fork->stopped[future] = has_ended ? script_stopped_at(script) : sim_now(script_sim(script));

@@ -11,6 +11,7 @@
 #include "viz/cli/origin.h"
 #include "viz/os/child.h"
 #include "viz/os/pool.h"
+#include "viz/os/run_progress.h"
 #include "viz/text/printer.h"
 #include "viz/text/record.h"
 
@@ -31,13 +32,39 @@ typedef struct Search {
     Script *script;   /* stands at a moment */
     uint32_t hits;    /* of that moment */
     uint32_t played;  /* futures so far */
+    uint32_t planned; /* futures so far, and those of the moments that are wanted now */
     uint32_t limited; /* those of them that did not end */
-    Error mistake;    /* a future that could not be played */
-    bool is_finished; /* no signal has stopped the search */
+    uint64_t scanned; /* the records of `script` that have been searched for a promotion */
+    bool may_end_early;
+    bool is_decided, holds; /* of the condition, for `script` before its end */
+    Error mistake;          /* a future that could not be played */
+    bool is_finished;       /* no signal has stopped the search */
     Progress progress;
 } Search;
 
 /* --- one future --- */
+
+/* Returns false once the rest of the run cannot change whether the condition holds. */
+static bool is_undecided(void *state)
+{
+    Search *search = state;
+    const Sim *sim = script_sim(search->script);
+    bool has_promotion = false;
+    while (search->may_end_early && search->scanned < trace_count(sim_trace(sim))) {
+        TraceRecord record;
+        trace_get(sim_trace(sim), ++search->scanned, &record);
+        has_promotion |=
+            record.type == TRACE_ROLE_CHANGED && record.u.ROLE_CHANGED.reason == ROLE_PROMOTED;
+    }
+    if (has_promotion && !search->is_decided) {
+        RunNumbers numbers = {0};
+        numbers_read(&numbers, sim_trace(sim), &(RunEnd){0});
+        search->is_decided = condition_is_decided(search->condition, &numbers);
+        search->holds = condition_holds(search->condition, &numbers);
+        numbers_deinit(&numbers);
+    }
+    return !search->is_decided;
+}
 
 typedef struct Branch {
     Search *search;
@@ -49,15 +76,21 @@ typedef struct Branch {
 static void play(void *state, Text *result)
 {
     const Branch *future = state;
-    const Search *search = future->search;
+    Search *search = future->search;
+    RunGoal goal = search->origin.goal;
+    goal.observe = is_undecided;
+    goal.state = search;
     RunNumbers numbers = {0};
     Error err = {{0}};
     Text line = {0};
     text_append(&line, "reseed(%u)", future->number);
     bool is_limited = script_do(search->script, text_chars(&line), &err) &&
-                      runner_advance(search->script, &search->origin.goal, &err) == RUN_LIMITED;
-    ending_numbers(script_sim(search->script), &numbers);
-    text_append(result, "%d%d", condition_holds(search->condition, &numbers), is_limited);
+                      runner_advance(search->script, &goal, &err) == RUN_LIMITED;
+    if (!search->is_decided) {
+        ending_numbers(script_sim(search->script), &numbers);
+        search->holds = condition_holds(search->condition, &numbers);
+    }
+    text_append(result, "%d%d", search->holds, is_limited);
 }
 
 static void work(void *state, uint32_t task, Text *result)
@@ -90,7 +123,8 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
 static void show_progress(void *state)
 {
     Search *search = state;
-    progress_show(&search->progress, "%u runs done", search->played);
+    progress_count(&search->progress, search->played, search->planned, "runs",
+                   "and more near each jump");
 }
 
 /* --- the moments --- */
@@ -107,7 +141,12 @@ static bool play_moment(Search *search, OddsMoment *moment, Error *err)
                  .stop = &interrupt_signal};
     search->hits = 0;
     if (runner_advance_to(search->script, moment->time, err) == RUN_FAILED) return false;
-    if (!pool_run(&pool, err)) return false;
+    if (!is_undecided(search)) {
+        search->hits = search->holds ? pool.count : 0;
+        search->played += pool.count;
+    } else if (!pool_run(&pool, err)) {
+        return false;
+    }
     if (interrupt_signal) return true; /* it may have reached the branches too */
     if (search->mistake.text[0] != '\0') return error_set(err, "%s", search->mistake.text);
     moment->hits = search->hits;
@@ -120,6 +159,9 @@ static bool look(Search *search, const OddsNumbers *wanted, Error *err)
     bool fine = true;
     search->script = origin_begin_search(&search->origin, err);
     if (!search->script) return false;
+    search->planned += wanted->count * search->odds.runs;
+    search->scanned = 0;
+    search->is_decided = false;
     for (uint32_t i = 0; fine && i < wanted->count && !interrupt_signal; i++)
         fine = play_moment(search, &search->odds.moments.items[wanted->items[i]], err);
     script_destroy(search->script);
@@ -133,7 +175,7 @@ static bool play_run(Search *search, uint32_t runs, bool *holds, Error *err)
     RunNumbers numbers = {0};
     search->run = origin_begin(&search->origin, ORIGIN_ALL, err);
     if (!search->run) return false;
-    RunStatus status = runner_advance(search->run, &search->origin.goal, err);
+    RunStatus status = run_with_progress(search->run, search->origin.goal, err);
     if (!runner_is_ok(status)) return false;
     cli_warn_of_stop(search->run);
     if (!cli_check_settings(search->run, status, err)) return false;
@@ -339,6 +381,9 @@ int cmd_odds(const CommandLine *line)
     uint32_t runs = (uint32_t)values[OPTION_RUNS].number;
     bool holds = false;
     if (!origin_read(&search.origin, line)) return EXIT_BAD_INPUT;
+    /* A report takes the place of the measure of its name. */
+    search.may_end_early = strstr(search.condition, "failover") &&
+                           !strstr((const char *)search.origin.source.bytes, "report");
     interrupt_catch();
     const char *folder = values[OPTION_OUTPUT].text;
     bool fine = !folder || open_folder(folder, &err);

@@ -10,6 +10,7 @@
 #include "viz/cli/classroom/grading.h"
 #include "viz/cli/site/page.h"
 #include "viz/os/files.h"
+#include "viz/os/run_progress.h"
 #include "viz/os/scenarios.h"
 
 #include <inttypes.h>
@@ -90,7 +91,7 @@ static bool check_lesson(const CourseScenario *scenario, SiteRun *run, Error *er
                     .limit = RUN_LIMIT_ANALYSIS,
                     .remedy = "it was checked only that far"};
     bool has_end_card = script_has_end_card(script);
-    RunStatus status = has_end_card ? runner_advance(script, &goal, err) : RUN_STOPPED;
+    RunStatus status = has_end_card ? run_with_progress(script, goal, err) : RUN_STOPPED;
     status = cli_check_solutions(script, text_chars(&scenario->path), status, err);
     if (!has_end_card)
         error_set(err, "%s has no beat or goal, so it gives no points and is never marked as done",
