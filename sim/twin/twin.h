@@ -132,6 +132,9 @@ typedef struct Twin {
     bool is_live;
     /* Slotscope fetched the first input text from the servers, so it is complete */
     bool is_collected;
+    /* If set, twin_read calls it now and then, with the lines of its text that it has read. */
+    void (*observe)(void *state, uint32_t done, uint32_t total);
+    void *observer;
     bool is_hidden; /* twin_hide has replaced the IDs, addresses and host names */
 } Twin;
 

@@ -11,6 +11,7 @@
 #include "viz/os/spill_file.h"
 #include "viz/os/wrong_file.h"
 #include "viz/os/files.h"
+#include "viz/os/run_progress.h"
 #include "viz/os/scenarios.h"
 #include "viz/os/report.h"
 
@@ -82,7 +83,10 @@ Script *cli_open_narrated(const char *path, const ByteWriter *source, RunUse use
 
 bool cli_reproduces(const Trace *recorded)
 {
-    return replay_is_same(recorded, spill_file_device(), child_try);
+    Progress progress = run_progress_of_replay(recorded);
+    bool is_same = replay_is_same(recorded, spill_file_device(), child_try);
+    progress_clear(&progress);
+    return is_same;
 }
 
 void cli_warn_of_settings(Script *script, RunStatus status)

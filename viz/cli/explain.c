@@ -71,7 +71,9 @@ static bool replay_trace(Subject *subject, const CommandLine *line, const char *
     if (!recorded || !settle_time(subject, trace_end(recorded), err)) return false;
     subject->has_ended = subject->time == trace_end(recorded);
     if (!cli_reproduces(recorded)) return true;
+    Progress progress = run_progress_of_replay(recorded);
     subject->sim = subject->replayed = replay_with_decisions(recorded, subject->time, err);
+    progress_clear(&progress);
     return subject->sim != NULL;
 }
 

@@ -1,7 +1,7 @@
 /* run_progress.c -- see run_progress.h. */
 #include "viz/os/run_progress.h"
 
-#include "viz/os/progress.h"
+constexpr uint64_t LONG_RECORDS = 1'000'000; /* about two seconds of simulation */
 
 typedef struct Advance {
     const Sim *sim;
@@ -30,4 +30,13 @@ RunStatus run_with_progress(Script *script, RunGoal goal, Error *err)
     RunStatus status = runner_advance(script, &goal, err);
     progress_clear(&advance.progress);
     return status;
+}
+
+Progress run_progress_of_replay(const Trace *trace)
+{
+    Progress progress = progress_begin();
+    if (trace_count(trace) >= LONG_RECORDS) progress.due = 0;
+    progress_show(&progress, "repeating the recorded run of %.0f s",
+                  (double)trace_end(trace) / SIM_SEC);
+    return progress;
 }

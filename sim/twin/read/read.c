@@ -160,6 +160,8 @@ static bool read_text(Twin *twin, const char *file, Slice text, Error *err, bool
     reading.breaks = reading_find_break(&reading);
     reading_section_begin(&reading);
     for (; !reading.has_failed && reading.at < reading.paste.lines.count; reading.at++) {
+        if (twin->observe && reading.at % 1024 == 0)
+            twin->observe(twin->observer, reading.at, reading.paste.lines.count);
         if (reading.paste.lines.items[reading.at].size > 0) read_line(&reading);
     }
     reading_end_reply(&reading);

@@ -10,6 +10,7 @@
 #include "viz/cli/classroom/grading.h"
 #include "viz/cli/site/page.h"
 #include "viz/os/files.h"
+#include "viz/os/progress.h"
 #include "viz/os/run_progress.h"
 #include "viz/os/scenarios.h"
 
@@ -244,16 +245,24 @@ static bool add_course_entry(Site *site, uint32_t index, Error *err)
 static bool add_course(Site *site, Error *err)
 {
     const CourseFile *course = &site->course;
+    bool is_assigned = !site->is_standard || course->syllabus.paragraphs.count > 0;
+    Progress progress = progress_begin();
     for (uint32_t i = 0; i < course->scenarios.count; i++) {
         Error problem;
+        if (!course->scenarios.items[i].is_shipped) progress_clear(&progress); /* it may warn */
         if (!add_course_entry(site, i, &problem))
             return error_set(err, "%s:%u: %s", text_chars(&course->path),
                              course->syllabus.entries.items[i].line, problem.text);
         SiteRun *run = &site->runs.items[i];
-        bool counts = site_run_plays_part(run) || run->is_shipped;
-        if (counts && !run->is_later_part && !run->is_assignment && !count_entry(run, err))
-            return false;
+        /* Counting plays a lesson. `view` opens the standard course, and must not wait for all of it. */
+        bool counts = site_run_plays_part(run) || (run->is_shipped && is_assigned);
+        if (!counts || run->is_later_part || run->is_assignment) continue;
+        progress_count(&progress, i, course->scenarios.count, "lessons", "");
+        if (count_entry(run, err)) continue;
+        progress_clear(&progress);
+        return false;
     }
+    progress_clear(&progress);
     return true;
 }
 

@@ -1,6 +1,8 @@
 /* site_index.c -- index.html, the start page; see site.h. viz/web/player/site_main.ts adds the student's progress. */
 #include "viz/cli/site/site.h"
 
+#include <stdio.h>
+
 #define PREVIEW "start-preview.png" /* one of the pictures that viz/web/player/site.ts lists */
 #define DESCRIPTION                                                                                \
     "Interactive lessons on a simulator of Redis Cluster that runs in your browser. Crash a "      \
@@ -119,14 +121,17 @@ static void append_rules(Text *out, const Site *site)
 {
     const Syllabus *syllabus = &site->course.syllabus;
     uint32_t points = site_points(site);
-    if (points == 0 && syllabus->paragraphs.count == 0) return;
+    char title[48] = "The rules for points";
+    if (points == 0 && syllabus->paragraphs.count == 0 && !site->is_standard) return;
+    if (points > 0)
+        snprintf(title, sizeof(title), "%u point%s: the rules", points, points == 1 ? "" : "s");
     text_append(out, "<div class=\"rules\">\n");
     for (uint32_t i = 0; i < syllabus->paragraphs.count; i++)
         append_element(out, "p", site->language, syllabus->paragraphs.items[i]);
-    if (points > 0)
+    if (points > 0 || site->is_standard)
         text_append(
             out,
-            "<details%s><summary>%u point%s: the rules</summary>\n<ul>\n"
+            "<details%s><summary>%s</summary>\n<ul>\n"
             "<li>At a question, your first answer counts. At a task or in a lab, you may try until "
             "you succeed.</li>\n"
             "<li>You give up a point if you skip its question, show its solution, or open the "
@@ -135,8 +140,7 @@ static void append_rules(Text *out, const Site *site)
             "for your teacher, or to continue elsewhere.</li>\n"
             "<li>Your teacher sees if you have reset your progress, or continued from another "
             "student's file.</li>\n</ul>\n</details>\n",
-            site->is_standard && syllabus->paragraphs.count == 0 ? "" : " open", points,
-            points == 1 ? "" : "s");
+            points > 0 ? " open" : "", title);
     text_append(out, "</div>\n");
 }
 

@@ -6,6 +6,7 @@
 #include "sim/twin/read/lua_text.h"
 #include "viz/cli/cli.h"
 #include "viz/os/files.h"
+#include "viz/os/progress.h"
 #include "viz/os/wrong_file.h"
 
 #include <string.h>
@@ -54,14 +55,31 @@ static bool read_file(Twin *twin, const char *path, Error *err)
     return ok;
 }
 
+typedef struct Files {
+    Progress progress;
+    uint32_t done, count;
+} Files;
+
+static void show_progress(void *state, uint32_t done, uint32_t total)
+{
+    Files *files = state;
+    if (files->count > 1) progress_count(&files->progress, files->done, files->count, "files", "");
+    else progress_count(&files->progress, done, total, "lines", "");
+}
+
 Twin *twin_input_read_texts(const TwinInput *input, Error *err)
 {
     Twin *twin = twin_create();
     twin->is_collected = input->is_collected;
     twin->is_live = input->name != NULL;
+    Files files = {progress_begin(), .count = input->path_count};
+    twin->observe = show_progress;
+    twin->observer = &files;
     bool ok = !input->name || read_bytes(twin, input->name, input->text, err);
-    for (uint32_t i = 0; ok && i < input->path_count; i++)
-        ok = read_file(twin, input->paths[i], err);
+    for (; ok && files.done < files.count; files.done++)
+        ok = read_file(twin, input->paths[files.done], err);
+    progress_clear(&files.progress);
+    twin->observe = NULL;
     if (ok) return twin;
     twin_destroy(twin);
     return NULL;
