@@ -25,7 +25,7 @@ SIZE_STAMP := $(WEB)/size-$(if $(SMALLEST),smallest,default).stamp
 WEB_LINK := $(if $(SMALLEST),-O2 -s BINARYEN_EXTRA_PASSES=-Oz,-O1) -s ALLOW_MEMORY_GROWTH=1 -s TOTAL_STACK=4194304 -s MODULARIZE=1 \
   -s EXPORT_NAME=createSlotscope -s ENVIRONMENT=web,node -s NODEJS_CATCH_EXIT=0 -s NODEJS_CATCH_REJECTION=0 \
   -s EXPORTED_FUNCTIONS=_malloc,_free -s EXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8
-WEB_OS := child.c files.c interrupt.c output.c place.c progress.c report.c
+WEB_OS := child.c files.c interrupt.c output.c place.c progress.c report.c run_progress.c
 # A page has no command line, start screen or child processes.
 WEB_APP_OMITTED := $(patsubst %,viz/app/%.c,course_entry options reload progress_file work_folder) \
   viz/screens/start/% viz/screens/drill/control/repair.c
