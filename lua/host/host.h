@@ -163,6 +163,7 @@ struct Script {
     RulesEdition edition;
     bool has_saved_edition;
     char profile[RELEASE_TEXT_SIZE]; /* the server version that new nodes get by default */
+    uint64_t fault_order;            /* Task.order of the wait in core.await_fault, or 0 */
     uint64_t settings_used;          /* bit i is set once the script has read options.settings[i] */
     /* The server version from --profile or a replay block, which the scenario must not override; NULL once the script
      * has read it. has_given_profile is set when a node runs that version. */

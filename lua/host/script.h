@@ -118,6 +118,9 @@ ScriptStatus script_run(Script *script, SimTime until, Error *err);
 /* Starts the client load of a drill and runs it up to just before the fault, so that all faults can fork from this
  * state. The scenario must have finished with its setting `fault` NULL; set it before the next script_run. */
 void script_warm_up_drill(Script *script);
+/* Moves the pending fault of `drill --during` to the later `time`, which a new value of the setting `fault` names. Its
+ * task keeps its order among those of that instant, so the run equals one that had this value from the start. */
+void script_postpone_fault(Script *script, SimTime time);
 /* What a twin leaves open, so that a drill can give no result for it. */
 typedef enum ScriptUnknown { UNKNOWN_FIT, UNKNOWN_PERSISTENCE, UNKNOWN_COUNT } ScriptUnknown;
 const char *script_unknown(const Script *script,

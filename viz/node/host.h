@@ -91,6 +91,7 @@ NODE_EXPORT const char *node_child(void (*work)(void *state, Text *result), void
 NODE_EXPORT const char *node_work(const Pool *pool, uint32_t task);
 NODE_EXPORT void node_take(const Pool *pool, uint32_t task, PoolEnd end, int signal_number,
                            const char *result);
+NODE_EXPORT bool node_follows(const Pool *pool, uint32_t task);
 NODE_EXPORT bool node_tick(const Pool *pool); /* returns whether the pool is to stop */
 
 #endif

@@ -48,6 +48,11 @@ void node_take(const Pool *pool, uint32_t task, PoolEnd end, int signal_number, 
     pool->take(pool->state, task, end, signal_number, result);
 }
 
+bool node_follows(const Pool *pool, uint32_t task)
+{
+    return pool->follows && task < pool->count && pool->follows(pool->state, task);
+}
+
 bool node_tick(const Pool *pool)
 {
     if (pool->tick) pool->tick(pool->state);

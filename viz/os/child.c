@@ -2,6 +2,7 @@
 #include "viz/os/child.h"
 
 #include <errno.h>
+#include <signal.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #if defined(__linux__)
@@ -38,6 +39,9 @@ ChildEnd run_in_child(void (*work)(void *state, Text *result), void *state, unsi
     if (process == 0) {
         Text own = {0};
         alarm(seconds);
+#if defined(PR_SET_PDEATHSIG)
+        (void)prctl(PR_SET_PDEATHSIG, (unsigned long)SIGKILL, 0UL, 0UL, 0UL);
+#endif
         work(state, &own);
         send(ends[1], &own);
         _exit(0);

@@ -7,7 +7,8 @@
 
 typedef enum ChildEnd { CHILD_DONE, CHILD_CRASHED, CHILD_NOT_STARTED } ChildEnd;
 
-/* Runs `work` in a child, which is ended after `seconds` of real time. After a crash, *signal_number is the signal. */
+/* Runs `work` in a child, which is ended after `seconds` of real time, and on Linux also when its parent ends.
+ * After a crash, *signal_number is the signal. */
 ChildEnd run_in_child(void (*work)(void *state, Text *result), void *state, unsigned seconds,
                       Text *result, int *signal_number);
 /* Turns off transparent huge pages. In a child that allocates little, zeroing 2 MiB for each new page wastes time. */

@@ -22,6 +22,7 @@
 
 #define TICK_MS   200
 #define BEGINS    UINT32_MAX /* size of a frame that tells that a task begins */
+#define NO_TASK   UINT32_MAX
 #define READ_SIZE 65536
 
 #if defined(__has_feature)
@@ -58,6 +59,13 @@ typedef struct Run {
     ARRAY_OF(Worker) workers;
 } Run;
 
+/* Returns the task that the same worker runs after `task`, or NO_TASK. Such a task is not in the pipe. */
+static uint32_t follower(const Pool *pool, uint32_t task)
+{
+    bool exists = pool->follows && task + 1 < pool->count && pool->follows(pool->state, task + 1);
+    return exists ? task + 1 : NO_TASK;
+}
+
 /* --- in a worker --- */
 
 static bool send(int pipe, const void *bytes, size_t size)
@@ -73,11 +81,10 @@ static bool send(int pipe, const void *bytes, size_t size)
     return true;
 }
 
-static void work(const Run *run, int pipe)
+static void work(const Run *run, int pipe, uint32_t task)
 {
-    uint32_t task;
     signal(SIGINT, SIG_IGN); /* the other process decides */
-    while (read(run->tasks[0], &task, sizeof(task)) == (ssize_t)sizeof(task)) {
+    while (task != NO_TASK || read(run->tasks[0], &task, sizeof(task)) == (ssize_t)sizeof(task)) {
         Text result = {0};
         Frame frame = {task, BEGINS};
         if (!send(pipe, &frame, sizeof(frame))) break;
@@ -87,6 +94,7 @@ static void work(const Run *run, int pipe)
             send(pipe, &frame, sizeof(frame)) && send(pipe, text_chars(&result), result.size);
         text_deinit(&result);
         if (!sent || run->pool->is_isolated) break;
+        task = follower(run->pool, task);
     }
     _exit(0);
 }
@@ -113,7 +121,7 @@ void pool_limit_task(uint32_t cpu_seconds, size_t more_memory)
 
 /* --- here --- */
 
-static bool start(Run *run, Worker *worker, Error *err)
+static bool start(Run *run, Worker *worker, uint32_t first, Error *err)
 {
     int ends[2];
     *worker = (Worker){.pipe = -1};
@@ -131,7 +139,7 @@ static bool start(Run *run, Worker *worker, Error *err)
             if (run->workers.items[i].pipe >= 0) close(run->workers.items[i].pipe);
         close(ends[0]);
         if (run->tasks[1] >= 0) close(run->tasks[1]);
-        work(run, ends[1]);
+        work(run, ends[1], first);
     }
     close(ends[1]);
     fcntl(ends[0], F_SETFL, O_NONBLOCK);
@@ -146,6 +154,7 @@ static void give(Run *run)
     while (run->tasks[1] >= 0 && run->given < run->pool->count) {
         if (write(run->tasks[1], &run->given, sizeof(run->given)) != (ssize_t)sizeof(run->given))
             return;
+        while (follower(run->pool, run->given) != NO_TASK) run->given++;
         run->given++;
     }
     if (run->tasks[1] >= 0) close(run->tasks[1]);
@@ -189,12 +198,14 @@ static bool bury(Run *run, Worker *worker, Error *err)
     }
     worker->process = 0;
     text_deinit(&worker->heard);
-    if (!worker->is_busy)
-        return !(run->pool->is_isolated && worker->has_worked) || start(run, worker, err);
+    uint32_t next = worker->has_worked ? follower(run->pool, worker->task) : NO_TASK;
+    if (!worker->is_busy && next == NO_TASK && !(run->pool->is_isolated && worker->has_worked))
+        return true;
     PoolEnd end = worker->is_late ? POOL_TOO_SLOW : POOL_CRASHED;
-    run->pool->take(run->pool->state, worker->task, end, WIFSIGNALED(status) ? WTERMSIG(status) : 0,
-                    "");
-    return start(run, worker, err);
+    if (worker->is_busy)
+        run->pool->take(run->pool->state, worker->task, end,
+                        WIFSIGNALED(status) ? WTERMSIG(status) : 0, "");
+    return start(run, worker, next, err);
 }
 
 /* False and *err when one that ended cannot be replaced. */
@@ -257,7 +268,7 @@ bool pool_run(const Pool *pool, Error *err)
     bool fine = true;
     for (uint32_t i = 0; fine && i < pool->jobs && i < pool->count; i++) {
         Worker worker;
-        fine = start(&run, &worker, err);
+        fine = start(&run, &worker, NO_TASK, err);
         if (fine) array_push(NULL, &run.workers, worker);
     }
     for (uint32_t alive = 1; fine && alive > 0 && !*pool->stop;) fine = turn(&run, &alive, err);

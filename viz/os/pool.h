@@ -19,6 +19,8 @@ typedef struct Pool {
     void (*work)(void *state, uint32_t task, Text *result); /* runs one task, in a worker process */
     /* Called in the parent as each task ends. `result` is "" except for POOL_DONE; `signal` is that of a crash. */
     void (*take)(void *state, uint32_t task, PoolEnd end, int signal, const char *result);
+    /* Returns whether the task should run in the worker of the task before it, to reuse its state; may be NULL. */
+    bool (*follows)(void *state, uint32_t task);
     void (*tick)(void *state); /* called a few times per second; may be NULL */
     /* Once this flag is set, all workers are ended; the results so far remain valid. */
     const volatile sig_atomic_t *stop;

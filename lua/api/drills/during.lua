@@ -49,10 +49,11 @@ local function find_victim(name, fault)
 end
 
 local function inject(fault)
-  local name, text = fault:match "^(%S+) at (%S+)$"
-  local time = duration.to_ns(text, "--set fault")
+  local time = duration.to_ns(fault:match "%S+$", "--set fault")
   local is_early = time < core.now()
-  if not is_early then core.sleep(time - core.now()) end
+  if not is_early then core.await_fault(time - core.now()) end
+  fault = core.setting "fault" -- `slotscope drill` simulates the wait only once for a seed, and then sets each fault to test
+  local name = fault:match "^%S+"
   if is_early or not is_busy() then fail("--set fault=%s: no operation is running at that time", fault) end
   local victim = find_victim(name, fault)
   local what = victim and name .. " crashes" or "the tool is killed"

@@ -118,6 +118,21 @@ static int l_warm_up(lua_State *L)
     return host_wait(L, WAIT_TIME, host_time_after(L, WARM_UP), 0);
 }
 
+/* core.await_fault(ns): like core.sleep, but script_postpone_fault can extend it */
+static int l_await_fault(lua_State *L)
+{
+    Script *script = host_of(L);
+    host_begin_wait(L, WAIT_TIME, host_wake_time(L), 0);
+    script->fault_order = script->tasks.items[script->current].order;
+    return lua_yield(L, 0);
+}
+
+void script_postpone_fault(Script *script, SimTime time)
+{
+    for (uint32_t i = 0; i < script->tasks.count; i++)
+        if (script->tasks.items[i].order == script->fault_order) script->tasks.items[i].time = time;
+}
+
 /* core.after("repair" or "fault", fn): called at the end of a script whose run has this setting */
 static int l_after(lua_State *L)
 {
@@ -217,6 +232,7 @@ static int l_drill_conclude(lua_State *L)
 
 const luaL_Reg core_drill_functions[] = {{"after", l_after},
                                          {"warm_up", l_warm_up},
+                                         {"await_fault", l_await_fault},
                                          {"drilled", l_drilled},
                                          {"note_operation", l_note_operation},
                                          {"skip_scenario", l_skip_scenario},

@@ -47,6 +47,7 @@ class Progress(unittest.TestCase):
         for line, pattern in {
             "explain endless.lua --at 10h": r"\d+ of 36000 s simulated, about \d+ s left",
             "fork endless.lua --at 10h --do 'c.n1:kill()'": r"\d+ of 36000 s simulated",
+            "drill endless.lua --during": r"undisturbed run: \d+ s simulated",
             "odds endless.lua --when 'lost > 0'": r"\d+ s simulated",
             "odds crash.lua --when 'lost > 0'": r"\d+ of \d+00 runs, .*about \d+ s left",
             "shrink crash.lua --when 'failovers > 0'": r"\d+ of at most 10000 runs",

@@ -152,6 +152,24 @@ def moments_cover_all_operations(folder: Path) -> None:
     check(victims.count("n1") >= 2 and victims.count("n3") >= 2, f"the sources of both reshards crash: {victims}")
 
 
+def forks_equal_whole_runs(folder: Path) -> None:
+    """Seed 10 crashes the target later than the other parts. Of two tasks at that instant, only the older precedes the crash."""
+    reshard, seed = RESHARD.replace("{", "{ background = true,"), "--seeds=10..10"
+    drill(folder, CLUSTER + reshard, seed, "-o", "first")
+    times = {part: fault.split(" at ")[1] for part, fault in runs_of(folder / "first")[0]["outcome"]["chosen"].items()}
+    check(times["target"] > times["source"] > times["tool"], f"the times differ: {times}")
+    older, newer = (f'at("{times["target"]}", function() report("{name}", 1) end) wait "0s"\n' for name in ("older", "newer"))
+    drill(folder, CLUSTER + older + reshard + 'wait "1ms"\n' + newer, seed, "--jobs=1", "-o", "forked")
+    for run in runs_of(folder / "forked"):
+        part = run["set"]["fault"]
+        slotscope(folder, "sweep", "plan.lua", seed, "--set", f"fault={run['outcome'].get('injected', part)}", "-o", part)
+        [whole] = runs_of(folder / part)
+        check(all(run[key] == whole[key] for key in ("end", "why", "reports")), f"{part}: {run} ends as {whole}")
+        check(run["measures"].items() <= whole["measures"].items(), f"{part}: {run} has the measures of {whole}")
+        check(whole["outcome"].items() <= run["outcome"].items(), f"{part}: {run} has the outcome of {whole}")
+        check(part != "target" or run["reports"] == {"older": 1}, f"the order at the crash: {run['reports']}")
+
+
 def other_operations(folder: Path) -> None:
     common = {"undisturbed", "changed", "bystander", "tool"}
     moving = {"source", "target", "replica"}
@@ -229,6 +247,7 @@ GROUPS: list[Callable[[Path], None]] = [
     lost_data,
     background_and_tasks,
     moments_cover_all_operations,
+    forks_equal_whole_runs,
     other_operations,
     fails_undisturbed,
     sized_data,

@@ -29,6 +29,7 @@ typedef struct Drilling {
     DrillScope scope;
     Drill live; /* the runs of this process so far */
     DrillOutputs outputs;
+    DrillOperation operation; /* with --during */
     bool
         awaits_undisturbed; /* with --during, those runs come first, because they choose the failures */
     bool has_found;         /* a weak place was printed during the runs */
@@ -105,7 +106,7 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *l
     Failure failure = {drilling, group, seed};
     int signal_number = 0;
     if (drilling->cluster.is_during) {
-        drill_operation_run(&drilling->runs, group, seed, line);
+        drill_operation_run(&drilling->operation, &drilling->runs, group, seed, line);
         return;
     }
     prepare(drilling, seed);
@@ -210,14 +211,14 @@ static void note_unknown(const Script *script, DrillCluster *cluster)
 static bool plan_during(Drilling *drilling, const CommandLine *line, Error *err)
 {
     Runs *runs = &drilling->runs;
-    Text result = {0};
+    runs->shares_seed = true;
     unused_options_warn(line, UNUSED_DURING, NULL);
-    drilling->script = drill_operation_probe(runs, drilling->settings, &result, err);
+    drilling->script = drill_operation_probe(&drilling->operation, runs, err);
+    const char *result = text_chars(&drilling->operation.probe);
     bool ok = drilling->script &&
-              check_settings(drilling, !drill_line_is_undisturbed(text_chars(&result)), err) &&
-              drill_operation_plan(runs, script_first_operation(drilling->script)->time,
-                                   text_chars(&result), line->values[OPTION_FAULTS].text,
-                                   &drilling->cluster, err);
+              check_settings(drilling, !drill_line_is_undisturbed(result), err) &&
+              drill_operation_plan(runs, script_first_operation(drilling->script)->time, result,
+                                   line->values[OPTION_FAULTS].text, &drilling->cluster, err);
     if (ok)
         snprintf(drilling->cluster.method, sizeof(drilling->cluster.method), "%s",
                  drill_run_method(script_drill_run(drilling->script)));
@@ -225,7 +226,6 @@ static bool plan_during(Drilling *drilling, const CommandLine *line, Error *err)
     if (ok) drill_scope_restore(&drilling->scope, &drilling->cluster, &runs->plan);
     script_destroy(drilling->script);
     drilling->script = NULL;
-    text_deinit(&result);
     return ok;
 }
 
@@ -351,6 +351,7 @@ int cmd_drill(const CommandLine *line)
     }
     drill_outputs_abandon(&drilling.outputs);
     script_destroy(drilling.script);
+    drill_operation_deinit(&drilling.operation);
     drill_deinit(&drilling.live);
     drill_scope_deinit(&drilling.scope);
     cluster_deinit(&drilling.cluster);

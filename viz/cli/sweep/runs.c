@@ -187,9 +187,19 @@ static bool open_folder(Runs *runs, bool resume, Error *err)
            (runs->journal = folder_journal(runs->folder, err)) != NULL;
 }
 
+static bool repeats_seed(void *state, uint32_t task)
+{
+    const Runs *runs = state;
+    const uint64_t *todo = runs->todo.items;
+    return task > 0 && todo[task] % seed_count(runs) == todo[task - 1] % seed_count(runs);
+}
+
 bool runs_play(Runs *runs, Error *err)
 {
+    uint32_t seeds = 0;
     list_runs(runs);
+    for (uint32_t i = 0; runs->shares_seed && i < runs->todo.count; i++)
+        seeds += !repeats_seed(runs, i);
     Pool pool = {.jobs = cli_jobs(runs->jobs),
                  .count = runs->todo.count,
                  .limit = runs->timeout,
@@ -198,6 +208,7 @@ bool runs_play(Runs *runs, Error *err)
                  .take = take,
                  .tick = show_progress,
                  .stop = &interrupt_signal};
+    if (seeds >= pool.jobs) pool.follows = repeats_seed;
     interrupt_catch();
     runs->progress = progress_begin();
     bool ok = runs->todo.count == 0 || pool_run(&pool, err);

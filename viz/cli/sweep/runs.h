@@ -28,6 +28,7 @@ typedef struct Runs {
     uint32_t jobs;         /* the number of parallel processes; 0 for one per core */
     double timeout;        /* the limit for one run, in seconds of real time */
     bool by_seed;          /* play all settings with one seed first, not all seeds of one setting */
+    bool shares_seed; /* one process plays all runs of a seed, unless that would leave jobs idle */
     void *state;
     /* Plays one run, in a child process, and appends its result as a line of JSON. */
     void (*run)(void *state, const SweepGroup *group, uint64_t seed, Text *line);

@@ -14,6 +14,7 @@ export interface Exports {
   node_child(work: number, state: number): number;
   node_work(pool: number, task: number): number;
   node_take(pool: number, task: number, end: number, signal: number, result: number): void;
+  node_follows(pool: number, task: number): number;
   node_tick(pool: number): number;
 }
 

@@ -35,6 +35,8 @@ interface Seat {
   /** The connection to the main thread, which owns the worker (thread.ts). */
   control: MessagePort;
   task?: number;
+  /** The task that must follow the one that has just ended (Pool.follows). */
+  next?: number;
   hasBegun?: boolean;
   /** Why the worker has ended, if it has. */
   death?: string;
@@ -111,13 +113,17 @@ export class Pool {
         seat.task = undefined;
         seat.deadline = seat.cpuLeft = Number.POSITIVE_INFINITY;
         seat.hasBegun = false;
+        const next = memory.exports.node_follows(pool, task + 1) ? task + 1 : undefined;
+        seat.next = next;
         if (outcome.end === DONE && seat.death === undefined) continue;
         seat.control.postMessage("end");
-        if (given < count) seats[seats.indexOf(seat)] = this.start(data);
+        if (next || given < count) seats[seats.indexOf(seat)] = { ...this.start(data), next };
       }
       if (failure) break;
-      for (const seat of seats.filter((each) => each.task === undefined).slice(0, count - given)) {
-        seat.task = given++;
+      for (const seat of seats.filter((each) => each.task === undefined)) {
+        if (!seat.next && given === count) continue;
+        seat.task = seat.next ?? given++;
+        while (memory.exports.node_follows(pool, given)) given++;
         seat.port.postMessage(seat.task);
       }
       if (taken < count) Atomics.wait(words, COUNTER, counter, TICK_MS);
