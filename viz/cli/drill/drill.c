@@ -117,6 +117,7 @@ static void run_one(void *state, const SweepGroup *group, uint64_t seed, Text *l
     script_warm_up_drill(drilling->script);
     unsigned timeout = (unsigned)drilling->runs.timeout + 1; /* nobody waits for it any longer */
     ChildEnd end = run_in_child(play, &failure, timeout, line, &signal_number);
+    if (end == CHILD_DONE && line->size == 0) end = CHILD_CRASHED; /* as without memory */
     if (end == CHILD_DONE && drilling->has_other_layout && drilling->scope.is_grouped) {
         text_cut(line, line->size - 1);
         text_append(line, OTHER_LAYOUT);
