@@ -429,28 +429,27 @@ static void the_end_card_is_free_but_the_way_back_warns(void)
     end();
 }
 
-static void opening_a_link_costs_nothing(void)
+static void a_link_past_a_question_warns_and_costs_nothing_yet(void)
 {
     restart(explained, ASKS_CARDS + 1);
-    CU_ASSERT(is_at(ASKS_CARDS + 1) && !draws(WARNING) && value_of("mine")->size == 0);
-    press(&bench, KEY_HOME);
-    answer_correctly(ASKS_CHOICE);
+    CU_ASSERT(is_at(ASKS_CARDS) && draws(WARNING) && value_of("mine")->size == 0);
+    CU_ASSERT(live_bench_is_legible(&bench));
 
-    restart(explained, ASKS_CARDS + 1);
-
-    CU_ASSERT(is_at(ASKS_CARDS) && draws(WARNING));
     answer_correctly(ASKS_CARDS);
     restart(explained, ASKS_CARDS + 1);
-    CU_ASSERT(is_at(ASKS_CARDS + 1) && card_says("3 of 5 points"));
+
+    CU_ASSERT(is_at(ASKS_CARDS + 1) && card_says("2 of 5 points"));
     end();
 }
 
-static void going_back_from_a_linked_answer_earns_nothing(void)
+static void a_confirmed_link_shows_the_answer(void)
 {
     restart(explained, ASKS_CHOICE + 1);
 
-    press(&bench, KEY_PAGE_UP);
+    press(&bench, KEY_PAGE_DOWN);
 
+    CU_ASSERT(is_at(ASKS_CHOICE + 1));
+    restart(explained, ASKS_CHOICE);
     CU_ASSERT(draws("only for practice"));
     type(&bench, "2");
     CU_ASSERT(card_says("0 of 5 points"));
@@ -793,8 +792,8 @@ void test_learner_suite(void)
     CU_ADD_TEST(suite, only_a_slow_second_request_gives_up_a_point);
     CU_ADD_TEST(suite, a_task_is_open_until_it_is_won);
     CU_ADD_TEST(suite, the_end_card_is_free_but_the_way_back_warns);
-    CU_ADD_TEST(suite, opening_a_link_costs_nothing);
-    CU_ADD_TEST(suite, going_back_from_a_linked_answer_earns_nothing);
+    CU_ADD_TEST(suite, a_link_past_a_question_warns_and_costs_nothing_yet);
+    CU_ADD_TEST(suite, a_confirmed_link_shows_the_answer);
     CU_ADD_TEST(suite, playing_past_a_task_in_the_details_skips_it);
     CU_ADD_TEST(suite, asking_again_keeps_the_first_answer);
     CU_ADD_TEST(suite, other_editions_and_seeds_keep_their_own_work);

@@ -32,6 +32,7 @@ struct Learner {
     WorkActions replay;
     SimTime replay_end;
 
+    uint32_t linked_beat; /* where a link leads once its warning is confirmed (look_ahead.h) */
     WorkCard card;
     uint32_t notice_beat; /* the beat (from 1) at which the message to the learner appeared */
 };

@@ -28,7 +28,7 @@ EXPORT uint32_t page_beat(void)
 
 /* Shows a lesson's beat (from 1) or its closing page; its last beat if the number is too large, except for
  * BEAT_LAST. A run without beats opens on the run screen instead, at that step. Returns the number of the lesson's
- * beats that are known so far, or 0 if a warning about looking ahead is shown instead. */
+ * beats that are known so far, or 0 if the beat exists and a warning about looking ahead is shown instead. */
 EXPORT uint32_t page_show_beat(uint32_t beat)
 {
     App *app = web_app();
@@ -40,10 +40,10 @@ EXPORT uint32_t page_show_beat(uint32_t beat)
         else if (page_beat() == 0) run_play_step(app, 0);
     } else if (screen->beats.count > 0 && beat > screen->beats.count + 1 && beat != BEAT_LAST &&
                !screen->failure) {
-        lesson_go_to(app, screen->beats.count - 1);
+        look_ahead_follow_link(app, screen->beats.count - 1);
     }
     web_restart_clock();
-    return screen->warning.chars[0] ? 0 : screen->beats.count;
+    return screen->warning.chars[0] && beat <= screen->beats.count ? 0 : screen->beats.count;
 }
 
 /* Like page_show_beat, but for a click on the progress bar, which is a move of the learner and no link. */

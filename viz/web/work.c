@@ -106,6 +106,22 @@ EXPORT bool page_work_may_show_script(void)
     return look_ahead_may_show_script(web_app());
 }
 
+/* A link with another seed or other settings shows the answers of the page's own run, so it asks once (player.ts). */
+EXPORT bool page_work_has_open(void)
+{
+    return look_ahead_has_open(web_app());
+}
+
+EXPORT void page_work_forfeit(void)
+{
+    look_ahead_forfeit_all(web_app());
+}
+
+EXPORT void page_work_accept_link(void)
+{
+    look_ahead_accept_link(web_app());
+}
+
 /* --- the card --- */
 
 static void add_row(cJSON *rows, const CardRow *row)

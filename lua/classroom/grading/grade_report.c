@@ -49,6 +49,7 @@ void grade_report_deinit(GradeReport *paper)
     text_deinit(&paper->account);
     text_deinit(&paper->title);
     text_deinit(&paper->note);
+    text_deinit(&paper->private_note);
     text_deinit(&paper->errors);
     text_deinit(&paper->appendix);
 }
@@ -147,7 +148,7 @@ static void append_report(const GradeReport *paper, Text *out)
     text_append(out, ": %u of %u point%s%s\n", grade_report_points(paper), most, plural(most),
                 open_suffix(paper));
     if (paper->note.size > 0) text_append(out, "\n%s\n", text_chars(&paper->note));
-    for (uint32_t i = 0; i < paper->marks.count; i++) {
+    for (uint32_t i = 0; i < paper->marks.count && !paper->is_absent; i++) {
         const QuestionGrade *mark = &paper->marks.items[i];
         if (mark->most == 0) continue;
         if (mark->is_open) text_append(out, "\n%s: open\n", text_chars(&mark->name));

@@ -35,6 +35,8 @@ typedef struct GradeReport {
     Text note;            /* for the student and the teacher, a sentence per line; may be "" */
     Text errors;          /* those lines of the report's notes that describe errors */
     bool is_ungraded;     /* the submission could not be graded, so its 0 points mean nothing */
+    bool is_absent;       /* is_ungraded because nothing was handed in; not serialised */
+    Text private_note;    /* like `note`, but only for the teacher's table; not serialised */
     ARRAY_OF(QuestionGrade) marks;
     uint32_t hints, tries; /* over all questions, if Gradebook.has_effort is set */
     Text appendix;         /* extra text at the end of the report; grade_report_pack omits it */

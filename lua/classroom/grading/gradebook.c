@@ -78,7 +78,12 @@ void gradebook_table(const Gradebook *book, Text *out)
         }
         if (!grade_report_is_open(paper)) text_append(&table, "%u", grade_report_points(paper));
         text_append(&table, "%c%u%c", separator, grade_report_most(paper), separator);
-        append_cell(&table, &paper->note);
+        Text note = {0};
+        text_append(&note, "%s%s%s", text_chars(&paper->note),
+                    paper->note.size > 0 && paper->private_note.size > 0 ? "\n" : "",
+                    text_chars(&paper->private_note));
+        append_cell(&table, &note);
+        text_deinit(&note);
         if (book->has_effort)
             text_append(&table, "%c%u%c%u", separator, paper->hints, separator, paper->tries);
         if (book->has_accounts) text_append(&table, "%c%s", separator, text_chars(&paper->account));

@@ -186,7 +186,7 @@ void homework_apply_roster(Homework *homework)
         if (homework_student_of_account(homework, listed->account)) continue;
         Student *student = homework_add_student(homework, text_chars(&listed->name));
         student->account = listed->account;
-        student->paper.is_ungraded = true;
+        student->paper.is_ungraded = student->paper.is_absent = true;
         homework_note(student, "", "nothing was handed in");
     }
 }

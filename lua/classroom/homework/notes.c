@@ -31,6 +31,12 @@ void homework_note(Student *student, const char *path, const char *format, ...)
     append_once(&student->notices, path, line.text);
 }
 
+void homework_note_privately(Student *student, const char *line)
+{
+    append_once(&student->paper.private_note, "", line);
+    append_once(&student->notices, "", line);
+}
+
 void homework_error(GradeReport *paper, const char *path, const char *format, ...)
 {
     va_list args;

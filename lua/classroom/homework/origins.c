@@ -3,18 +3,17 @@
  * Honest students often give equal answers, so only the random identifiers of the records are compared. */
 #include "lua/classroom/homework/homework.h"
 
-#include <inttypes.h>
 #include <string.h>
 
-/* Returns an identifier that both records have, or 0. Either record may be NULL. */
-static uint64_t shared_id(const WorkRecord *a, const WorkRecord *b)
+/* Returns whether the records have an identifier in common. Either record may be NULL. */
+static bool shares_id(const WorkRecord *a, const WorkRecord *b)
 {
     for (uint32_t i = 0; a && b && i < a->ids.count; i++) {
         for (uint32_t k = 0; k < b->ids.count; k++) {
-            if (a->ids.items[i] == b->ids.items[k]) return a->ids.items[i];
+            if (a->ids.items[i] == b->ids.items[k]) return true;
         }
     }
-    return 0;
+    return false;
 }
 
 /* One student's conflicting files get a row each. */
@@ -24,23 +23,21 @@ static bool is_same_student(const Student *a, const Student *b)
            (a->account[0] || strcmp(text_chars(&a->key), text_chars(&b->key)) == 0);
 }
 
-/* The note is also in the student's feedback, so it has the identifier, and only the teacher gets the other name. */
+/* Both students may be innocent, so only the teacher gets this note. */
 static void note_copy(Student *student, const Student *other)
 {
-    Text names = {0};
-    uint64_t first = 0;
+    Text line = {0};
     for (uint32_t i = 0; i < student->work.count; i++) {
         const WorkRecord *record = student->work.items[i].record;
-        uint64_t id = shared_id(record, other->work.items[i].record);
-        if (id == 0) continue;
-        text_append(&names, "%s%s", first ? ", " : "", text_chars(&record->scenario));
-        if (first == 0) first = id;
+        if (!shares_id(record, other->work.items[i].record)) continue;
+        if (line.size > 0) text_append(&line, ", ");
+        else
+            text_append(&line, "shares saved work with %s, so one may have copied: ",
+                        text_chars(&other->paper.student));
+        text_append(&line, "%s", text_chars(&record->scenario));
     }
-    if (first)
-        homework_note(student, text_chars(&other->paper.student),
-                      "work %08" PRIx64 " is also in another student's file, so one is a copy: %s",
-                      first >> 32, text_chars(&names));
-    text_deinit(&names);
+    if (line.size > 0) homework_note_privately(student, text_chars(&line));
+    text_deinit(&line);
 }
 
 static void note_resets(Student *student)

@@ -266,6 +266,7 @@ void homework_add_row(const Homework *homework, Student *student, Gradebook *boo
         const Assigned *scenario = &homework->scenarios->items[i];
         const WorkRecord *record = student->work.items[i].record;
         char points[16] = "";
+        if (!student->work.items[i].is_handed_in) points[0] = '0';
         if (record && !homework_is_open(&student->work.items[i], NULL))
             snprintf(points, sizeof(points), "%u", work_score(record, &scenario->questions).points);
         add_cell(book, text_chars(&scenario->blank.scenario), points);

@@ -92,6 +92,17 @@ class Gradebooks(Grading):
         self.assertEqual([cell for row in rows for cell in row if re.match("[-=+@]", cell)], [])
         self.assertEqual(len(list(self.folder.glob("marks/*/marks.txt"))), len(students))
 
+    def test_a_student_who_handed_in_nothing_gets_zeros(self) -> None:
+        self.write_moodle([CLASS[0], Student(99, "Ida", "Berg", [], 0)])
+        self.fill(0)
+        self.assertIn("1 of them handed in nothing and got 0 points", self.output)
+        self.assertNotIn("could not be graded", self.output)
+        head, *rows = self.table("marks/marks.csv")
+        (ida,) = (dict(zip(head, row, strict=True)) for row in rows if row[0] == "Ida Berg")
+        self.assertEqual([ida["quiz"], ida["store"], ida["points"]], ["0", "0", "0"])
+        (report,) = self.folder.glob("marks/Ida*/marks.txt")
+        self.assertRegex(report.read_text(), r"0 of 8 points\n\nnothing was handed in\n$")
+
     def test_moodle(self) -> None:
         rows = self.write_moodle(CLASS)
         self.fill(0)

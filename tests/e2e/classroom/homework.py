@@ -128,11 +128,12 @@ class Homework(Grading):
         self.write("in/4.json", hand_in("Dan", QUIZ))
         self.write("in/5.json", hand_in("Eva", QUIZ | {"ids": [None, 7, "no"], "resets": "many"}))
         self.grade(0, "in")
-        self.expect(6, [("Ann", 4), ("Ben", 1), ("Cem", 4), ("Dan", 4), ("Eva", 4)], "Ann: Ben: work a{8} ", "Ben: Ann: work a{8} ")
+        self.expect(6, [("Ann", 4), ("Ben", 1), ("Cem", 4), ("Dan", 4), ("Eva", 4)], "Ann: shares .* with Ben,", "Ben: shares .* with Ann,")
         notes = {row["student"]: row["note"] for row in csv.DictReader(self.read("marks/marks.csv").splitlines(keepends=True))}
-        copy = "work aaaaaaaa is also in another student's file, so one is a copy: quiz"
-        self.assertEqual(notes, {"Ann": copy, "Ben": copy, "Cem": "earlier work on quiz was reset 2 times", "Dan": "", "Eva": ""})
-        self.assertNotIn("Ben", self.read("marks/Ann/marks.txt"))
+        ann, ben = (f"shares saved work with {other}, so one may have copied: quiz" for other in ("Ben", "Ann"))
+        self.assertEqual(notes, {"Ann": ann, "Ben": ben, "Cem": "earlier work on quiz was reset 2 times", "Dan": "", "Eva": ""})
+        for name in ("marks.txt", "results.json"):
+            self.assertNotRegex(self.read(f"marks/Ann/{name}"), "Ben|cop")
 
     def test_a_shown_solution_is_not_called_no_answer(self) -> None:
         shown = [entry("outcome", 1), *(entry("solution", number) for number in range(1, 5))]
@@ -357,7 +358,7 @@ class Homework(Grading):
         self.write("in/Cem", hand_in("Cem", variant(LAB, entries=[entry("skip", second=1), entry("goal", 1, 5, points=1)], points=1)))
         self.write("in/Dan", hand_in("Dan", variant(QUIZ, version="0.9", entries=[entry("try", 1, text="2", points=1)], points=1)))
         self.grade(2, "in", "--course", "week.txt")
-        expected = {"Ann": ("1", "1", "2", "2"), "Ben": ("1", "", "", ""), "Cem": ("", "0", "", ""), "Dan": ("0", "0", "", "")}
+        expected = {"Ann": ("1", "1", "2", "2"), "Ben": ("1", "", "", ""), "Cem": ("", "0", "", ""), "Dan": ("0", "0", "0", "")}
         self.assertEqual(self.cells("store: goal 1", "store: goal 2", "store", "points"), expected)
         self.assertRegex(self.output, "Ben: .*goal 2: .*stays open, and needs Slotscope 0.9 with the text")
         self.assertRegex(self.output, "Dan: .*stays open, and needs Slotscope 0.9, or")

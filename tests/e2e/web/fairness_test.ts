@@ -8,7 +8,7 @@ import { press, shows } from "./playground_test";
 import { chooseFile } from "./restore_test";
 import { serveSite } from "./site_server";
 import { PHONE, type Setup, Tab } from "./tab";
-import { awaitWarning, finish, handIn, predict, reach, useMenu } from "./work_steps";
+import { awaitWarning, choose, confirmLink, finish, handIn, predict, reach, useMenu } from "./work_steps";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const QUIZ = `title "Quiz"
@@ -18,6 +18,12 @@ beat "Three primaries." --[[ a secret
 predict { "First -- or not?", choices = { "A", "B" }, answer = 2 } -- another secret
 predict { "Second?", choices = { "A", "B" }, answer = 2 }
 exercise { "count", question = "How many?", answer = 3 }
+`;
+const LINKS = `title "Links"
+cluster { primaries = 3, formed = true }
+beat "Three primaries."
+predict { "Which?", choices = { "A", "B" }, answer = 2 }
+beat "It is B."
 `;
 const COURSE = "# Week 1\n> Due on <b>Friday</b>.\nquiz.lua\nclient\n";
 
@@ -44,6 +50,7 @@ async function checkDoublePress(setup: Setup, origin: string): Promise<void> {
       { page } = tab,
       [next, solve] = [page.locator("nav .next"), page.getByRole("button", { name: "Show me" })];
     await tab.load(`${origin}/${lesson}.html#beat=${beat}`);
+    await confirmLink(page);
     await (hasTouch ? pressTwice(page, next, true) : next.click());
     await solve.waitFor();
     await page.reload(); // the second tap may have reached Show me, whose warning is still shown
@@ -152,6 +159,64 @@ async function workAs(setup: Setup, origin: string, files: string, name: string,
   await tab.close();
 }
 
+/** A link that shows an answer warns once, and then the answer counts as shown. */
+async function checkLinks(setup: Setup, origin: string): Promise<void> {
+  for (const [link, agrees, points] of [
+    ["beat=3", false, 1],
+    ["beat=3", true, 0],
+    ["seed=2&beat=3", false, 1],
+    ["seed=2&beat=3", true, 0],
+  ] as const) {
+    const tab = await Tab.create(setup, agrees ? LAPTOP : PHONE),
+      { page } = tab,
+      dialogs: string[] = [],
+      hasSeed = link.startsWith("seed");
+    page.on("dialog", (dialog) => {
+      dialogs.push(dialog.message());
+      void (agrees ? dialog.accept() : dialog.dismiss());
+    });
+    await tab.load(`${origin}/links.html#${link}`);
+    if (!hasSeed || !agrees) {
+      await awaitWarning(page, "The link leads past this question");
+      await tab.picture(`a-link-${agrees ? "laptop" : "phone"}`);
+      if (agrees) await page.locator("nav .next").click();
+    }
+    if (agrees) await shows(page, ".content", "It is B.");
+    assert.equal(page.url().includes("seed=2"), hasSeed && agrees, link);
+    await page.goto(origin);
+    await tab.load(`${origin}/links.html#seed=1&beat=2`);
+    await choose(page, 2);
+    assert.equal(await finish(page), `${points} of 1 point`, link);
+    assert.equal(dialogs.length, Number(hasSeed), link);
+    await tab.close();
+  }
+}
+
+/** Continue leaves a lesson that is done, even before its end. */
+async function checkDoneLesson(setup: Setup, origin: string): Promise<void> {
+  const tab = await Tab.create(setup),
+    { page } = tab;
+  await tab.load(`${origin}/links.html`);
+  await predict(page, "Which?", 2);
+  await reach(page, "It is B.");
+  await useMenu(page, "All lessons");
+  await shows(page, ".continue", /Next:\s*Quiz/);
+  await tab.close();
+}
+
+async function checkOtherWays(setup: Setup, folder: string): Promise<void> {
+  writeFileSync(join(folder, "links.lua"), LINKS);
+  writeFileSync(join(folder, "links.txt"), "quiz.lua\nlinks.lua\n");
+  execFileSync(join(setup.build, "slotscope"), ["site", "links.txt", "-o", "links"], { cwd: folder });
+  const server = await serveSite(join(folder, "links"), ["/"]);
+  try {
+    await checkLinks(setup, server.origin);
+    await checkDoneLesson(setup, server.origin);
+  } finally {
+    server.close();
+  }
+}
+
 async function checkHomework(setup: Setup, folder: string): Promise<void> {
   const files = join(folder, "handed-in"),
     read = (name: string): string => readFileSync(join(folder, name), "utf8");
@@ -170,8 +235,9 @@ async function checkHomework(setup: Setup, folder: string): Promise<void> {
     server.close();
   }
   slotscope("grade", "handed-in", "--course", "course.txt");
-  assert.match(read("marks/Ann/marks.txt"), /reset 1 time\n.*is a copy: quiz.*The solution was shown before/s);
-  assert.match(read("marks/Cem/marks.txt"), /is a copy: quiz/);
+  assert.match(read("marks/Ann/marks.txt"), /reset 1 time\n.*The solution was shown before/s);
+  assert.match(read("marks/marks.csv"), /shares saved work with Cem.*shares saved work with Ann/s);
+  assert.doesNotMatch(read("marks/Cem/marks.txt"), /cop|Ann/);
   assert.doesNotMatch(read("marks/Ann/marks.txt"), /No answer|another edition/);
   assert.doesNotMatch(read("marks/Ben/marks.txt"), /copy|reset|another edition/);
 }
@@ -213,6 +279,7 @@ export async function testFairness(setup: Setup): Promise<void> {
   mkdirSync(folder);
   try {
     await checkHomework(setup, folder);
+    await checkOtherWays(setup, folder);
     await checkPlace(setup, server.origin, folder);
     await checkDoublePress(setup, server.origin);
     await checkTour(setup, server.origin);

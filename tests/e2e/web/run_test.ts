@@ -6,6 +6,7 @@ import type { Frame, Page } from "playwright-core";
 import { press, shows } from "./playground_test";
 import { LOW_PHONE, PHONE, type Setup, Tab } from "./tab";
 import { CLIPBOARD, enter, paste } from "./terminal_steps";
+import { confirmLink } from "./work_steps";
 
 type Point = { x: number; y: number };
 
@@ -322,6 +323,7 @@ async function checkComparison(setup: Setup): Promise<void> {
   for (const options of [...laptops.map((viewport) => ({ viewport })), PHONE]) {
     const tab = await Tab.create(setup, options);
     await tab.load(`file://${setup.build}/site/24-guarantees.html#beat=13`);
+    await confirmLink(tab.page);
     await shows(tab.page, ".unseen", 'One outcome is "Raft"');
     const description = await tab.page.locator(".unseen", { hasText: "One outcome" }).textContent();
     assert.equal(description!.includes("hidden behind a button"), options === PHONE, JSON.stringify(options));

@@ -4,7 +4,7 @@ import type { Page } from "playwright-core";
 import { press, shows, write } from "./playground_test";
 import { PHONE, type Setup, Tab } from "./tab";
 import { CLIPBOARD, copy, enter, field, paste, row } from "./terminal_steps";
-import { useMenu } from "./work_steps";
+import { confirmLink, useMenu } from "./work_steps";
 
 const ELEMENTS_MAX = 2500;
 const hasFocus = (page: Page): Promise<boolean> => field(page).evaluate((it) => it === document.activeElement);
@@ -141,6 +141,7 @@ async function checkScreens(setup: Setup, tab: Tab): Promise<void> {
 async function checkTypeAhead(tab: Tab): Promise<void> {
   const { page } = tab;
   await tab.open("beats", "#beat=4");
+  await confirmLink(page);
   const turn = await page.evaluateHandle(() => window.slotscope._page_turn);
   await page.evaluate(() => void Object.assign(window.slotscope, { _page_turn: () => {} }));
   await page.keyboard.press("t");

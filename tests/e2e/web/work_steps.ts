@@ -12,6 +12,13 @@ export async function awaitWarning(page: Page, text: string): Promise<void> {
   await page.waitForTimeout(READING_MS);
 }
 
+/** Confirms a link that leads past an open question. */
+export async function confirmLink(page: Page): Promise<void> {
+  await awaitWarning(page, "The link leads past this question");
+  await page.keyboard.press("PageDown");
+  await page.locator(".content", { hasText: "The link leads past" }).waitFor({ state: "detached" });
+}
+
 /** Goes on until the question is shown, and skips those before it. */
 export async function reach(page: Page | Frame, question: string): Promise<void> {
   await page.locator(".lesson > nav button").first().waitFor();
@@ -20,7 +27,7 @@ export async function reach(page: Page | Frame, question: string): Promise<void>
       for (let i = 0; i < limit; i++) {
         for (let frames = 0; frames < 2; frames++) await new Promise(requestAnimationFrame);
         if (document.querySelector(".content")!.textContent!.includes(text)) return true;
-        if (document.querySelector(".content .warning")?.textContent?.startsWith("Press again"))
+        if (/^(Press again|The link)/.test(document.querySelector(".content .warning")?.textContent ?? ""))
           await new Promise((done) => setTimeout(done, pause));
         document.querySelector<HTMLElement>(".skip button, .lesson:not(.end) > nav .next")?.click();
       }

@@ -96,11 +96,12 @@ bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err
 {
     const char *folder =
         line->values[OPTION_OUTPUT].given ? line->values[OPTION_OUTPUT].text : "marks";
-    uint32_t sum = 0, most = 0, graded = 0, open = 0, count = book->papers.count;
+    uint32_t sum = 0, most = 0, graded = 0, absent = 0, open = 0, count = book->papers.count;
     for (uint32_t i = 0; i < count; i++) {
         sum += grade_report_points(&book->papers.items[i]);
         most += grade_report_most(&book->papers.items[i]);
         graded += !book->papers.items[i].is_ungraded;
+        absent += book->papers.items[i].is_absent;
         open += grade_report_is_open(&book->papers.items[i]);
     }
     if (graded == 0 || most == 0)
@@ -110,8 +111,9 @@ bool grade_write_book(const CommandLine *line, const Gradebook *book, Error *err
     if (ok) {
         report_line("%u student%s, on average %.1f of %.1f points", count, count == 1 ? "" : "s",
                     (double)sum / count, (double)most / count);
-        if (graded < count)
-            report_line("%u of them could not be graded and got 0 points", count - graded);
+        if (absent > 0) report_line("%u of them handed in nothing and got 0 points", absent);
+        if (graded + absent < count)
+            report_line("%u of them could not be graded and got 0 points", count - graded - absent);
         if (open > 0)
             report_line("The grade of %u of them is open: its cells are empty until you decide it",
                         open);

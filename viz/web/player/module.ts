@@ -60,6 +60,9 @@ export interface Slotscope {
   _page_set_theme(theme: number): void;
   _page_work_attach(linked: number, edition: number): void;
   _page_work_may_show_script(): number;
+  _page_work_has_open(): number;
+  _page_work_forfeit(): void;
+  _page_work_accept_link(): void;
   _page_work_save(): void;
   _page_work_target(): number;
   _page_work_link(): number;

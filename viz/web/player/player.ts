@@ -4,7 +4,7 @@ import { button, element, link } from "./dom";
 import { loadEditor } from "./editor_loader";
 import { showKeys } from "./keys";
 import { LessonView } from "./lesson";
-import { isModuleFailure, isSameRun, readJson, restartModule, withText } from "./module";
+import { isModuleFailure, isSameRun, type Run, readJson, restartModule, withText } from "./module";
 import { showNotices } from "./notices";
 import { Playground } from "./playground";
 import { titleOf } from "./script_name";
@@ -25,12 +25,21 @@ const MESSAGE_MS = 8000;
 const MESSAGE_KEY = "message"; // storage key of a message to show after a reload
 const NOT_SAVED = "Answers to an edited script are not saved, and cannot be handed in.";
 const SCRIPT_LINK = "This link opens the editor, which shows the answers. To open it, choose Edit the script.";
+const OTHER_RUN =
+  "This link plays the lesson with another seed or other settings, which shows its answers. " +
+  "If you follow it, the lesson's open questions earn no point.";
 const NO_EDITOR = "To edit this run, go back to the results, press C, and replace run by view in that command.";
 const STOPPED = "The simulator has stopped, probably for lack of memory. Use fewer nodes or a shorter run.";
 
 const HIDES_MESSAGES_KEY = "hides messages";
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 const isFramed = window.parent !== window;
+
+const withOptions = (run: Run, { seed, settings }: Address): Run => ({
+  ...run,
+  seed: seed ?? run.seed,
+  settings: new Map([...run.settings, ...settings]),
+});
 
 export class Player {
   private readonly lesson: LessonView;
@@ -222,12 +231,18 @@ export class Player {
     const isPlayground = address.script === null && (data.examples || hasProblem);
     const wantsEditor = data.text !== undefined && (address.isEditing || isPlayground),
       isRefused = wantsEditor && !this.isEditing && !session.slotscope._page_work_may_show_script();
+    let hasAgreed = false;
     if (isRefused) {
       this.announce(SCRIPT_LINK);
     } else if (wantsEditor) {
       await this.openPlayground(address);
     } else {
       this.closePlayground();
+      if (this.showsOpenAnswers(address)) {
+        hasAgreed = confirm(OTHER_RUN);
+        if (hasAgreed) session.slotscope._page_work_forfeit();
+        else setAddress(writeAddress(Object.assign(address, { seed: null, settings: new Map() })), false);
+      }
       if (address.script === null && address.work === null) this.openAddressed(address, null, null);
       else await this.openLinked(address);
     }
@@ -237,12 +252,20 @@ export class Player {
       withText(session.slotscope, address.request ?? "", (text) => session.slotscope._page_link_request(text));
     } else {
       const problem = session.showBeat(beat);
+      if (hasAgreed) session.slotscope._page_work_accept_link();
       if (problem !== "") this.announce(problem);
     }
     if (address.crash !== null) this.crash(address.crash);
     else if (data.endsTour && location.hash === "") this.introduce();
     this.addressedBeat = session.beat;
     if (session.run !== run && this.lesson.root.isConnected) this.show(true);
+  }
+
+  /** Returns whether the address replaces the page's own run, which has open questions, by a variant of it. */
+  private showsOpenAnswers(address: Address): boolean {
+    const { original, run, slotscope } = this.session,
+      isVariant = address.script === null && !isSameRun(withOptions(original, address), original);
+    return isVariant && isSameRun(run, original) && slotscope._page_work_has_open() !== 0;
   }
 
   private async openLinked(address: Address): Promise<void> {
@@ -262,12 +285,8 @@ export class Player {
     const { session } = this,
       { original } = session,
       isShared = script !== null;
-    const source = isShared ? { name: address.name ?? original.name, text: script, settings: [] } : original;
-    const run = {
-      ...source,
-      seed: address.seed ?? original.seed,
-      settings: new Map([...source.settings, ...address.settings]),
-    };
+    const source = isShared ? { name: address.name ?? original.name, text: script, settings: new Map() } : original;
+    const run = withOptions({ ...source, seed: original.seed }, address);
     const isOpen = isSameRun(run, session.run) && isShared === session.isShared && work === null;
     if (isOpen || (session.isEdited && !isShared)) return;
     session.shared = isShared ? { text: script, address: { ...address, work: null } } : null;

@@ -50,15 +50,15 @@ function readLesson(link: HTMLAnchorElement): Lesson {
   };
 }
 
-/** Returns where Continue leads: after the last lesson, to the first one that is not done; null if all are done.
+/** Returns where Continue leads: to the place in the course, or else to the next lesson that is not done, if any.
  * Not every hand-in file has a place, and then the last lesson with work stands for it. */
 function place(lessons: Lesson[]): { lesson: Lesson; beat: number } | null {
   const latest = lessons.findIndex(({ isLatest }) => isLatest),
     worked = lessons.map(({ work, isLaterPart }) => work !== null && !isLaterPart).lastIndexOf(true),
     lesson = latest < 0 ? undefined : lessons[latest + Number(progress.beat === 0)],
-    open = [...lessons.slice(latest < 0 ? Math.max(worked, 0) : 0), ...lessons].find(({ isDone }) => !isDone);
+    open = [...lessons.slice(latest < 0 ? Math.max(worked, 0) : latest), ...lessons].find(({ isDone }) => !isDone);
   if (!open) return null;
-  return lesson ? { lesson, beat: progress.beat } : { lesson: open, beat: 1 };
+  return lesson && !lesson.isDone ? { lesson, beat: progress.beat } : { lesson: open, beat: 1 };
 }
 
 function showContinue(lead: string, title: Node, address: string): void {

@@ -267,7 +267,7 @@ void lesson_return(App *app)
         while (!screen->is_complete &&
                screen->beats.items[screen->beats.count - 1].end.time < now.time)
             run_slice(app);
-        lesson_go_to(app, beats_find(&screen->beats, now.seq));
+        look_ahead_follow_link(app, beats_find(&screen->beats, now.seq));
     }
 }
 

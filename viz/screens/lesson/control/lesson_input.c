@@ -70,6 +70,7 @@ static void leave(App *app)
 static void go_forward(App *app)
 {
     LessonScreen *screen = &app->lesson.screen;
+    if (look_ahead_confirm_link(app)) return;
     if (screen->beat == screen->beats.count) {
         leave(app);
     } else if (!lesson_screen_has_ended(screen)) {
@@ -160,7 +161,7 @@ static void act(void *self, Shell *shell, Hit hit)
     case LESSON_GO_TO: look_ahead_move(app, (uint32_t)hit.argument); break;
     case LESSON_CHOOSE: lesson_answer(app, (int)hit.argument); break;
     case LESSON_SKIP:
-        if (has_open_question(screen) && look_ahead_may_skip(app))
+        if (has_open_question(screen) && !look_ahead_confirm_link(app) && look_ahead_may_skip(app))
             lesson_answer(app, CHOICE_SKIPPED);
         break;
     case LESSON_CONFIRM:

@@ -8,6 +8,7 @@
 
 #define NO_QUESTION     UINT32_MAX
 #define DOUBLE_CLICK_MS 600U /* desktops take up to 500 ms for a double click by default */
+#define LINK_WARNING    "The link leads past this question. If you go on, it counts as skipped."
 
 /* --- questions, each given by the index of the beat that asks it --- */
 
@@ -89,16 +90,6 @@ bool look_ahead_is_open(const App *app, uint32_t beat)
     return (kind == BEAT_QUESTION || kind == BEAT_TURN) && is_open(app, beat);
 }
 
-static bool has_begun_to_answer(const WorkRecord *record)
-{
-    for (uint32_t i = 0; i < record->entries.count; i++) {
-        WorkEntryKind kind = record->entries.items[i].kind;
-        if (kind == WORK_PREDICTION || kind == WORK_ANSWER || kind == WORK_CARD || kind == WORK_TRY)
-            return true;
-    }
-    return false;
-}
-
 /* --- confirming --- */
 
 static uint64_t wall_ms(const App *app)
@@ -161,30 +152,47 @@ static bool can_earn(const App *app, const WorkQuestion *question)
            (question->kind == WORK_ASKS_TRY ? mark.points == 0 : mark.state == WORK_OPEN);
 }
 
-bool look_ahead_may_show_script(App *app)
+/* Returns whether any question can still earn a point. With `forfeits`, records all their answers as shown. */
+static bool find_open_questions(App *app, bool forfeits)
 {
     if (!app->learner->store.save || !has_points(app) || app->lab || !lesson_is_available(app))
-        return true;
-    uint64_t asked_ms = wall_ms(app);
+        return false;
     WorkQuestions all = {0};
     bool has_open = false;
     turn_complete_own(app);
     learner_reload(app);
     (void)learner_play_questions(app->source.script, &all); /* a failing script has no points */
-    for (uint32_t i = 0; i < all.list.count; i++) has_open |= can_earn(app, &all.list.items[i]);
-    bool may_show =
-        !has_open ||
-        confirm(app, NO_QUESTION,
-                "Choose it again to see the script. Open questions then earn no point.", asked_ms);
-    for (uint32_t i = 0; may_show && i < all.list.count; i++) {
+    for (uint32_t i = 0; i < all.list.count; i++) {
         const WorkQuestion *question = &all.list.items[i];
         WorkEntryKind kind = question->kind == WORK_ASKS_PREDICTION ? WORK_OUTCOME : WORK_SOLUTION;
-        if (can_earn(app, question))
-            learner_add(app, (WorkEntry){.kind = kind, .number = question->number});
+        if (!can_earn(app, question)) continue;
+        has_open = true;
+        if (forfeits) learner_add(app, (WorkEntry){.kind = kind, .number = question->number});
     }
-    if (may_show && has_open) learner_finish(app); /* an editor may replace the run */
+    if (forfeits && has_open) learner_finish(app); /* another run may replace this one */
     work_questions_deinit(&all);
-    return may_show;
+    return has_open;
+}
+
+bool look_ahead_has_open(App *app)
+{
+    return find_open_questions(app, false);
+}
+
+void look_ahead_forfeit_all(App *app)
+{
+    find_open_questions(app, true);
+}
+
+bool look_ahead_may_show_script(App *app)
+{
+    uint64_t asked_ms = wall_ms(app);
+    if (!look_ahead_has_open(app)) return true;
+    if (!confirm(app, NO_QUESTION,
+                 "Choose it again to see the script. Open questions then earn no point.", asked_ms))
+        return false;
+    look_ahead_forfeit_all(app);
+    return true;
 }
 
 /* --- moving --- */
@@ -213,14 +221,10 @@ static bool may_pass(App *app, uint32_t question)
     return confirm(app, question, text.chars, wall_ms(app));
 }
 
-/* Shows a beat. A link may have led past a question at no cost, but going back to it from its answer does cost. */
 static void arrive(App *app, uint32_t beat)
 {
     LessonPlayer *player = &app->lesson;
     LessonScreen *screen = &player->screen;
-    if (player->has_shown_beat && question_answered_by(screen, screen->beat) == beat &&
-        is_open(app, beat))
-        learner_add(app, reveal_entry(app, beat));
     lesson_go_to(app, beat);
     bool asks = lesson_screen_has_turn(screen) ||
                 (beat < screen->beats.count && lesson_screen_shot(screen).is_open);
@@ -243,6 +247,12 @@ bool look_ahead_move(App *app, uint32_t beat)
     return true;
 }
 
+static void pass_to_link(App *app)
+{
+    learner_add(app, reveal_entry(app, app->lesson.warned_question));
+    arrive(app, app->learner->linked_beat);
+}
+
 void look_ahead_follow_link(App *app, uint32_t beat)
 {
     const LessonPlayer *player = &app->lesson;
@@ -252,14 +262,30 @@ void look_ahead_follow_link(App *app, uint32_t beat)
         return;
     }
     uint32_t question = question_at_stake(app, beat);
-    bool is_at_question = player->has_shown_beat && question == player->screen.beat;
-    if (question == NO_QUESTION ||
-        (!is_at_question && !has_begun_to_answer(&app->learner->record))) {
+    if (question == NO_QUESTION) {
         arrive(app, beat);
         return;
     }
-    if (!is_at_question) lesson_go_to(app, question);
-    look_ahead_move(app, beat);
+    if (!player->has_shown_beat || question != player->screen.beat) lesson_go_to(app, question);
+    app->learner->linked_beat = beat;
+    if (confirm(app, question, LINK_WARNING, wall_ms(app))) pass_to_link(app);
+}
+
+static bool is_link_waiting(const App *app)
+{
+    return strcmp(app->lesson.screen.warning.chars, LINK_WARNING) == 0;
+}
+
+void look_ahead_accept_link(App *app)
+{
+    if (is_link_waiting(app)) pass_to_link(app);
+}
+
+bool look_ahead_confirm_link(App *app)
+{
+    if (!is_link_waiting(app)) return false;
+    look_ahead_follow_link(app, app->learner->linked_beat);
+    return true;
 }
 
 void look_ahead_update(App *app)

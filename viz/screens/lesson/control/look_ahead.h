@@ -15,9 +15,15 @@ typedef struct App App;
 
 /* Shows a beat at the learner's request. If that gives up a point, the first request only warns and returns false. */
 bool look_ahead_move(App *app, uint32_t beat);
-/* Shows the beat that a link names. If that would give up a point of a learner who has begun to answer, it shows the
- * open question with a warning instead. */
+/* Shows the beat that a link names. If that would give up a point, it shows the open question and a warning. */
 void look_ahead_follow_link(App *app, uint32_t beat);
+/* Call for Next and Skip. Returns whether a link's warning was shown, which this request then confirms. */
+bool look_ahead_confirm_link(App *app);
+void look_ahead_accept_link(
+    App *app); /* passes a link's warning, if the learner has already agreed */
+/* These concern all questions that can still earn a point. The second records their answers as shown. */
+bool look_ahead_has_open(App *app);
+void look_ahead_forfeit_all(App *app);
 /* Returns whether a beat asks a question, or sets a task, that can still earn a point. */
 bool look_ahead_is_open(const App *app, uint32_t beat);
 /* These return whether the learner's request may be carried out. Otherwise they have warned. */
