@@ -29,7 +29,7 @@ int cli_start_view(const CommandLine *line);
 int cli_refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Returns the options for a script that the command line gives: its seed, the trace's level of detail, and settings. */
 ScriptOptions cli_run_options(const CommandLine *line);
-/* Returns the `status` of a run, or RUN_FAILED if it is a user's finished lesson in which the solution of a task loses. */
+/* Returns the `status` of a run, or RUN_FAILED for a user's finished lesson in which a task's solution loses. */
 RunStatus cli_check_solutions(Script *script, const char *path, RunStatus status, Error *err);
 /* Sets *seed to the value of --seed, or else to the seed with which the scenario was saved. Returns false, and leaves
  * *seed unchanged, if there is neither. cli_seed then returns 1. */

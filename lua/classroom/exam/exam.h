@@ -73,8 +73,8 @@ typedef struct ExamOutcome {
     SimSpan after;  /* time from the start of the repair to the end of the errors */
     uint32_t lost, actions;
     uint32_t needless; /* how many of the repair's actions were on healthy nodes */
-    Error
-        trouble; /* the error that ended the script, or a server's first refusal; "" if there was none */
+    /* The error that ended the script, or a server's first refusal; "" if there was none. */
+    Error trouble;
 } ExamOutcome;
 
 typedef struct Exam Exam; /* one student's exam; defined in exam_internal.h */

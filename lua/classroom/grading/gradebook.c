@@ -99,7 +99,8 @@ uint32_t gradebook_note_column(const Gradebook *book)
     return book->headings.count + questions + 2;
 }
 
-/* Its headings end with "points,of,note", which "hints,tries" and "account" may follow. A heading may have several lines. */
+/* Its headings end with "points,of,note", which "hints,tries" and "account" may follow. A heading may have
+ * several lines. */
 bool gradebook_is_table(const char *head)
 {
     bool is_quoted = false;

@@ -94,8 +94,8 @@ void homework_note(Student *student, const char *path, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 void homework_error(GradeReport *paper, const char *path, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
-void homework_note_privately(Student *student,
-                             const char *line); /* not in the student's feedback */
+/* Adds a note that is not in the student's feedback. */
+void homework_note_privately(Student *student, const char *line);
 void homework_note_missing(const Homework *homework, Student *student);
 /* Notes each student's resets, and work that shares its identifier with another student's. */
 void homework_note_origins(Homework *homework);

@@ -1,4 +1,4 @@
-/* programs.c -- assigns the files of a class's programs to students, and finds the file that starts each (homework.h). */
+/* programs.c -- assigns a class's program files to students, and finds the file that starts each (homework.h). */
 #include "lua/classroom/homework/homework.h"
 #include "sim/base/text/scan.h"
 

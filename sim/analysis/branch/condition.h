@@ -18,8 +18,8 @@
 [[nodiscard]] bool condition_check(const char *text, const RunNumbers *known, Error *err);
 /* Evaluates a condition that condition_check has accepted. */
 bool condition_holds(const char *text, const RunNumbers *numbers);
-/* Returns whether the rest of a run, which must report nothing, cannot change what condition_holds gives for its numbers
- * so far. Only an election decides anything: `failover` is that of the first one, and `failovers` never falls. */
+/* Returns whether the rest of a run, which must report nothing, cannot change the result of condition_holds.
+ * Only an election decides anything: `failover` is that of the first one, and `failovers` never falls. */
 bool condition_is_decided(const char *text, const RunNumbers *numbers);
 
 #endif

@@ -16,8 +16,8 @@ int grade_make_zip(const CommandLine *line);
 int grade_homework(const CommandLine *line, const Origin *origin, const Roster *roster);
 int grade_programs(const CommandLine *line, const char *scenario, const Roster *roster);
 
-/* Returns whether --course names a scenario that grades programs, and puts its path into the empty *path. With a command
- * after `--`, it may also name a course file that lists such a scenario. */
+/* Returns whether --course names a scenario that grades programs, and puts its path into the empty *path. With a
+ * command after `--`, it may also name a course file that lists such a scenario. */
 bool grade_find_assignment(const CommandLine *line, Text *path);
 
 /* Returns whether `grade` should treat its input as hand-in files (learners' saved work): if the folder of --hand-in

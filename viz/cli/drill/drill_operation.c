@@ -110,8 +110,8 @@ static void play_prefix(DrillOperation *self, Runs *runs, Error *err)
     SimTime time = read_fault(self, first, fault);
     self->prefix = open_run(runs, text_chars(fault), self->seed, self->settings, err);
     if (!self->prefix) return;
-    runner_advance_to(self->prefix, time - (time > 0),
-                      err); /* the next call reports an error again */
+    /* The next call reports an error again. */
+    runner_advance_to(self->prefix, time - (time > 0), err);
     if (script_drill_run(self->prefix)) drill_run_read(script_drill_run(self->prefix));
 }
 

@@ -204,7 +204,7 @@ static void act(void *self, Shell *shell, Hit hit)
     if (desk->wants_replay) push_replay(player, shell);
 }
 
-/* Returns whether to ignore the click: a double click must neither pay twice, nor answer the question that it raises. */
+/* Returns whether to ignore the click: a double click must neither pay twice, nor answer its own question. */
 static bool prepare_click(ExamScreen *desk, const Input *input)
 {
     const Hit *hit = hit_at(&desk->surface.hits, input->at);

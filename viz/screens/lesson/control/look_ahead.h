@@ -19,8 +19,8 @@ bool look_ahead_move(App *app, uint32_t beat);
 void look_ahead_follow_link(App *app, uint32_t beat);
 /* Call for Next and Skip. Returns whether a link's warning was shown, which this request then confirms. */
 bool look_ahead_confirm_link(App *app);
-void look_ahead_accept_link(
-    App *app); /* passes a link's warning, if the learner has already agreed */
+/* Passes a link's warning, if the learner has already agreed. */
+void look_ahead_accept_link(App *app);
 /* These concern all questions that can still earn a point. The second records their answers as shown. */
 bool look_ahead_has_open(App *app);
 void look_ahead_forfeit_all(App *app);
