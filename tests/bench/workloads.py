@@ -332,8 +332,9 @@ def main() -> int:
             folder.mkdir()
         if any(workload.name == "rdb" for workload in workloads):
             write_rdb(Path(work, "dump.rdb"))
-        for count in (60, 600) if any("lists-" in each.command for each in [*workloads, *growths]) else ():
-            write_lists(Path(work, f"lists-{count}.txt"), count)
+        if any(each.name == "lists" for each in workloads) or any(each.name == "list-bytes" for each in growths):
+            for count in (60, 600):
+                write_lists(Path(work, f"lists-{count}.txt"), count)
         if workloads:
             print_heading(options.base and options.base[0])
         has_passed = run_all(programs, workloads, options.rounds, limit)

@@ -33,7 +33,7 @@ class Student:
 
 def make_student(i: int, first: str, last: str) -> Student:
     name = f"{first} {last}"
-    files, points = [
+    kinds: list[tuple[list[str], int]] = [
         ([hand_in(name, QUIZ, LAB)], 6),
         ([hand_in(name, BEGUN)], 1),
         ([hand_in("Wei Zhang", QUIZ)], 4),  # several accounts have this typed name, which is none of theirs
@@ -41,7 +41,8 @@ def make_student(i: int, first: str, last: str) -> Student:
         ([hand_in(name, BEGUN), hand_in(name, QUIZ), hand_in(name, QUIZ)], 4),  # an earlier state, and a copy
         ([hand_in("", LAB)], 2),
         ([], 0),
-    ][i % 7]
+    ]
+    files, points = kinds[i % 7]
     return Student(4700 + i, first, last, files, points)
 
 
