@@ -1,5 +1,6 @@
 /* test_ui_hit.c -- rects, hits by mouse and by key. */
 #include "tests/viz/draw_expect.h"
+#include "viz/ui/hit.h"
 
 #include <CUnit/CUnit.h>
 

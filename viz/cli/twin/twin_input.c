@@ -80,6 +80,7 @@ Twin *twin_input_read_texts(const TwinInput *input, Error *err)
         ok = read_file(twin, input->paths[files.done], err);
     progress_clear(&files.progress);
     twin->observe = NULL;
+    twin->observer = NULL;
     if (ok) return twin;
     twin_destroy(twin);
     return NULL;

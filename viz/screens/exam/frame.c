@@ -183,7 +183,7 @@ static void draw_right(ExamScreen *desk, Rect room)
     rect_take_top(&room, GAP);
     if (!exam_is_over(desk->session.exam))
         draw_part(desk, EXAM_PART_BUTTONS,
-                  rect_take_top(&room, (desk->asks ? 4 : 1) * (TITLE_ROW + GAP)));
+                  rect_take_top(&room, (desk->asks ? 4.0F : 1.0F) * (TITLE_ROW + GAP)));
     if (desk->message.text[0] != '\0')
         draw_part(desk, EXAM_PART_PROBLEM, rect_take_top(&room, 3 * TEXT_ROW));
     draw_part(desk, EXAM_PART_RESULTS, room);

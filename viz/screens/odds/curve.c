@@ -106,7 +106,7 @@ static bool find_shard(const Curve *curve, uint16_t *slot_found)
     ServiceSpans spans = {0};
     SimSpan most = 0;
     bool found = false;
-    for (uint16_t shard = 0; shard < curve->model.shards.count; shard++) {
+    for (uint32_t shard = 0; shard < curve->model.shards.count; shard++) {
         uint16_t slot = 0;
         while (slot < SLOT_COUNT && curve->model.owner_shard[slot] != shard) slot++;
         if (slot == SLOT_COUNT) continue;
@@ -127,7 +127,7 @@ static void add_owners(Curve *curve)
     ServiceSpans spans = {0};
     if (!find_shard(curve, &slot)) return;
     uint16_t shard = curve->model.owner_shard[slot];
-    if (curve->model.shards.count > 26) snprintf(words, sizeof(words), "Owner of %u", shard + 1);
+    if (curve->model.shards.count > 26) snprintf(words, sizeof(words), "Owner of %d", shard + 1);
     else snprintf(words, sizeof(words), "Owner of %c", 'A' + shard);
     Lane *lane = add_lane(curve, words);
     model_service(&curve->model, slot, curve->end, &spans);
