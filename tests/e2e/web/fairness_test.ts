@@ -181,6 +181,7 @@ async function checkLinks(setup: Setup, origin: string): Promise<void> {
       await tab.picture(`a-link-${agrees ? "laptop" : "phone"}`);
       if (agrees) await page.locator("nav .next").click();
     }
+    if (hasSeed && !agrees) await shows(page, ".message", "are not used");
     if (agrees) await shows(page, ".content", "It is B.");
     assert.equal(page.url().includes("seed=2"), hasSeed && agrees, link);
     await page.goto(origin);

@@ -125,6 +125,7 @@ async function testFolder(setup: Setup, site: string): Promise<void> {
   assert.equal(await page.locator("html").getAttribute("data-theme"), "light");
 
   await page.goto(`file://${site}/guide.html`);
+  page.once("dialog", (dialog) => dialog.accept()); // another setting shows the answers
   await page.getByRole("link", { name: "slotscope view 9 --set T=2s" }).click();
   await page.locator(".settings", { hasText: "node timeout 2 s" }).waitFor();
   assert.equal(await page.locator(".place").innerText(), "#9.1");

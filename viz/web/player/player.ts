@@ -231,7 +231,8 @@ export class Player {
     const isPlayground = address.script === null && (data.examples || hasProblem);
     const wantsEditor = data.text !== undefined && (address.isEditing || isPlayground),
       isRefused = wantsEditor && !this.isEditing && !session.slotscope._page_work_may_show_script();
-    let hasAgreed = false;
+    let hasAgreed = false,
+      isDeclined = false;
     if (isRefused) {
       this.announce(SCRIPT_LINK);
     } else if (wantsEditor) {
@@ -242,6 +243,7 @@ export class Player {
         hasAgreed = confirm(OTHER_RUN);
         if (hasAgreed) session.slotscope._page_work_forfeit();
         else setAddress(writeAddress(Object.assign(address, { seed: null, settings: new Map() })), false);
+        isDeclined = !hasAgreed; // also in a frame that allows no dialogs
       }
       if (address.script === null && address.work === null) this.openAddressed(address, null, null);
       else await this.openLinked(address);
@@ -255,6 +257,7 @@ export class Player {
       if (hasAgreed) session.slotscope._page_work_accept_link();
       if (problem !== "") this.announce(problem);
     }
+    if (isDeclined) this.announce("The seed and the settings of this link are not used, so no point is lost.");
     if (address.crash !== null) this.crash(address.crash);
     else if (data.endsTour && location.hash === "") this.introduce();
     this.addressedBeat = session.beat;
