@@ -26,12 +26,13 @@ SlotResult unserved_find_served(const TraceState *state, Access access,
 {
     HostId affected = HOST_NONE;
     uint32_t first_unserved = SLOT_COUNT;
-    memset(slots, 0xFF, UNSERVED_WORDS * sizeof(*slots));
+    uint64_t further[UNSERVED_WORDS], *served = slots;
     for (uint32_t sender = next_sender(state, 0); sender != HOSTS_MAX;
-         sender = next_sender(state, sender + 1)) {
-        uint64_t served[UNSERVED_WORDS] = {0};
+         sender = next_sender(state, sender + 1), served = further) {
+        memset(served, 0, sizeof(further));
         service_served_slots(state, (HostId)sender, access, served);
-        for (uint32_t i = 0; i < UNSERVED_WORDS; i++) slots[i] &= served[i];
+        if (served != slots)
+            for (uint32_t i = 0; i < UNSERVED_WORDS; i++) slots[i] &= further[i];
         uint32_t first = bitset_next_clear(slots, SLOT_COUNT, 0);
         if (first < first_unserved) affected = (HostId)sender;
         first_unserved = first;
@@ -91,14 +92,17 @@ void unserved_settle(UnservedSlots *unserved, const TraceState *outline)
 {
     if (!unserved->has_changed) return;
     uint64_t served[UNSERVED_WORDS];
-    UnservedPeriod period = {.from = unserved->changed_at, .to = SIM_TIME_NEVER};
-    period.result = unserved_find_served(outline, ACCESS_WRITE, served).result;
+    RequestResult result = unserved_find_served(outline, ACCESS_WRITE, served).result;
+    unserved->has_changed = false;
+    unserved->has_restarted &= result != RESULT_SERVED;
+    if (result == RESULT_SERVED && unserved->served == SLOT_COUNT) return;
+
+    UnservedPeriod period = {.from = unserved->changed_at, .to = SIM_TIME_NEVER, .result = result};
     for (uint32_t i = 0; i < UNSERVED_WORDS; i++) {
         unserved->was_served[i] |= served[i];
         period.slots[i] = unserved->was_served[i] & ~served[i];
     }
     uint32_t first = bitset_next(period.slots, SLOT_COUNT, 0);
-    unserved->has_changed = false;
     unserved->served = bitset_count(served, UNSERVED_WORDS);
     unserved->has_restarted &= first < SLOT_COUNT;
     period.is_reload = unserved->has_restarted && has_loading_node(outline);
