@@ -121,14 +121,7 @@ static void review_run(const CommandLine *line, Subject *subject, Explanation *e
     trials_init(&trials, &original, explanation_of_run(explanation)->impact,
                 (TrialPlayer){open_varied, advance_varied, close_varied, subject});
     if (line->values[OPTION_TRY_CHANGES].given) trials_request(&trials);
-    Progress progress = progress_begin();
-    while (trials_work(&trials)) {
-        const Alternatives *all = &trials.results;
-        if (all->tried < all->count)
-            progress_count(&progress, all->tried, all->count, "changes tried", "");
-        else progress_show(&progress, "checking the changes with seed %u", all->other_seeds + 1);
-    }
-    progress_clear(&progress);
+    run_trials_with_progress(&trials);
     explanation->alternatives = trials.results;
     trials_deinit(&trials);
     caption_deinit(&verdict);

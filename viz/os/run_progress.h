@@ -3,11 +3,14 @@
 #define OS_RUN_PROGRESS_H
 
 #include "lua/run/runner.h"
+#include "lua/run/trials.h"
 #include "viz/os/progress.h"
 
-/* Like runner_advance, for a goal without an observer. Worker processes must not use it. */
+/* Like runner_advance, but not for worker processes. The observer of the goal must not print. */
 RunStatus run_with_progress(Script *script, RunGoal goal, Error *err);
-/* Shows at once that a trace is being simulated again, if that takes long. The caller clears the line. */
+/* Shows at once that a trace is being simulated again. The caller clears the line. */
 Progress run_progress_of_replay(const Trace *trace);
+/* Does all the work of the trials. */
+void run_trials_with_progress(Trials *trials);
 
 #endif

@@ -50,6 +50,7 @@ class Progress(unittest.TestCase):
             "drill endless.lua --during": r"undisturbed run: \d+ s simulated",
             "odds endless.lua --when 'lost > 0'": r"\d+ s simulated",
             "odds crash.lua --when 'lost > 0'": r"\d+ of \d+00 runs, .*about \d+ s left",
+            "page endless.lua -o endless.html": r"\d+ s simulated",
             "shrink crash.lua --when 'failovers > 0'": r"\d+ of at most 10000 runs",
         }.items():
             with self.subTest(line):

@@ -13,6 +13,7 @@
 #include "viz/course/syllabus.h"
 #include "viz/os/files.h"
 #include "viz/os/program.h"
+#include "viz/os/run_progress.h"
 
 #include "sim/trace/narration/beat_scan.h"
 #include "sim/trace/file/file.h"
@@ -169,7 +170,7 @@ static bool check_run(Page *page, Error *err)
                     .remedy = "it was checked only that far",
                     .observe = needs_end ? NULL : has_unchecked_options,
                     .state = page};
-    RunStatus status = continues ? runner_advance(page->script, &goal, &problem) : RUN_STOPPED;
+    RunStatus status = continues ? run_with_progress(page->script, goal, &problem) : RUN_STOPPED;
     if (page->search != SEARCH_NOTHING &&
         !secrets_check_run(page->path, sim_trace(script_sim(page->script)), err))
         return false;

@@ -4,6 +4,7 @@
 #include "lua/host/lab.h"
 #include "lua/run/trials.h"
 #include "viz/app/app.h"
+#include "viz/os/run_progress.h"
 
 #define WORK_MS 12U /* the wall time between two checks for input */
 
@@ -90,8 +91,12 @@ void end_trials_work(App *app, const Wall *wall)
     const Alternatives *results = &trials->results;
     app->run.screen.lists_changes |= !wall; /* an export has nobody to ask for them */
     uint32_t progress = count_steps(results);
-    uint64_t deadline = wall ? wall->milliseconds(wall->state) + WORK_MS : 0;
-    while (trials_work(trials) && (!wall || wall->milliseconds(wall->state) < deadline)) continue;
+    if (wall) {
+        uint64_t deadline = wall->milliseconds(wall->state) + WORK_MS;
+        while (trials_work(trials) && wall->milliseconds(wall->state) < deadline) continue;
+    } else {
+        run_trials_with_progress(trials);
+    }
     app->dirty |= results->status != ALTERNATIVES_WORKING || count_steps(results) != progress;
 }
 
