@@ -24,15 +24,15 @@ static uint32_t next_sender(const TraceState *state, uint32_t first)
 SlotResult unserved_find_served(const TraceState *state, Access access,
                                 uint64_t slots[UNSERVED_WORDS])
 {
-    HostId affected = HOST_NONE;
-    uint32_t first_unserved = SLOT_COUNT;
-    uint64_t further[UNSERVED_WORDS], *served = slots;
-    for (uint32_t sender = next_sender(state, 0); sender != HOSTS_MAX;
-         sender = next_sender(state, sender + 1), served = further) {
-        memset(served, 0, sizeof(further));
+    uint32_t sender = next_sender(state, 0);
+    HostId affected = (HostId)sender;
+    memset(slots, 0, UNSERVED_WORDS * sizeof(*slots));
+    service_served_slots(state, affected, access, slots);
+    uint32_t first_unserved = bitset_next_clear(slots, SLOT_COUNT, 0);
+    while ((sender = next_sender(state, sender + 1)) != HOSTS_MAX) {
+        uint64_t served[UNSERVED_WORDS] = {};
         service_served_slots(state, (HostId)sender, access, served);
-        if (served != slots)
-            for (uint32_t i = 0; i < UNSERVED_WORDS; i++) slots[i] &= further[i];
+        for (uint32_t i = 0; i < UNSERVED_WORDS; i++) slots[i] &= served[i];
         uint32_t first = bitset_next_clear(slots, SLOT_COUNT, 0);
         if (first < first_unserved) affected = (HostId)sender;
         first_unserved = first;
