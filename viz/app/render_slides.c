@@ -36,7 +36,7 @@ static bool add(Slides *slides, uint32_t index, uint32_t count)
     const char *description = text_chars(&slides->description);
     if (slides->pdf) {
         document_add_page(slides->pdf, &app->list, background, description);
-        progress_show(&slides->progress, "%u slides", ++slides->page_count);
+        progress_show(&slides->progress, "slide %u", ++slides->page_count);
         return true;
     }
     Text name = {0};

@@ -83,7 +83,7 @@ Script *cli_open_narrated(const char *path, const ByteWriter *source, RunUse use
 
 bool cli_reproduces(const Trace *recorded)
 {
-    Progress progress = run_progress_of_replay(recorded);
+    Progress progress = progress_announce("repeating the recorded run");
     bool is_same = replay_is_same(recorded, spill_file_device(), child_try);
     progress_clear(&progress);
     return is_same;

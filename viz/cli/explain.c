@@ -71,7 +71,7 @@ static bool replay_trace(Subject *subject, const CommandLine *line, const char *
     if (!recorded || !settle_time(subject, trace_end(recorded), err)) return false;
     subject->has_ended = subject->time == trace_end(recorded);
     if (!cli_reproduces(recorded)) return true;
-    Progress progress = run_progress_of_replay(recorded);
+    Progress progress = progress_announce("repeating the recorded run");
     subject->sim = subject->replayed = replay_with_decisions(recorded, subject->time, err);
     progress_clear(&progress);
     return subject->sim != NULL;
@@ -92,9 +92,11 @@ static Script *open_varied(void *state, const ScriptVariation *variation, uint64
 
 static bool advance_varied(void *state, SimTime until, ScriptStatus *status)
 {
+    Script *script = ((Subject *)state)->varied;
+    SimTime slice_end = sim_now(script_sim(script)) + SIM_SEC;
     Error err;
-    *status = script_run(((Subject *)state)->varied, until, &err);
-    return true;
+    *status = script_run(script, slice_end < until ? slice_end : until, &err);
+    return *status != SCRIPT_RUNNING || slice_end >= until;
 }
 
 static void close_varied(void *state)
@@ -178,7 +180,9 @@ static int explain(const CommandLine *line, Subject *subject, OutFile *json)
     Printer printer = {.width = cli_width(), .colour = cli_wants_colour()};
     Text document = {0};
     uint32_t first = 0; /* the first cluster that is not healthy, or else the last one */
+    Progress progress = progress_announce("testing the forecast and the repairs");
     explanation_init(&explanation, subject->sim, subject->recorded, subject->time);
+    progress_clear(&progress);
     if (!subject->has_ended) unused_options_warn(line, UNUSED_BEFORE_END, NULL);
     explanation_print(&explanation, &printer);
     if (json->stream != stdout && !line->values[OPTION_SCRIPT].given) {

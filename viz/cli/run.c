@@ -67,11 +67,8 @@ static void write_text(Run *run)
 /* After a second without anything new to read: how far the run has come. */
 static void draw_progress(Run *run)
 {
-    const Sim *sim = script_sim(run->script);
-    double virtual_seconds = (double)sim_now(sim) / 1e9;
-    progress_show(&run->progress, "%.1f s simulated, %" PRIu64 " events, %.1f times real time",
-                  virtual_seconds, sim_event_count(sim),
-                  virtual_seconds / (progress_clock() - run->progress.begun));
+    progress_show(&run->progress, "%.1f s simulated",
+                  (double)sim_now(script_sim(run->script)) / SIM_SEC);
 }
 
 static uint32_t ask_reader(void *context, uint32_t count)

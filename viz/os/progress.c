@@ -7,6 +7,8 @@
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/ioctl.h>
 #include <time.h>
 #include <unistd.h>
@@ -14,6 +16,8 @@
 #define DELAY    1.0 /* seconds before the progress line first appears */
 #define INTERVAL 0.2
 #define ERASE    "\r\033[K"
+
+constexpr uint64_t SAMPLE_MIN = 3; /* the first units of work say little about the others */
 
 double progress_clock(void)
 {
@@ -25,7 +29,17 @@ double progress_clock(void)
 Progress progress_begin(void)
 {
     double now = progress_clock();
-    return (Progress){.is_terminal = isatty(STDERR_FILENO), .begun = now, .due = now + DELAY};
+    const char *term = getenv("TERM");
+    bool can_erase = isatty(STDERR_FILENO) && !(term && strcmp(term, "dumb") == 0);
+    return (Progress){.is_terminal = can_erase, .begun = now, .due = now + DELAY};
+}
+
+Progress progress_announce(const char *step)
+{
+    Progress progress = progress_begin();
+    progress.due = 0;
+    progress_show(&progress, "%s", step);
+    return progress;
 }
 
 /* Returns the usable width of the terminal. The line must not wrap, or it could not be erased. */
@@ -58,11 +72,9 @@ typedef struct TimeLeft {
 static TimeLeft time_left(const Progress *progress, uint64_t done, uint64_t total)
 {
     TimeLeft left = {""};
-    if (done > 0 && done <= total) {
-        double each = (progress_clock() - progress->begun) / (double)done;
-        snprintf(left.chars, sizeof(left.chars), ", about %.0f s left",
-                 each * (double)(total - done));
-    }
+    if (done < SAMPLE_MIN || done > total) return left;
+    double seconds = (progress_clock() - progress->begun) / (double)done * (double)(total - done);
+    if (seconds >= 1) snprintf(left.chars, sizeof(left.chars), ", about %.0f s left", seconds);
     return left;
 }
 

@@ -16,6 +16,8 @@ typedef struct Progress {
 double progress_clock(void);
 
 Progress progress_begin(void);
+/* Begins, and names at once a step that cannot report how far it has come. */
+Progress progress_announce(const char *step);
 /* Replaces the progress line with a printf-style text, which is cut to the width of the terminal. */
 void progress_show(Progress *progress, const char *format, ...)
     __attribute__((format(printf, 2, 3)));

@@ -32,23 +32,20 @@ RunStatus run_with_progress(Script *script, RunGoal goal, Error *err)
     return status;
 }
 
-Progress run_progress_of_replay(const Trace *trace)
-{
-    Progress progress = progress_begin();
-    progress.due = 0;
-    progress_show(&progress, "repeating the recorded run of %.0f s",
-                  (double)trace_end(trace) / SIM_SEC);
-    return progress;
-}
-
 void run_trials_with_progress(Trials *trials)
 {
     const Alternatives *all = &trials->results;
     Progress progress = progress_begin();
     while (trials_work(trials)) {
+        if (!trials->repetition.script) continue;
+        SimTime end = sim_now(script_sim(trials->subject.script));
+        SimTime now = sim_now(script_sim(trials->repetition.script));
         if (all->tried < all->count)
-            progress_count(&progress, all->tried, all->count, "changes tried", "");
-        else progress_show(&progress, "checking the changes with seed %u", all->other_seeds + 1);
+            progress_bar(&progress, (all->tried * end + (now < end ? now : end)) / SIM_SEC,
+                         all->count * end / SIM_SEC, "the changes tried");
+        else
+            progress_show(&progress, "checking the changes with another seed (%u): %.0f of %.0f s",
+                          all->other_seeds, (double)now / SIM_SEC, (double)end / SIM_SEC);
     }
     progress_clear(&progress);
 }

@@ -8,8 +8,6 @@
 
 /* Like runner_advance, but not for worker processes. The observer of the goal must not print. */
 RunStatus run_with_progress(Script *script, RunGoal goal, Error *err);
-/* Shows at once that a trace is being simulated again. The caller clears the line. */
-Progress run_progress_of_replay(const Trace *trace);
 /* Does all the work of the trials. */
 void run_trials_with_progress(Trials *trials);
 

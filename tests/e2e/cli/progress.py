@@ -23,6 +23,7 @@ CLUSTER = 'local c = cluster { primaries = 3, replicas = 1, node_timeout = "1s",
 FILES = {
     "endless.lua": CLUSTER + 'while true do wait "1s" end',
     "crash.lua": CLUSTER + 'wait "1s" c.n1:kill() wait "20s"',
+    "reshard.lua": CLUSTER + 'wait "1s" c:reshard { from = c.n1, to = c.n2, slots = 100 } wait "5s"',
 }
 
 
@@ -48,9 +49,10 @@ class Progress(unittest.TestCase):
             "explain endless.lua --at 10h": r"\d+ of 36000 s simulated, about \d+ s left",
             "fork endless.lua --at 10h --do 'c.n1:kill()'": r"\d+ of 36000 s simulated",
             "drill endless.lua --during": r"undisturbed run: \d+ s simulated",
+            "drill reshard.lua --during --faults source --seeds 1..500": r"\d+ of 1000 runs",
             "odds endless.lua --when 'lost > 0'": r"\d+ s simulated",
             "odds crash.lua --when 'lost > 0'": r"\d+ of \d+00 runs, .*about \d+ s left",
-            "page endless.lua -o endless.html": r"\d+ s simulated",
+            "page endless.lua --player player -o endless.html": r"\d+ s simulated",
             "shrink crash.lua --when 'failovers > 0'": r"\d+ of at most 10000 runs",
         }.items():
             with self.subTest(line):

@@ -308,6 +308,8 @@ static bool play_all(Drilling *drilling, bool resume, Error *err)
         drill_begin(&drilling->live, &drilling->cluster, &runs->plan);
         if (!drilling->cluster.is_during) runs->ended = print_new_places;
     }
+    results_sort(&runs->results);
+    runs->total = runs_count_missing(runs);
     drilling->awaits_undisturbed = drilling->cluster.is_during;
     if (drilling->awaits_undisturbed && !play_scope(drilling, err)) return false;
     drilling->awaits_undisturbed = false;

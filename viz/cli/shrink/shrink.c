@@ -119,8 +119,7 @@ static void take(void *state, uint32_t task, PoolEnd end, int signal_number, con
 static void show_progress(void *state)
 {
     Shrink *shrink = state;
-    progress_show(&shrink->progress, "%u of at most %u runs; the smallest scenario has %u bytes",
-                  shrink->runs, shrink->runs_max, shrink->text.size);
+    progress_show(&shrink->progress, "%u of at most %u runs", shrink->runs, shrink->runs_max);
 }
 
 static void accept(Shrink *shrink, const ShrinkEdit *change, uint64_t seed)

@@ -385,6 +385,15 @@ static bool is_page(const char *head)
     return strncmp(head, "<!doctype html>\n", 16) == 0 && strstr(head, " - Slotscope</title>\n");
 }
 
+/* The scenario is played before the page is built, which can take long. */
+static bool has_player(Error *err)
+{
+    Text style = {};
+    bool is_found = page_read_asset("player.css", &style, err);
+    text_deinit(&style);
+    return is_found;
+}
+
 static int make_page(Page *page, const CommandLine *line)
 {
     Error err = {{0}};
@@ -393,6 +402,7 @@ static int make_page(Page *page, const CommandLine *line)
     if (is_named) text_append(&output, "%s", line->values[OPTION_OUTPUT].text);
     else name_output(page->path, &output);
     bool fine = syllabus_check_language(line->values[OPTION_LANGUAGE].text, &err) &&
+                (line->values[OPTION_PLAYER].given || has_player(&err)) &&
                 add_source(page, line, &err);
     fine = fine && build_page(page, line, &html, &err) &&
            (is_named || output_check_own(text_chars(&output), is_page, &err)) &&

@@ -80,7 +80,7 @@ static void show_progress(void *state)
     Runs *runs = state;
     char failed[32];
     snprintf(failed, sizeof(failed), "%u failed", runs->bad);
-    progress_count(&runs->progress, runs->done, runs->todo.count, "runs", runs->bad ? failed : "");
+    progress_count(&runs->progress, runs->done, runs->total, "runs", runs->bad ? failed : "");
 }
 
 /* --- what is asked for --- */
@@ -166,7 +166,6 @@ static void list_runs(Runs *runs)
     uint64_t seeds = seed_count(runs), groups = runs->plan.groups.count;
     results_sort(&runs->results);
     array_clear(&runs->todo);
-    runs->done = runs->bad = 0;
     for (uint64_t i = 0; i < seeds * groups; i++) {
         uint64_t group = runs->by_seed ? i % groups : i / seeds;
         uint64_t seed = runs->by_seed ? i / groups : i % seeds;
@@ -210,7 +209,8 @@ bool runs_play(Runs *runs, Error *err)
                  .stop = &interrupt_signal};
     if (seeds >= pool.jobs) pool.follows = repeats_seed;
     interrupt_catch();
-    runs->progress = progress_begin();
+    if (runs->done == 0) runs->progress = progress_begin();
+    if (runs->total < runs->done + runs->todo.count) runs->total = runs->done + runs->todo.count;
     bool ok = runs->todo.count == 0 || pool_run(&pool, err);
     progress_clear(&runs->progress);
     results_sort(&runs->results);

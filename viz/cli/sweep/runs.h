@@ -27,7 +27,8 @@ typedef struct Runs {
     bool has_private_part; /* a folder that is being merged has a password */
     uint32_t jobs;         /* the number of parallel processes; 0 for one per core */
     double timeout;        /* the limit for one run, in seconds of real time */
-    bool by_seed;          /* play all settings with one seed first, not all seeds of one setting */
+    uint64_t total;   /* for the progress line, if runs_play is called for one part after another */
+    bool by_seed;     /* play all settings with one seed first, not all seeds of one setting */
     bool shares_seed; /* one process plays all runs of a seed, unless that would leave jobs idle */
     void *state;
     /* Plays one run, in a child process, and appends its result as a line of JSON. */
