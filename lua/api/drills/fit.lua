@@ -6,17 +6,19 @@ local format = string.format
 
 local fit = {}
 local MEGABYTE = 1 << 20
+local MEMORY_ERROR = 0.1 -- of a twin's used memory, as `make compare-sizes` measures it
 local REMEDY = "Measure the slots with `slotscope twin --connect`, add --rdb, or write `even = true` in the twin's cluster if its data is even."
 local least_room = math.huge -- of the operations so far, as a multiple of the received data
 
 ---@class FitHolder
+---@field has_received boolean? It has slots of another shard.
 ---@field received integer The bytes of the keys that have come from unmeasured shards.
 ---@field doubt number How many more bytes its slots can have than in the twin.
 ---@field source table? One of those shards, and preferably one of unknown size.
 
 ---Adds what each present owner has of the slots of one shard.
 ---@param holders table<Node, FitHolder>
----@param source table An entry of registry.unmeasured.
+---@param source table An entry of registry.twin_primaries.
 local function add_source(holders, source)
   local keys, slots = {}, {}
   for i = 1, #source.slots, 2 do
@@ -27,7 +29,10 @@ local function add_source(holders, source)
         local count, _, _, _, _, _, _, memory = core.slot_cost(host, host, slot, 10)
         local holder = holders[owner] or { received = 0, doubt = 0 }
         holders[owner], keys[owner], slots[owner] = holder, (keys[owner] or 0) + count, (slots[owner] or 0) + 1
-        if not source.shard[owner] then holder.received, holder.source = holder.received + memory, holder.source or source end
+        if not source.shard[owner] then
+          holder.has_received = true
+          if source.bytes ~= 0 then holder.received, holder.source = holder.received + memory, holder.source or source end
+        end
       end
     end
   end
@@ -60,13 +65,18 @@ end
 ---Notes a doubt if a node that has received slots could exceed its memory limit. Call it after each operation.
 function fit.review()
   local holders = {}
-  for _, source in ipairs(registry.unmeasured) do add_source(holders, source) end
+  for _, source in ipairs(registry.twin_primaries) do add_source(holders, source) end
   for host = 0, registry.host_count - 1 do
     local node = registry.by_host[host]
     local holder = holders[node]
-    if holder and holder.source then
+    if holder and (holder.has_received or holder.source) then
       local used, limit = core.memory_use(host)
-      if limit > 0 and used + holder.doubt > limit then note_doubt(node, holder, limit - used) end
+      if holder.source and limit > 0 and used + holder.doubt > limit then
+        note_doubt(node, holder, limit - used)
+      elseif least_room == math.huge and used <= limit and used * (1 + MEMORY_ERROR) > limit then
+        core.note_unknown("fit", format("Whether the data fits is unknown, because %s would use %d%% of its memory limit, and a real node can need %.0f%% more. "
+          .. "Raise its maxmemory.", node, 100 * used // limit, 100 * MEMORY_ERROR))
+      end
     end
   end
 end

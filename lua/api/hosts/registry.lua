@@ -23,9 +23,9 @@ registry.cluster_count = 0
 registry.first_cluster = nil -- the scenario's first cluster, on which drills and interactive commands act
 registry.placement = nil -- { nodes, plan } of the first cluster that was formed with one replica for each primary
 registry.is_atomic = {} ---@type table<Node, boolean> the option `atomic` of the cluster with which a node has started
----The primaries of a twin whose data is not known slot by slot, for drills/fit.lua. `bytes` is nil if its size is unknown too.
+---The primaries of a twin, for drills/fit.lua. `bytes` is the data that is not known slot by slot, or nil if its size is unknown too.
 ---@type { node: Node, shard: table<Node, true>, slots: integer[], count: integer, bytes: integer? }[]
-registry.unmeasured = {}
+registry.twin_primaries = {}
 registry.has_placeholders = false -- true if a cluster has started with keys of a given size
 registry.is_sampling = false -- true while heartbeats or load are recorded for a figure; the terminal then records no keys, which would end that
 

@@ -102,13 +102,13 @@ local function read_sizes(options, rows, names)
   return sizes
 end
 
-local function note_unmeasured(rows, nodes, sizes)
+local function note_primaries(rows, nodes, sizes, is_even)
   for i, row in ipairs(rows) do
     local size = sizes[i] or { count = 0 }
-    if #row.slots > 0 and size.unmeasured ~= 0 then
+    if #row.slots > 0 then
       local shard = {}
       for k, other in ipairs(rows) do shard[nodes[k]] = (k == i or other.follows == i) or nil end
-      table.insert(registry.unmeasured, { node = nodes[i], shard = shard, slots = row.slots, count = size.count, bytes = size.unmeasured })
+      table.insert(registry.twin_primaries, { node = nodes[i], shard = shard, slots = row.slots, count = size.count, bytes = is_even and 0 or size.unmeasured })
     end
   end
 end
@@ -173,7 +173,7 @@ local function make_like(options)
     local file = options.node_options and options.node_options[names[i]] and options.node_options[names[i]].cannot_write
     if file and not row.is_dead then fail_to_write(nodes[i], file) end
   end
-  if not options.even then note_unmeasured(rows, nodes, sizes) end
+  note_primaries(rows, nodes, sizes, options.even)
   registry.cluster_count = registry.cluster_count + 1
   return clusters.new(nodes, 0, true)
 end

@@ -45,6 +45,8 @@ wants 1 merge folder -o merged
 prints "unknown whether the data fits"
 rehearse 0 22000000 '' # all data of n1 would fit
 rehearse 0 16000000 's/^local c = cluster {/& even = true,/'
+rehearse 1 13000000 's/^local c = cluster {/& even = true,/'
+prints "n2 would use 9"
 rehearse 1 16000000 's/n1 = { count = 1000, .*/n1 = 1000,/'
 prints "the twin lacks the size of the data of n1"
 measured() { printf 's/\\(n1 = { count = 1000, [^}]*\\) }/\\1, %s }/' "$1"; }

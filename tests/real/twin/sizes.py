@@ -63,6 +63,7 @@ class Case:
     big_keys: int = 0  # of BIG_SIZE
     policy: str = "noeviction"
     fits: bool | None = None  # by default, if room is above 1
+    is_close: bool = False  # either outcome is possible, and the drill must say that it is unknown
 
 
 CASES = [
@@ -73,6 +74,7 @@ CASES = [
     Case("valkey", keys=100_000, size=100, room=0.9, fields=10, has_replicas=True),
     Case("valkey", keys=1_000_000, size=300, room=1.1),
     Case("redis", keys=24_000, size=200, room=2.0),  # few keys for each slot
+    Case("redis", keys=24_000, size=200, room=1.3, is_close=True),
     # Even data would fit in each of these.
     Case("system", keys=80_000, size=1_000, room=1.4, hot_keys=10_000, fits=False),
     Case("redis", keys=600_000, size=200, room=1.4, hot_keys=80_000, policy="allkeys-lru", fits=False),
@@ -190,11 +192,13 @@ def compare(case: Case) -> bool:
         server = Path(SERVERS[case.server])
         tool = CLI if case.server == "system" else str(server.with_name(server.name.replace("server", "cli")))
         twin, real = rehearse(cluster, limits), drain(primaries, limits, tool)
+        drill = run(PROGRAM, "drill", f"{folder}/twin.lua", "--during", "--faults", "tool", "--seeds", "1") if case.is_close else ""
     # The two tools may fill the targets in different orders, so the fullest target is compared with the fullest.
     pairs = [*zip(twin.before, real.before, strict=True), *zip(sorted(twin.after), sorted(real.after), strict=True)]
     error = max(abs(ours / theirs - 1) for ours, theirs in pairs)
     fits = case.room > 1 if case.fits is None else case.fits
-    agrees = twin.kind == real.kind and (real.kind == "fits") == fits and error <= TOLERANCE
+    is_predicted = "data fits is unknown" in drill if case.is_close else twin.kind == real.kind and (real.kind == "fits") == fits
+    agrees = is_predicted and error <= TOLERANCE
     print(f"{'ok' if agrees else 'DIFFERENT'}: {case}")
     print(f"  real {real}, twin {twin}; used memory differs by at most {error:.1%}", flush=True)
     return agrees
