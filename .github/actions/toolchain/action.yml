@@ -4,7 +4,7 @@ runs:
   using: composite
   steps:
     - uses: mamba-org/setup-micromamba@v3
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
     - run: .ci/install-gcc.sh
