@@ -194,6 +194,13 @@ bool rules_of_text(const char *text, Rules *rules, Error *err)
     }
 }
 
+bool rules_of_slice(Slice text, Rules *rules)
+{
+    char chars[RULES_TEXT_SIZE];
+    snprintf(chars, sizeof(chars), "%.*s", (int)text.size, text.chars);
+    return rules_of_text(chars, rules, NULL);
+}
+
 static bool no_such_rule(const char *name, Error *err)
 {
     const char *names[RULE_COUNT];

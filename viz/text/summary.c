@@ -39,10 +39,8 @@ static void take_failure(Summary *summary, const TraceRecord *record)
 
 static Release release_in(TraceText text)
 {
-    char chars[RULES_TEXT_SIZE];
     Rules rules = {0};
-    snprintf(chars, sizeof(chars), "%.*s", (int)text.size, text.chars);
-    return rules_of_text(chars, &rules, NULL) ? rules_release(&rules) : (Release){0};
+    return rules_of_slice(text, &rules) ? rules_release(&rules) : (Release){0};
 }
 
 static void list_releases(const SummaryReleases *releases, ReleaseList *list)

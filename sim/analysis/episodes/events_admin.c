@@ -267,12 +267,9 @@ static void take_narration(Episodes *self, const TraceRecord *record)
 
 static void take_rules(Episodes *self, const TraceRecord *record)
 {
-    Text text = {0};
     RuleChange change = {.seq = record->seq, .host = record->host};
-    text_append_bytes(&text, record->u.RULES_SET.rules.chars, record->u.RULES_SET.rules.size);
-    if (rules_of_text(text_chars(&text), &change.rules, NULL))
+    if (rules_of_slice(record->u.RULES_SET.rules, &change.rules))
         array_push(NULL, &self->rule_changes, change);
-    text_deinit(&text);
 }
 
 void admin_events_take(Episodes *self, const TraceRecord *record)

@@ -35,12 +35,8 @@ static bool spaces_votes(const FigureInput *input, HostId host)
     for (TraceRecord record; records_take_first(&records, &record);) {
         if (record.host == host || record.host == HOST_NONE) latest = record.u.RULES_SET.rules;
     }
-    Text text = {0};
     Rules rules;
-    text_append_bytes(&text, latest.chars, latest.size);
-    bool is_read = rules_of_text(text_chars(&text), &rules, NULL);
-    text_deinit(&text);
-    return is_read && rule_on(&rules, RULE_VOTE_SPACING);
+    return rules_of_slice(latest, &rules) && rule_on(&rules, RULE_VOTE_SPACING);
 }
 
 static bool add_lanes(Round *self, const FigureInput *input, const Failover *failover, int type)

@@ -119,12 +119,8 @@ static void take_call(CommandReader *reader, HostSettings *host, const Command *
 
 static void take_rules(CommandReader *reader, const Command *command)
 {
-    Text text = {0};
     Rules rules;
-    text_append_bytes(&text, command->text.chars, command->text.size);
-    bool is_read = rules_of_text(text_chars(&text), &rules, NULL);
-    text_deinit(&text);
-    if (!is_read) return;
+    if (!rules_of_slice(command->text, &rules)) return;
     if (command->host == HOST_NONE) reader->rules = rules;
     for (uint32_t i = 0; i < reader->hosts.count; i++) {
         if (command->host == HOST_NONE || command->host == i) reader->hosts.items[i].rules = rules;
