@@ -50,7 +50,8 @@ END
     "$slotscope" sweep outage --seeds 1..1000 --vary T=1s,5s,15s -o "$folder/outages"
     "$slotscope" odds "$folder/freeze.lua" --when 'failovers = 0' --runs 50 -o "$folder/odds"
 
-    for name in drill outages odds; do "$slotscope" render "$folder/$name" -o "$folder/$name.png"; done
+    program=$(cd "$out" && pwd)/slotscope # these pictures show the path of their folder
+    for name in drill outages odds; do (cd "$folder" && "$program" render $name --size 1280x720 -o $name.png); done
     "$out/slotscope-view" --exam "$folder/exam.txt" --render -o "$folder/exam.png"
     cp lua/templates/crash.lua "$folder/my.lua"
     sed -n '/^-- shop.lua/,/^expect/p' docs/tutorial.md >"$folder/shop.lua"
@@ -71,26 +72,29 @@ END
         "$slotscope" render "${each%:*}" --beat "${each#*:}" --size 1280x720 -o "$folder/incident-${each%:*}.png"
         publish "incident-${each%:*}" 1280
     done
-    for name in exam outages drill futures odds; do publish $name 1920; done
-    for name in upgrade reshard plot tutorial-crash tutorial-end tutorial-partition; do publish $name 1280; done
+    for name in exam futures; do publish $name 1920; done
+    for name in outages drill odds upgrade reshard plot tutorial-crash tutorial-end tutorial-partition; do publish $name 1280; done
 }
 # Writes a film with fewer frames and colours than an export, so that it loads quickly.
-film() { # NAME SCENARIO FROM UNTIL
-    "$out/slotscope" render "$2" --from "$3" --until "$4" --size 960x540 -o "$folder/$1.gif"
-    ffmpeg -v error -y -i "$folder/$1.gif" \
-        -vf 'fps=10,split[a][b];[a]palettegen=48[p];[b][p]paletteuse=dither=none:diff_mode=rectangle' "docs/pictures/$1.gif"
+film() { # NAME SCENARIO OPTION...
+    name=$1
+    shift
+    "$out/slotscope" render "$@" --size 960x540 -o "$folder/$name.gif"
+    ffmpeg -v error -y -i "$folder/$name.gif" \
+        -vf 'fps=10,split[a][b];[a]palettegen=48[p];[b][p]paletteuse=dither=none:diff_mode=rectangle' "docs/pictures/$name.gif"
 }
 readme() {
     cat >"$folder/grow.lua" <<'END'
 title "From three to four primaries"
+profile "redis-8.12"
 local c = cluster { primaries = 3, replicas = 1, node_timeout = "5s", keys = 30000, formed = true }
 c:client { name = "shop", rate = 100, keys = "key:{1..30000}" }
 wait "2s"
-c:scale { primaries = 4, replicas = 1 }
+c:scale { primaries = 4, replicas = 1, atomic = false }
 wait "3s"
 END
-    film failover crash 4 12.6
-    film reshard "$folder/grow.lua" 9.6 14.6
+    film failover crash --from 4 --until 13.6
+    film reshard "$folder/grow.lua" --beat 4..10
 }
 case ${3:-} in manual | readme)
     "$3"
