@@ -2085,7 +2085,8 @@ A scenario can use the libraries `string`, `table`, `math` and `utf8`, and basic
 ### Warnings
 
 A warning reports a failed operation or a likely mistake, such as a check that is always true. It goes to standard error, even with
-`--quiet`, and does not change the exit status. An error ends the run with exit status 2, and names the file and the line.
+`--quiet`. The exit status becomes 1 only if an operation fails without a fault, and the script discards its result. An error ends the
+run with exit status 2, and names the file and the line.
 ]=]
 
 --[=[
