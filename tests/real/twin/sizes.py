@@ -158,10 +158,10 @@ def build(cluster: Cluster, case: Case) -> list[Server]:
     return primaries
 
 
-def rehearse(cluster: Cluster, limits: list[int]) -> Outcome:
+def rehearse(cluster: Cluster, limits: list[int], may_miss_memory: bool) -> Outcome:
     path = cluster.folder / "twin.lua"
     run(PROGRAM, "twin", "--connect", cluster.servers[0].address, "--cli", CLI, "-o", str(path))
-    if "unmeasured" in path.read_text() or "slots = {" not in path.read_text():
+    if ("unmeasured" in path.read_text() and not may_miss_memory) or "slots = {" not in path.read_text():
         sys.exit(path.read_text())
     path.write_text(path.read_text().replace("cluster {\n", "cluster { " + LOOPBACK + "\n") + REHEARSAL)
     output = run(PROGRAM, "run", str(path))
@@ -191,7 +191,9 @@ def compare(case: Case) -> bool:
         limits = [int(each.call("CONFIG", "GET", "maxmemory").split()[1]) for each in primaries[:-1]]
         server = Path(SERVERS[case.server])
         tool = CLI if case.server == "system" else str(server.with_name(server.name.replace("server", "cli")))
-        twin, real = rehearse(cluster, limits), drain(primaries, limits, tool)
+        # On Redis 8.6, the tables of the slots can take more memory than the keys.
+        has_large_tables = case.keys * case.size < 1000 * SLOTS and "v=8.6." in run(str(server), "--version")
+        twin, real = rehearse(cluster, limits, has_large_tables), drain(primaries, limits, tool)
         drill = run(PROGRAM, "drill", f"{folder}/twin.lua", "--during", "--faults", "tool", "--seeds", "1") if case.is_close else ""
     # The two tools may fill the targets in different orders, so the fullest target is compared with the fullest.
     pairs = [*zip(twin.before, real.before, strict=True), *zip(sorted(twin.after), sorted(real.after), strict=True)]
