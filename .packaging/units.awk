@@ -43,6 +43,7 @@ function scan(file,    line, rest, is_header, has_macro, in_enum, words) {
         sub(/^\[\[[a-z_]+\]\] /, "", line)
         if ((!in_enum && line !~ /^[#}A-Za-z]/) || line ~ /^static_assert/) continue
         sub(/ *\/\*.*/, "", line)
+        if (line ~ /^(typedef )?enum /) sub(/ : [a-z0-9_ ]*[a-z]/, "", line) # a fixed underlying type
         if (line ~ /^#include/) {
             split(line, words, /[<">]/)
             if (line ~ /\.h"/) includes[file] = includes[file] " " words[2]
@@ -62,7 +63,7 @@ function scan(file,    line, rest, is_header, has_macro, in_enum, words) {
             declare_before(file, line ",", ",;{}")
         } else if (line ~ /^static [^(;={]*$/ && (getline rest < file) > 0) {
             scan_declaration(file, line " " rest)
-        } else if (line ~ /^(static|typedef|struct [A-Za-z0-9_]+ [{]|union|[}] )/ || (is_header && line ~ /^[A-Za-z]/)) {
+        } else if (line ~ /^(static|constexpr|typedef|struct [A-Za-z0-9_]+ [{]|union|[}] )/ || (is_header && line ~ /^[A-Za-z]/)) {
             scan_declaration(file, line)
         }
     }

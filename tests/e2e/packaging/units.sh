@@ -34,9 +34,11 @@ stay_apart() { ! share_a_unit "$@"; }
 
 check "unrelated files are not grouped" share_a_unit 'static int a;' 'static int b;'
 check "files with the same macro are not grouped" share_a_unit '#define MAX 1' '#define MAX 2'
+check "enums with the same fixed type are not grouped" share_a_unit 'typedef enum A : uint8_t {\n    a\n} A;' 'enum : uint8_t { b };'
 # C would merge the variables of the first four without an error.
 for declaration in 'static int count;' 'static int other, count;' 'static char count[8];' 'static int (*count)(void);' \
     'static void count(int a)\n{\n}' 'static const char *\ncount(void)\n{\n}' 'enum { count = 1 };' \
+    'constexpr int count = 1;' 'typedef enum Kind : uint8_t {\n    first,\n    count\n} Kind;' \
     'typedef enum Kind {\n    first, /* a; b */\n    count\n} Kind;' 'typedef struct {\n    int a;\n} count;'; do
     check "static int count is grouped with $declaration" stay_apart 'static int count;' "$declaration"
 done
