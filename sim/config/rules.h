@@ -48,8 +48,8 @@ void rules_text(Release release, const Rules *rules, char text[RULES_TEXT_SIZE])
 /* Parses what rules_text writes. Older traces have a name of the first edition, and perhaps the rules that differ as
  * hexadecimal bits: "redis-7.0 ~80". Returns false and sets *err (which may be NULL) if a name is unknown. */
 [[nodiscard]] bool rules_of_text(const char *text, Rules *rules, Error *err);
-[[nodiscard]] bool rules_of_slice(Slice text,
-                                  Rules *rules); /* for the text of a record or a command */
+/* The same for the text of a record or a command. */
+[[nodiscard]] bool rules_of_slice(Slice text, Rules *rules);
 RulesEdition rules_text_edition(const char *text);
 /* Switches one rule on or off. For an unknown name, returns false and suggests the most similar name in *err. */
 [[nodiscard]] bool rules_set(Rules *rules, const char *name, bool on, Error *err);
